@@ -12,6 +12,8 @@ interface Probe {
   pressure_hpa: number | null;
   further: Record<string, number | null>;
   derived: Record<string, number>;
+  /** For each main column, the device's field that fills it, and the columns that its rules monitor too. */
+  sources?: Record<string, {field: string, rivals: string[]}>;
 }
 
 /** An entry of /sensors. */
@@ -63,6 +65,7 @@ interface Rule {
   low?: number | null;
   high?: number | null;
   has_until: boolean;
+  names_quantity?: boolean;
   for_seconds: number;
   during: string | null;
   to: string | null;
@@ -139,6 +142,8 @@ interface Cause {
   key?: string;
   /** It says that a thaw would ring no phone, and so is never folded. */
   isUnwatched?: boolean;
+  /** The id of a sensor whose owner can settle this by choosing a field. */
+  sensorInDoubt?: string;
   /** Of the findings that it tells. */
   kinds: string[];
 }

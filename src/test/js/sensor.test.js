@@ -5,7 +5,7 @@ import {board} from '../../main/resources/page/alarms.js';
 import {refreshCalibrations} from '../../main/resources/page/calibration.js';
 import {factsOf} from '../../main/resources/page/sensor.js';
 
-const facts = (sensor, receivers = '') => Object.fromEntries(factsOf({sensor, allLimits: []}, receivers));
+const facts = (sensor, receivers = '') => Object.fromEntries(factsOf({sensor: {further: {}, ...sensor}, allLimits: []}, receivers));
 
 test('a sensor with a new probe shows the facts of that probe', async () => {
   board.silence_limits = {old: 600, new: 1800};

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.alarm.Condition;
 import sensornet.alarm.ParsedRules;
 import sensornet.alarm.ProbeRole;
 import sensornet.alarm.Rule;
@@ -138,8 +139,18 @@ final class PeerHealth implements AutoCloseable {
         Predicate<String> isWatched = watchedBy(rules());
         return all.stream().filter(each -> !catalog.isHidden(each.subject()) || isWatched.test(each.subject())).map(each -> {
             String text = catalog.name(each.subject()) + each.text().substring(each.subject().length());
-            return Finding.trouble(each.kind(), each.subject(), text, each.remedy());
-        }).toList();
+            List<String> columns = each.candidates().stream().filter(Rule::canName).toList();
+            String byRule = columns.isEmpty() ? "" : "; or set a limit that names " + String.join(" or ", columns);
+            return Finding.trouble(each.kind(), each.subject(), text, each.remedy() + byRule).withCandidates(columns);
+        }).filter(each -> !isSettledByRule(each)).toList();
+    }
+
+    /** Returns whether a limit names one of the fields in doubt. A field that was converted to °C has the suffix {@code _c}. */
+    private boolean isSettledByRule(Finding doubt) {
+        return !doubt.candidates().isEmpty() && rules().stream()
+                .filter(rule -> rule.condition() instanceof Condition.Limits && catalog.selects(rule.subject(), doubt.subject()))
+                .filter(Rule::namesQuantity).map(rule -> catalog.column(doubt.subject(), rule.quantity()))
+                .anyMatch(column -> doubt.candidates().stream().anyMatch(field -> column.equals(field) || column.equals(field + "_c")));
     }
 
     /** The same on every member of a view, once their reports have spread. Any thread. */
@@ -162,7 +173,8 @@ final class PeerHealth implements AutoCloseable {
         // A report keeps its words for hours, and would hide the remedy that a host without an address has found since.
         members.stream().filter(MemberFindings::reports).filter(member -> now.unreachable() == null || !member.equals(now.self()))
                 .forEach(member -> found.addAll(reports.of(member.id())));
-        // A report may be older than the view, and than a retirement.
+        // A report may be older than a rule, the view or a retirement.
+        found.removeIf(this::isSettledByRule);
         found.removeIf(each -> each.kind().equals(Finding.HOST_MISSING)
                 && (alarms.isRetired(each.subject()) || members.stream().anyMatch(member -> member.id().equals(each.subject()))));
         found.addAll(alarms.groupFindings(SensorFindings.thermometers(sensors)::contains));

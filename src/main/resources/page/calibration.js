@@ -2,7 +2,9 @@
 
 import {act, commit, entry, field, form} from './dialog.js';
 import {$, button, make, refill} from './dom.js';
+import {calibrationTarget} from './fields.js';
 import {polled} from './poll.js';
+import {probeOf} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {now} from './server.js';
 import {state} from './state.js';
@@ -72,9 +74,12 @@ export async function calibrate(sensor) {
   const due = make('input', {name: 'due', type: 'date', value: old?.due ?? ''});
   const certificate = make('input', {name: 'certificate', autocomplete: 'off', value: old?.certificate ?? ''});
   const remove = button('Remove the calibration', () => act('Remove the calibration', 'calibrate', {sensor, undo: true}), {class: 'link'});
+  const whole = sensorOf(sensor), probe = whole.newestId === sensor ? {...whole, ...probeOf(whole, sensor)} : probeOf(whole, sensor);
+  const {effect, warning} = calibrationTarget(whole, probe ?? whole);
   form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
-    about: `From now on, its values are corrected by this offset, in place of an earlier one. Past readings stay. The probe is ${sensor}.`,
-    fields: [field('Offset, °' + unit, offset, 'If the probe alone reads 0.4 too high, give -0.4.'), field('Certificate', certificate),
+    about: `${effect} It applies from now on, in place of an earlier offset. Past readings stay. The probe is ${sensor}.`,
+    fields: [make('p', {class: 'caution'}, warning),
+      field('Offset, °' + unit, offset, 'If the probe alone reads 0.4 too high, give -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],
     // Only what was changed is sent, so that an offset is not rounded by being shown.
     send: () => commit('calibrate', {sensor, ...Object.fromEntries([offset, due, certificate].filter(one => one.value !== one.defaultValue)

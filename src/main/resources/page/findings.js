@@ -2,7 +2,7 @@
 
 import {capital} from './units.js';
 
-/** @typedef {{kind: string, severity: string, subject: string, text: string, remedy: string}} Finding */
+/** @typedef {{kind: string, severity: string, subject: string, text: string, remedy: string, candidates?: string[]}} Finding */
 
 const MOST_ON_WALL = 5;
 /** With these, an alarm reaches nobody. */
@@ -37,7 +37,7 @@ export function causeOf(finding) {
     ?? finding.remedy.replace(/(run|with) peer alarm test/, (_, verb) => `${verb === 'run' ? 'press' : verb} “Send a test” under Alarms`)
       .replace(/run peer person test ([^ ,]+)/, 'ring it under Alarms with “Edit” beside $1');
   return {level: RED.includes(finding.kind) ? 'bad' : 'warn', head: what(finding).replaceAll(' °', '\u00a0°'), kinds: [finding.kind],
-    isUnwatched: UNWATCHED.includes(finding.kind),
+    isUnwatched: UNWATCHED.includes(finding.kind), ...finding.candidates && {sensorInDoubt: finding.subject},
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
 }
 

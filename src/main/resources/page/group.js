@@ -2,10 +2,11 @@
 
 import {isWall} from './access.js';
 import {board} from './alarms.js';
-import {$, make, names, refill, say} from './dom.js';
+import {$, button, make, names, refill, say} from './dom.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from './hosts.js';
 import {keepTargets, others} from './move.js';
+import {chooseField} from './ruleform.js';
 import {now} from './server.js';
 import {titleOf} from './settings.js';
 import {state as view} from './state.js';
@@ -53,16 +54,19 @@ export function showGroup(s, hosts) {
   document.body.dataset.leader = s.view?.leader ?? '';
 }
 
+const settleButtons = id => id && !isWall ? [button('Choose the value to monitor', () => chooseField(id), {class: 'settle'})] : [];
+
 /** Lines with their remedies folded under them. One that is unfolded stays so while its numbers change. */
 function showCauses(list, causes) {
-  refill(list, JSON.stringify(causes.map(({kinds, text}) => [kinds, Boolean(text)])), () => causes.map(({text}) =>
-    make('li', {}, text ? make('details', {}, make('summary'), make('p')) : make('p'))));
+  refill(list, JSON.stringify(causes.map(({kinds, text, sensorInDoubt}) => [kinds, Boolean(text), sensorInDoubt])), () => causes.map(({text, sensorInDoubt}) =>
+    make('li', {}, text ? make('details', {}, make('summary'), make('p')) : make('p'), ...settleButtons(sensorInDoubt))));
   causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, [head, text][n])));
 }
 
-function showHealth({level, key, head, remedy = '', text, notes, maintenance = [], more = [], advice = []}) {
+function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, notes, maintenance = [], more = [], advice = []}) {
   $('health').className = level;
   say($('head'), head);
+  refill($('settle'), sensorInDoubt, () => settleButtons(sensorInDoubt));
   say($('remedy'), remedy);
   say($('text'), text);
   showCauses($('notes'), notes);

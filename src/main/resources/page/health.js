@@ -4,6 +4,7 @@ import {isWall} from './access.js';
 import {board, calmSentence, headline, isLostProbe, lostProbeSentence, maintenanceWindows, placed, quietOnes, quietSentence} from './alarms.js';
 import {maintenanceLines, snoozeFindings} from './defrost.js';
 import {names} from './dom.js';
+import {learnDoubts} from './fields.js';
 import {banner, causeOf} from './findings.js';
 import {heldByAll} from './hosts.js';
 import {limitsOf, probeOf} from './probes.js';
@@ -21,6 +22,7 @@ const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 
 /** Call it after the alarms were asked for. No answer is no reason to show green. */
 export async function refreshFindings() {
   const problem = await attempt(async () => { findings = forBanner((await ask('findings')).findings); }) || board.problem;
+  learnDoubts(findings);
   if (problem) findings = [{kind: 'cannot_judge', severity: 'trouble', text: 'This page cannot say whether your sensors are within their limits: ' + problem, remedy: ''}];
 }
 
@@ -32,7 +34,7 @@ export async function refreshFindings() {
 export function health(s, hosts) {
   const group = sentence(s, hosts), shown = banner(findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
-  const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, text: facts}
+  const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, sensorInDoubt: first.sensorInDoubt, text: facts}
     // People come for their freezers, so the hosts take the second line.
     : group.isCalm ? {...withoutProblems(group), text: facts} : {key: group.head, ...group};
   const clocks = hosts.flatMap(clockNotes); // nobody can unfold them on a wall

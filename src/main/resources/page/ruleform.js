@@ -3,10 +3,11 @@
 import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
+import {alternativesOf, fieldOption, TEMPERATURE} from './fields.js';
 import {wordsOf} from './kinds.js';
 import {cautionFor, cautionForOne, rulesBehind} from './limits.js';
 import {knownLimits, limitsOf} from './probes.js';
-import {everySensor} from './sensors.js';
+import {askSensors, everySensor} from './sensors.js';
 import {ask, attempt, now, Refusal} from './server.js';
 import {charted} from './state.js';
 import {capital, converted, degrees, described, isTemperature, moment, rawValuesOf} from './units.js';
@@ -14,17 +15,20 @@ import {capital, converted, degrees, described, isTemperature, moment, rawValues
 /**
  * @typedef {object} Choices the fields of the form. Limits are in the viewer's unit, and empty if there is none
  * @property {string} sensor a name or a pattern
- * @property {string} quantity
+ * @property {string} quantity empty while the owner has yet to choose among several fields
+ * @property {boolean} [isNamed] whether the rule names even the main temperature, which settles a reading in doubt
  * @property {string} condition 'limits', or the words of the rule
  * @property {string} low
  * @property {string} high
  * @property {string} delay in seconds
  */
 
-const TEMPERATURE = 'temperature_c', DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
+const DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
 /** The name of the list that "Change the limit" has instead of the list of all sensors. */
 const SCOPE = 'scope';
-const NO_LIMIT = 'Type a limit under Below or Above.';
+/** The entry in the list of quantities that stands for all fields among which the owner has to choose. */
+const SEVERAL = '*';
+const NO_LIMIT = 'Type a limit under Below or Above.', NO_FIELD = 'Choose the value to monitor.';
 /** A rule about a state may name no column, as in "Mains off". These are the words for its 0 and 1. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
 
@@ -44,10 +48,11 @@ export function limitText(low, high) {
 }
 
 /** @type {(choices: Choices) => string} empty until a limit is given */
-export function textOf({sensor, quantity, condition, low, high, delay}) {
+export function textOf({sensor, quantity, isNamed, condition, low, high, delay}) {
+  if (!quantity && condition !== 'silent') return '';
   const mark = described(quantity).unit === '°F' && isTemperature(quantity) ? 'F' : '';
   const test = condition === 'limits' ? limitText(low && low + mark, high && high + mark) : condition;
-  const named = condition === 'silent' || quantity === TEMPERATURE ? '' : quantity;
+  const named = condition === 'silent' || quantity === TEMPERATURE && !isNamed ? '' : quantity;
   return test && [quoted(sensor), named, test, Number(delay) && 'for ' + durationOf(Number(delay))].filter(word => word).join(' ');
 }
 
@@ -71,7 +76,21 @@ export function choicesOf(rule) {
   if (rule.kind === 'missing' || rule.has_until || isSilenceOfOneQuantity || rule.during || rule.to) return null;
   if (isMisreadInFahrenheit(rule)) return null;
   return {sensor: rule.name, quantity: rule.quantity ?? TEMPERATURE, condition: rule.kind === 'limit' ? 'limits' : rule.kind,
-    low: fieldOf(rule.quantity, rule.low), high: fieldOf(rule.quantity, rule.high), delay: String(rule.for_seconds)};
+    isNamed: rule.names_quantity, ...limitChoices(rule, rule.quantity)};
+}
+
+/** @type {(rule: Rule, quantity: string) => {low: string, high: string, delay: string}} */
+const limitChoices = (rule, quantity) =>
+  ({low: fieldOf(quantity, rule.low), high: fieldOf(quantity, rule.high), delay: String(rule.for_seconds)});
+
+/** @type {(quantity: string) => string} the peer takes a temperature without a unit for °C */
+const unitOf = quantity => described(quantity).unit || (described(quantity).temperature ? '°C' : '');
+
+/** @type {(columns: string[], several: string[]) => string[][]} */
+function quantityOptions(columns, several) {
+  const others = [...new Set(columns)].filter(name => !several.includes(name)).map(name => [name, described(name).label]);
+  const label = several.some(name => described(name).temperature) ? 'Temperatures' : described(several[0]).label;
+  return several.length ? [[SEVERAL, label], ...others] : others;
 }
 
 /** @type {(list: HTMLSelectElement, options: string[][], chosen: string) => void} */
@@ -102,14 +121,18 @@ function choiceFields(all, first, sensor, onChoice) {
   const limits = make('div', {class: 'row'}, field('', low), field('', high)), chosen = () => all.find(one => one.name === sensor.value);
   /** @type {() => Map<string, number>} */
   const values = () => new Map(chosen() ? rawValuesOf(chosen()).map(([name, value]) => [name, value]) : []);
+  const question = make('fieldset', {class: 'fields'});
+  const column = () => quantity.value === SEVERAL ? question.querySelector(':checked')?.value ?? '' : quantity.value;
+  let unit = '', isAnswered = false;
 
   function write() {
-    const {unit} = described(quantity.value);
+    unit = unitOf(column() || TEMPERATURE);
     say(low.previousSibling, 'Below' + (unit && ', ' + unit));
     say(high.previousSibling, 'Above' + (unit && ', ' + unit));
     limits.hidden = condition.value !== 'limits';
-    onChoice({sensor: sensor.value, quantity: quantity.value, condition: condition.value, low: low.value, high: high.value,
-      delay: delay.value});
+    question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
+    onChoice({sensor: sensor.value, quantity: column(), isNamed: first.isNamed || isAnswered, condition: condition.value,
+      low: low.value, high: high.value, delay: delay.value});
   }
   function fillConditions() {
     fill(condition, ...conditionsFor(quantity.value, wordsOf(chosen()?.id, quantity.value, values().get(quantity.value)), first));
@@ -117,9 +140,20 @@ function choiceFields(all, first, sensor, onChoice) {
   }
   function fillQuantities() {
     const own = (sensor.name === SCOPE || sensor.value === first.sensor) && first.quantity ? [first.quantity] : [];
-    fill(quantity, [...new Set([...values().keys(), ...own])].map(name => [name, described(name).label]), first.quantity);
+    const several = alternativesOf(chosen());
+    isAnswered = false;
+    question.replaceChildren(make('legend', {}, 'Which value should be monitored?'),
+      make('small', {}, 'Compare with the device’s display.'),
+      ...several.map(name => fieldOption(chosen(), name, own.includes(name))));
+    fill(quantity, quantityOptions([...values().keys(), ...own], several), first.quantity);
     fillConditions();
   }
+  question.addEventListener('click', (/** @type {Event} */ {target}) => {
+    if (!(target instanceof HTMLInputElement)) return;
+    if (unitOf(column()) !== unit) low.value = high.value = ''; // The same numbers would be another limit in this field's unit.
+    isAnswered = true;
+    write();
+  });
   fill(delay, [...new Set([...DELAYS, Number(first.delay)])].sort((a, b) => a - b)
     .map(seconds => [String(seconds), seconds ? 'after ' + delayText(seconds) : 'at once']), first.delay);
   sensor.addEventListener('change', fillQuantities);
@@ -127,7 +161,7 @@ function choiceFields(all, first, sensor, onChoice) {
   [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
   fillQuantities();
   return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
-    make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), limits];
+    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), limits];
 }
 
 /** @type {(seconds: number) => string} exact, unlike `length` */
@@ -181,9 +215,14 @@ function ruleFields(all, first, edited, scope) {
     scope?.addEventListener('change', () => warn(scope.value, edited.quantity));
   }
   text.value = edited?.editable ?? text.value;
-  text.addEventListener('input', () => say(tried, ''));
+  const answers = () => [...text.form.querySelectorAll('[name=field]')];
+  text.addEventListener('input', () => {
+    say(tried, '');
+    answers().forEach(answer => { answer.required = false; }); // A typed rule says by itself what it monitors.
+  });
   const asText = field('The rule', text, `Such as: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
-  const trial = () => text.value ? tryRule(text.value, tried) : say(tried, NO_LIMIT);
+  const missing = () => answers().some(answer => answer.matches(':invalid')) ? NO_FIELD : NO_LIMIT;
+  const trial = () => text.value ? tryRule(text.value, tried) : say(tried, missing());
   const folded = make('details', {}, make('summary', {}, 'As text: for several sensors, certain hours or people'));
   if (first) folded.append(asText);
   return [scope?.length > 1 ? field('Change it for', scope) : null, caution, ...choices, first ? folded : asText,
@@ -196,14 +235,38 @@ function given({rule}) {
   return rule;
 }
 
-/** @param {string} id the sensor that is chosen at first */
-export async function addRule(id = charted()[0]) {
+/** @type {(id: string | undefined) => Promise<Sensor[]>} all visible sensors, and that one even if it is hidden */
+async function sensorsWith(id) {
   /** @type {Sensor[]} */
   const all = await everySensor();
-  const sensor = (all.find(one => one.id === id) ?? all[0])?.name ?? '', unit = degrees();
-  form({title: 'Add a rule', about: '', action: 'Add',
-    fields: ruleFields(all, {sensor, quantity: '', condition: 'limits', low: '', high: '', delay: '600'}),
+  if (!id || all.some(one => one.ids.includes(id))) return all;
+  return [...all, ...await askSensors({limit: 1, first: [id], hidden: ''}).then(answer => answer.sensors, () => all)];
+}
+
+/**
+ * @param {string} id the sensor that is chosen at first
+ * @param {Rule} [template] gives the limits of the main temperature, and the delay
+ */
+export async function addRule(id = charted()[0], template, about = '') {
+  const all = await sensorsWith(id), sensor = (all.find(one => one.ids.includes(id)) ?? all[0])?.name ?? '', unit = degrees();
+  const limits = template ? limitChoices(template, TEMPERATURE) : {low: '', high: '', delay: '600'};
+  form({title: 'Add a rule', about, action: 'Add', fields: ruleFields(all, {sensor, quantity: '', condition: 'limits', ...limits}),
     send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: given(values), unit})});
+}
+
+/** @param {string} id a sensor whose reading is in doubt. Its own limit moves to the chosen field, but a pattern rule stays as it is */
+export async function chooseField(id) {
+  const all = await sensorsWith(id), sensor = all.find(one => one.ids.includes(id)), unit = degrees();
+  if (!sensor) return;
+  const rules = rulesBehind(board.rules, limitsOf(sensor)).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
+  if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !alternativesOf(sensor).length) {
+    const kept = `These limits stay on the main temperature until you edit them under Alarms: ${names(rules.map(one => one.editable))}.`;
+    await addRule(id, rule, rule ? kept : '');
+    return;
+  }
+  form({title: 'Choose the value of ' + sensor.name, about: 'Its limit will apply to the value that you choose.', action: 'Save',
+    fields: ruleFields(all, {...choicesOf(rule), quantity: ''}, rule, scopeList(rule, sensor)),
+    send: (/** @type {{rule: string}} */ values) => commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
 }
 
 /** @param {Rule} rule */

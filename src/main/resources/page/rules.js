@@ -3,6 +3,7 @@
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, refill, say} from './dom.js';
+import {alternativesOf, fieldLabel, TEMPERATURE} from './fields.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
 import {nameOf, sensorOf} from './sensors.js';
@@ -64,11 +65,17 @@ function ruleRow(rule) {
     make('td', {}, delay), make('td', {}, button('Edit', () => editRule(rule), {'aria-label': 'Edit the rule ' + rule.rule})));
 }
 
+function useSuggestion(sensor, suggestion) {
+  if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit: 'C'});
+  const origin = sensor.temperature_c === null ? 'all its temperatures' : fieldLabel(sensor, TEMPERATURE);
+  return addRule(sensor.id, suggestion, `This limit fits the history of ${origin}. Check it if you choose another value.`);
+}
+
 export const suggestRule = id => inform('A limit for ' + nameOf(id), async () => {
   const {suggestions} = await ask('alarms/suggest', {sensor: id, unit: degrees()});
   const hasLimit = sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
-  return [make('p', {class: 'caution'}, hasLimit ? 'It has a limit already, which still rings if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}) => rule
-    ? entry(words, text, button('Use this', () => act('Set the limit', 'alarms/add', {rule, unit: 'C'}), {class: 'main'})) : entry(text))),
+  return [make('p', {class: 'caution'}, hasLimit ? 'It has a limit already, which still rings if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}, i) => rule
+    ? entry(words, text, button('Use this', () => useSuggestion(sensorOf(id), suggestions[i]), {class: 'main'})) : entry(text))),
   button('Type my own limit', () => addRule(id))];
 });
 

@@ -5,6 +5,7 @@ import {calibrationOf} from './calibration.js';
 import {showMenu} from './care.js';
 import {showSnooze} from './defrost.js';
 import {$, button, make, refill, say} from './dom.js';
+import {monitoringFacts} from './fields.js';
 import {isPair} from './probes.js';
 import {changeLimit} from './ruleform.js';
 import {suggestRule} from './rules.js';
@@ -27,7 +28,7 @@ export function factsOf({sensor, allLimits}, receivers) {
   const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
   const ifSilent = silence ? 'it rings after ' + length(silence) : 'nothing rings';
   /** @type {[string, string][]} */
-  const rules = [['Limits', allLimits.join('; ') || 'none'], ['If it falls silent', ifSilent]];
+  const rules = [['Limits', allLimits.join('; ') || 'none'], ...monitoringFacts(sensor), ['If it falls silent', ifSilent]];
   if (isPair(sensor)) {
     const probes = sensor.probes.map(probe => probeFact(probe, receivers !== ''));
     return receivers ? [...rules, ['Host', receivers], ...probes] : [...rules, ...probes];
@@ -58,9 +59,11 @@ export function showSensor(one, note, receivers) {
   say($('sensor-value'), shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
   say($('sensor-state'), [one?.status, one?.age, one?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
   showSnooze($('sensor-snooze'), one?.sensor);
-  refill($('sensor-facts'), JSON.stringify([facts, state.sensor]),
+  refill($('sensor-facts'), JSON.stringify([facts.map(([title]) => title), facts[0], state.sensor]),
     () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
       make('dd', {}, text, ...i ? [] : [' ', limitButton(one)]))));
+  // Values change with each reading, which must not take the focus from the button.
+  facts.forEach(([, text], i) => say($('sensor-facts').children[i].lastChild.firstChild, text));
 }
 
 export const listen = () => $('sensor-menu').addEventListener('click', () => showMenu(state.sensor));

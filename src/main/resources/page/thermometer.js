@@ -2,8 +2,9 @@
 
 import {act, done, field, form, select} from './dialog.js';
 import {button, make, say} from './dom.js';
-import {limitText, quoted} from './ruleform.js';
-import {allSensors} from './sensors.js';
+import {alternativesOf} from './fields.js';
+import {addRule, limitText, quoted} from './ruleform.js';
+import {allSensors, sensorOf} from './sensors.js';
 import {tell} from './server.js';
 import {degrees} from './units.js';
 
@@ -43,13 +44,17 @@ function adopt(id, model) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const number = (/** @type {string} */ name) => make('input', {name, type: 'number', step: 'any'});
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
+  const hasChoice = alternativesOf(sensorOf(id)).length > 0; // The rule's dialog then follows, and asks which temperature is meant.
+  const limit = [make('div', {class: 'row'}, field(`Alarm below, °${unit}`, number('low')), field(`Alarm above, °${unit}`, number('high'))),
+    field('Ring', select('delay', DELAYS, '20m'), 'With a limit, it also rings when the thermometer falls silent.')];
   form({title: 'Your ' + model, about: 'Give it a name and a limit, and it rings when it is past that.', action: 'Save',
     fields: [field('Name', text({name: 'name', required: true}), 'Such as Freezer 1. Under the name of another sensor, both become one.'),
       field('Place (optional)', text({name: 'place', list: 'places'})),
-      make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))),
-      make('div', {class: 'row'}, field(`Alarm below, °${unit}`, number('low')), field(`Alarm above, °${unit}`, number('high'))),
-      field('Ring', select('delay', DELAYS, '20m'), 'With a limit, it also rings when the thermometer falls silent.')],
-    send: (/** @type {Record<string, string>} */ values) => save(id, values, unit)});
+      make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))), ...hasChoice ? [] : limit],
+    async send(/** @type {Record<string, string>} */ values) {
+      await save(id, values, unit);
+      if (hasChoice) await addRule(id);
+    }});
 }
 
 /** @type {(id: string, values: Record<string, string>, unit: string) => Promise<void>} after a refusal, all of it can be sent again */

@@ -151,6 +151,22 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         };
     }
 
+    /** Returns false for an extra column such as {@code temperature}, because that word means the main column in a rule. */
+    @Internal
+    public static boolean canName(String column) {
+        return !RuleParser.COLUMNS.containsKey(column);
+    }
+
+    /** Returns false if the rule is about the temperature only because that is the default. */
+    @Internal
+    public boolean namesQuantity() {
+        try {
+            return !quantity.equals(TEMPERATURE) || new RuleWords(text).after(subject.text()).matches("(?i)\\W?temperature.*");
+        } catch (RuleException e) {
+            return false; // No parser has made this rule.
+        }
+    }
+
     /** Whether both say the same, however they are spelled. */
     public boolean means(Rule other) {
         return subject.text().equals(other.subject.text())

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 
@@ -22,11 +23,9 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         TemperatureScale scale = seen == null ? watcher.scale() : seen;
         String words = Sentences.describe(rule, rule.isAboutHosts() ? rule.subject().text() : names().name(rule.subject().text()), scale);
         List<Rule> all = new ArrayList<>(book.ruleList());
-        if (all.stream().anyMatch(rule::means) || all.stream().map(this::shown).anyMatch(rule::means)) {
-            if (old != null && !old.means(rule) && !shown(old).means(rule)) {
-                throw new RuleException("the group has the rule '" + rule.text() + "' already: remove the other one instead");
-            }
-            return new AlarmDesk.Accepted(List.of(), words + "\nThe group has this rule already.");
+        Rule same = sameAs(rule);
+        if (same != null) {
+            return duplicate(old, rule, same, words);
         }
         if (old != null && old.subject().text().equals(rule.subject().text())) {
             rule = rule.withBearer(old.subject().bearer()); // its sensor may have been renamed
@@ -42,6 +41,30 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         checkChannels(rule);
         return new AlarmDesk.Accepted(edits(old, rule, bearer),
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
+    }
+
+    private AlarmDesk.Accepted duplicate(Rule old, Rule rule, Rule same, String words) throws RuleException {
+        if (old != null && !old.means(rule) && !shown(old).means(rule)) {
+            throw new RuleException("the group has the rule '" + rule.text() + "' already: remove the other one instead");
+        }
+        boolean addsField = rule.namesQuantity() && !same.namesQuantity();
+        if (!addsField || (old == null && !hasSeveralTemperatures(same))) {
+            return new AlarmDesk.Accepted(List.of(), words + "\nThe group has this rule already.");
+        }
+        // Naming the field settles a reading in doubt, so the new spelling replaces the old one.
+        return new AlarmDesk.Accepted(edits(same, rule, same.subject().bearer()),
+                words + "\nThe group has this rule already. It now names its field.");
+    }
+
+    /** Returns the group's rule that means the same, as it was written or as the list shows it; null if there is none. */
+    private Rule sameAs(Rule rule) {
+        return book.ruleList().stream().filter(each -> rule.means(each) || rule.means(shown(each))).findFirst().orElse(null);
+    }
+
+    private boolean hasSeveralTemperatures(Rule rule) {
+        List<String> ids = watcher.lookback.sensors().stream().filter(id -> names().selects(rule.subject(), id)).toList();
+        return ids.stream().anyMatch(id -> watcher.lookback.columns(id, Lookback.depth(ids.size()), now).stream()
+                .anyMatch(column -> ColumnMeaning.of(column).isTemperature() && !names().column(id, column).equals(Rule.TEMPERATURE)));
     }
 
     /** @param old null if the rule replaces none */

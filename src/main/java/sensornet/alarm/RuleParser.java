@@ -41,7 +41,7 @@ public final class RuleParser {
             "off", "on");
     private static final String CONDITION_FORMS = "above N, below N, outside N..M, open, unchanged or silent";
     private static final List<String> CLAUSES = List.of("for", "until", "during", "to");
-    private static final Map<String, String> COLUMNS = Map.of("temperature", Rule.TEMPERATURE, "humidity", "humidity_pct",
+    static final Map<String, String> COLUMNS = Map.of("temperature", Rule.TEMPERATURE, "humidity", "humidity_pct",
             "pressure", "pressure_hpa");
     private static final Pattern NUMBER = Pattern.compile(
             "([-+]?(?:\\d{1,15}(?:[.,]\\d{1,15})?|\\.\\d{1,15})(?:[eE][-+]?\\d{1,2})?)\u00b0?([^\\d.,].*|)");

@@ -75,15 +75,20 @@ final class AlarmJson {
                 .member("kind", rule.kind().word()).member("limit_text", Sentences.limit(rule, scale))
                 .member("editable", editable(rule.textFor(listed.name()), scale))
                 .member(rule.isAboutHosts() ? "host" : "sensor", rule.subject().text()).member("quantity", orNull(rule.quantity()));
-        if (rule.condition() instanceof Condition.Limits limits) {
-            json.member("low", finite(limits.low())).member("high", finite(limits.high())).member("has_until", limits.hasUntil());
-        }
-        json.member("for_seconds", rule.forMs() / 1000.0).member("during", rule.during() == null ? null : rule.during().toString())
+        condition(json, rule).member("during", rule.during() == null ? null : rule.during().toString())
                 .member("to", rule.channel()).member("by", listed.author()).member("added", time(listed.added()));
         if (!rule.isAboutHosts()) {
             json.member("sensor_count", listed.sensors()).member("name", listed.name());
         }
         json.endObject();
+    }
+
+    private static JsonWriter condition(JsonWriter json, Rule rule) {
+        if (rule.condition() instanceof Condition.Limits limits) {
+            json.member("low", finite(limits.low())).member("high", finite(limits.high())).member("has_until", limits.hasUntil())
+                    .member("names_quantity", rule.namesQuantity());
+        }
+        return json.member("for_seconds", rule.forMs() / 1000.0);
     }
 
     /** Its text so that it means the same when it is sent back from a page in that scale. */
@@ -97,16 +102,20 @@ final class AlarmJson {
 
     static String suggestions(List<RuleSuggestion> all, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().name("suggestions").beginArray();
-        all.forEach(one -> json.beginObject().member("sensor", one.sensor()).member("name", one.name()).member("rule", one.rule())
-                .member("rule_text", one.rule() == null ? null : inWords(one, scale)).member("text", one.text()).endObject());
+        all.forEach(one -> suggestion(json.beginObject(), one, scale).member("text", one.text()).endObject());
         return json.endArray().endObject().toString();
     }
 
-    private static String inWords(RuleSuggestion suggestion, TemperatureScale scale) {
+    private static JsonWriter suggestion(JsonWriter json, RuleSuggestion one, TemperatureScale scale) {
+        json.member("sensor", one.sensor()).member("name", one.name()).member("rule", one.rule());
+        if (one.rule() == null) {
+            return json.member("rule_text", (String) null);
+        }
         try {
-            return Sentences.describe(RuleParser.parse(suggestion.rule(), TemperatureScale.C), suggestion.name(), scale);
+            Rule rule = RuleParser.parse(one.rule(), TemperatureScale.C);
+            return condition(json.member("rule_text", Sentences.describe(rule, one.name(), scale)), rule);
         } catch (RuleException e) {
-            return suggestion.rule(); // adding it will be refused, and say why
+            return json.member("rule_text", one.rule()); // adding it will be refused, and say why
         }
     }
 

@@ -8,6 +8,9 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import sensornet.alarm.AlarmRecords;
+import sensornet.alarm.Condition;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.catalog.Derived;
@@ -15,6 +18,7 @@ import sensornet.catalog.LiveCatalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
 import sensornet.internal.choice.GroupSetting;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.json.JsonWriter;
@@ -58,7 +62,7 @@ final class CalibrationRoutes {
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
         if (change.isEmpty() || (before.isRemoved() && after.isRemoved())) {
-            return sensor + ": " + before.text(scale());
+            return sensor + ": " + before.text(scale()) + warning(before);
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;
         after = hasNewOffset ? after.on(column(before, sensor)) : after;
@@ -72,10 +76,36 @@ final class CalibrationRoutes {
         String summary = sensor + (after.isRemoved() ? " is no longer calibrated" : " is calibrated: " + after.text(scale()));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), List.of(after.edit(summary))));
         if (!hasNewOffset) {
-            return summary;
+            return summary + warning(after);
         }
         return summary + ". New temperatures get this offset, in place of any earlier one"
-                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are";
+                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are"
+                + "\nThe offset corrects " + corrected(after) + "." + warning(after);
+    }
+
+    private String corrected(Calibration calibration) {
+        return calibration.column() + catalog.get().titles(List.of(calibration.id())).values().stream()
+                .filter(title -> title.column().equals(calibration.column())).findAny()
+                .map(title -> " (device field " + title.name() + ")").orElse("");
+    }
+
+    /** Returns a line if the sensor's limits are all on other temperatures than the one that the offset corrects. */
+    private String warning(Calibration calibration) {
+        List<String> monitored = AlarmRecords.rules(logbook).stream()
+                .filter(rule -> rule.condition() instanceof Condition.Limits && catalog.selects(rule.subject(), calibration.id()))
+                .map(rule -> catalog.column(calibration.id(), rule.quantity())).filter(CalibrationRoutes::mayBeProbe).distinct().toList();
+        boolean isMonitored = monitored.contains(Derived.TEMPERATURE) || monitored.contains(calibration.column());
+        if (calibration.offset().isEmpty() || monitored.isEmpty() || isMonitored) {
+            return "";
+        }
+        return "\nWarning: the offset does not correct the monitored value, " + String.join(" and ", monitored)
+                + ". To calibrate that, give its source the option map=FIELD:temperature_c, and set the limit on temperature_c.";
+    }
+
+    private static boolean mayBeProbe(String column) {
+        ColumnMeaning meaning = ColumnMeaning.of(column);
+        return (meaning.isTemperature() || meaning.isCelsius())
+                && Stream.of(Derived.values()).map(Derived::quantity).noneMatch(column::equals);
     }
 
     /** The one that a rule on its temperature watches. An offset that corrects nothing must not stand beside a certificate. */

@@ -12,6 +12,7 @@ import sensornet.catalog.Catalog;
 import sensornet.catalog.Derived;
 import sensornet.csvfile.SensorFile;
 import sensornet.export.RowFormat;
+import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.SensorOrigins;
 import sensornet.json.JsonWriter;
 import sensornet.model.Identity;
@@ -192,6 +193,7 @@ public final class StatusJson {
             origins.flatMap(known -> known.host(l.id())).ifPresent(host -> json.member("host", host));
             origins.flatMap(known -> known.probe(l.id())).ifPresent(probe -> json.member("probe", probe));
             origins.flatMap(known -> known.model(l.id())).ifPresent(model -> json.member("model", model));
+            sources(json.name("sources"), catalog.titles(l.id()));
             derived(json.name("derived"), l);
             more.accept(l);
             json.endObject();
@@ -236,6 +238,15 @@ public final class StatusJson {
                 json.member(name, number(value));
             }
         });
+        json.endObject();
+    }
+
+    private static void sources(JsonWriter json, List<ChosenTitle> titles) {
+        json.beginObject();
+        for (ChosenTitle title : titles) {
+            strings(json.name(title.column()).beginObject().member("field", title.name()), "rivals", title.rivals());
+            json.endObject();
+        }
         json.endObject();
     }
 

@@ -72,9 +72,17 @@ public record FindingList(List<Finding> all) {
 
     public String json() {
         JsonWriter json = new JsonWriter().beginObject().member("well", isWell()).name("findings").beginArray();
-        all.forEach(finding -> json.beginObject().member("kind", finding.kind()).member("severity", finding.severity().word())
-                .member("subject", finding.subject()).member("text", finding.text()).member("remedy", finding.remedy())
-                .member("maintenance", !finding.maintenance().isEmpty()).endObject());
+        for (Finding finding : all) {
+            json.beginObject().member("kind", finding.kind()).member("severity", finding.severity().word())
+                    .member("subject", finding.subject()).member("text", finding.text()).member("remedy", finding.remedy())
+                    .member("maintenance", !finding.maintenance().isEmpty());
+            if (!finding.candidates().isEmpty()) {
+                json.name("candidates").beginArray();
+                finding.candidates().forEach(json::value);
+                json.endArray();
+            }
+            json.endObject();
+        }
         return json.endArray().endObject().toString();
     }
 }

@@ -44,7 +44,8 @@ public final class HostReports {
     public List<Finding> of(String host) {
         return logbook.get(KIND, host).stream().flatMap(event -> event.fields().values().stream()).map(field -> field.split("\n", -1))
                 .filter(parts -> parts.length >= PARTS)
-                .map(parts -> new Finding(parts[0], Finding.Severity.of(parts[1]), parts[2], parts[3], parts[4])).toList();
+                .map(parts -> new Finding(parts[0], Finding.Severity.of(parts[1]), parts[2], parts[3], parts[4])
+                        .withCandidates(parts.length > PARTS ? List.of(parts[PARTS].split(" ")) : List.of())).toList();
     }
 
     /**
@@ -82,7 +83,8 @@ public final class HostReports {
         int room = ROOM_BYTES;
         for (Finding whole : new FindingList(found).all()) {
             Finding finding = new Finding(whole.kind(), whole.severity(), MessageText.line(whole.subject(), MAX_PART),
-                    MessageText.line(whole.text(), MAX_PART), MessageText.line(whole.remedy(), MAX_REMEDY));
+                    MessageText.line(whole.text(), MAX_PART), MessageText.line(whole.remedy(), MAX_REMEDY))
+                    .withCandidates(whole.candidates());
             room -= field(finding).getBytes(StandardCharsets.UTF_8).length;
             if (room < 0 || kept.size() == Edit.MAX_FIELDS - 1 || finding.kind().equals(MORE)) {
                 kept.add(new Finding(MORE, finding.severity(), host, host + " has more findings than it can report",
@@ -101,6 +103,7 @@ public final class HostReports {
     }
 
     private static String field(Finding finding) {
-        return String.join("\n", finding.kind(), finding.severity().word(), finding.subject(), finding.text(), finding.remedy());
+        return String.join("\n", finding.kind(), finding.severity().word(), finding.subject(), finding.text(), finding.remedy())
+                + (finding.candidates().isEmpty() ? "" : "\n" + String.join(" ", finding.candidates())); // Older releases skip this part.
     }
 }

@@ -29,6 +29,9 @@ public final class MeaningJson {
         if (meaning.isCelsius()) {
             json.member("fahrenheit_offset", Math.round(meaning.shown(0, TemperatureScale.F)));
         }
+        if (meaning.isTemperature()) {
+            json.member("temperature", true);
+        }
         if (meaning.isBattery()) {
             json.member("battery", true);
         }

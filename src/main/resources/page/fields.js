@@ -1,0 +1,84 @@
+// A device may send several temperatures, such as those of a probe and of its housing. Only the owner can tell which one matters.
+
+import {make, names} from './dom.js';
+import {limitsOf} from './probes.js';
+import {amount, converted, described, isDerived, rawValuesOf} from './units.js';
+
+export const TEMPERATURE = 'temperature_c';
+/** In a rule these words mean the main columns, so no rule can name an extra field that is called so. */
+const RESERVED = ['temperature', 'humidity', 'pressure'];
+
+/** @type {{subject: string, candidates?: string[]}[]} */
+let doubts = [];
+
+/** @param {typeof doubts} findings */
+export const learnDoubts = findings => { doubts = findings.filter(finding => finding.candidates?.length); };
+
+/** @type {(probe: Probe) => string[]} */
+const columnsOf = probe => rawValuesOf(probe).map(([name]) => name);
+
+/** @type {(probe: Probe) => string[]} */
+const temperaturesOf = probe => columnsOf(probe).filter(name => described(name).temperature);
+
+/** @type {(sensor: Sensor | undefined) => string[]} the columns among which the owner has to choose; empty if there is no choice */
+export function alternativesOf(sensor) {
+  if (!sensor) return [];
+  const temperatures = temperaturesOf(sensor), several = temperatures.length > 1 ? temperatures : [];
+  const inDoubt = doubts.filter(doubt => sensor.ids.includes(doubt.subject)).flatMap(doubt => doubt.candidates)
+    .flatMap(name => [name, name + '_c']); // A field that was converted to °C is stored with that suffix.
+  return columnsOf(sensor).filter(name => several.includes(name) || inDoubt.includes(name));
+}
+
+/** @type {(probe: Probe, column: string) => string} its label, with the device's field if the group knows that */
+export function fieldLabel(probe, column) {
+  const {label} = described(column), source = probe.sources?.[column]?.field ?? column;
+  if (source !== column) return `${label} (device field ${source})`;
+  return column !== TEMPERATURE && label === described(TEMPERATURE).label ? `${label} (extra field ${column})` : label;
+}
+
+/** @type {(probe: Probe, column: string) => string} */
+function currentValue(probe, column) {
+  const value = rawValuesOf(probe).find(([name]) => name === column)?.[1];
+  if (value === undefined) return 'no current value';
+  const isBare = described(column).temperature && !described(column).unit; // Rules take such a temperature for °C.
+  return amount(converted(column, value), column) + (isBare ? '\u00a0°C' : '');
+}
+
+/** @type {(probe: Probe, quantity: string) => string} a rule may name a main column by the device's field */
+const columnOf = ({sources = {}}, quantity) => Object.keys(sources).find(column => sources[column].field === quantity) ?? quantity;
+
+/** @type {(sensor: Sensor) => string[]} */
+const monitoredColumns = sensor => [...new Set(limitsOf(sensor).map(limit => columnOf(sensor, limit.quantity)))];
+
+/** @type {(probe: Probe, columns: string[]) => string} */
+const withValues = (probe, columns) => columns.map(column => `${fieldLabel(probe, column)}: ${currentValue(probe, column)}`).join('; ');
+
+/** @type {(sensor: Sensor) => [string, string][]} the lines for the sensor's view. A plain thermometer needs none beside its limits */
+export function monitoringFacts(sensor) {
+  const notable = new Set([...alternativesOf(sensor), ...Object.keys(sensor.sources ?? {})]), monitored = monitoredColumns(sensor);
+  /** @type {[string, string][]} */
+  const facts = [['Monitored', withValues(sensor, monitored)],
+    ['Not monitored', withValues(sensor, [...notable].filter(column => !monitored.includes(column)))]];
+  return facts.filter(([, text]) => notable.size && text);
+}
+
+/** @type {(sensor: Sensor, probe: Probe) => {effect: string, warning: string}} what an offset for that probe corrects */
+export function calibrationTarget(sensor, probe) {
+  const all = temperaturesOf(probe), column = all.length === 1 ? all[0] : TEMPERATURE;
+  const monitored = monitoredColumns(sensor).filter(name => columnsOf(probe).includes(name) && !isDerived(probe, name))
+    .filter(name => described(name).temperature || described(name).fahrenheit_offset);
+  const isElsewhere = monitored.length > 0 && !monitored.includes(column);
+  return {effect: `The offset corrects ${withValues(probe, [column])}.`,
+    warning: isElsewhere ? `The offset does not correct the monitored value (${withValues(probe, monitored)}).` : ''};
+}
+
+/** @type {(sensor: Sensor, column: string, isChosen: boolean) => HTMLElement} one answer to the question which value to monitor */
+export function fieldOption(sensor, column, isChosen) {
+  const rivals = (sensor.sources?.[column]?.rivals ?? []).map(name => described(name).label);
+  const disabled = RESERVED.includes(column);
+  return make('label', {class: 'check'},
+    make('input', {type: 'radio', name: 'field', value: column, required: true, checked: isChosen, disabled}),
+    make('span', {}, fieldLabel(sensor, column), rivals.length ? ', together with ' + names(rivals) : '',
+      disabled ? ', only with the option map' : ''),
+    make('b', {}, currentValue(sensor, column)));
+}

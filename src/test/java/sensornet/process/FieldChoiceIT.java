@@ -1,0 +1,156 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.FullTier;
+
+/** The owner chooses which of a device's temperatures is monitored, on another host than the one that reads the device. */
+@FullTier
+class FieldChoiceIT {
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private Browser browser;
+    private DevicePort reader;
+    private PeerProcess host;
+
+    @BeforeEach
+    void start() throws IOException {
+        reader = DevicePort.start(peers, "a", peers.dir().resolve("reader"), PeerProcess.Launch.PLAIN, peers.broadcastPort(),
+                "--notify", "phone=run:true");
+        host = peers.start("b", "--keep-data", "--notify", "phone=run:true");
+        Peers.awaitOneGroup(List.of(reader.peer(), host));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @Test
+    void aSuggestedLimitAsksForTheFieldAndCalibrationWarns() throws IOException {
+        Instant now = Instant.now();
+        host.feed(IntStream.rangeClosed(-72, 0).mapToObj(hour -> "{\"sensor_id\":\"box\",\"time\":\"" + now.plusSeconds(3600L * hour)
+                + "\",\"room_temp\":21.5,\"temperature_2_c\":4.5}").toList());
+        Peers.awaitSameRows(73, List.of(host));
+        openDashboard();
+        browser.press("[data-sensor=box]", "Set a limit");
+        browser.press("dialog", "Use this");
+        browser.awaitText("dialog .fields", "device field room_temp.21.5 °CTemperature 24.5 °C$");
+        assertEquals("27", browser.evaluate("document.querySelector('dialog [name=high]').value"));
+        choose("temperature_2_c");
+        browser.fill("low", "2");
+        browser.fill("high", "8");
+        browser.press("dialog", "Add");
+        browser.awaitText("#rules", "temperature 2");
+
+        browser.tap("[data-sensor=box] .name");
+        browser.awaitText("#sensor-facts", "MonitoredTemperature 2: 4.5 °CNot monitoredTemperature .device field room_temp.: 21.5 °C");
+        browser.press("#sensor-facts", "Change the limit");
+        browser.await("its field is chosen", "document.querySelector('dialog[open] .fields :checked')?.value === 'temperature_2_c'");
+        browser.press("dialog", "Cancel");
+        browser.tap("#sensor-menu");
+        browser.press("dialog", "Calibrate");
+        browser.awaitText("dialog", "corrects Temperature .device field room_temp.*not correct the monitored value .Temperature 2: 4.5");
+        assertEquals(List.of(), browser.errors());
+
+        String response = run("calibrate", "box", "--offset", "1");
+        assertTrue(response.contains("corrects temperature_c (device field room_temp)"), response);
+        assertTrue(response.contains("Warning: the offset does not correct the monitored value, temperature_2_c"), response);
+        run("alarm", "add", "box room_temp above 30");
+        assertFalse(run("calibrate", "box", "--offset", "2").contains("Warning"));
+    }
+
+    @Test
+    void theBannerOpensTheDialogAndEitherAnswerSettlesTheDoubt() throws IOException {
+        sendThermostat("barn");
+        sendThermostat("hall");
+        sendThermostat("shed");
+        List.of("barn below 1", "hall below 1", "sh* below 4").forEach(rule -> run("alarm", "add", rule));
+        openDashboard();
+        answer("barn", "temperature_c", "Save");
+        answer("hall", "current_temperature", "Save");
+        answer("shed", "current_temperature", "Add");
+        browser.awaitText("#head", "^Alarm: shed");
+        String rules = run("alarm", "list");
+        assertTrue(rules.matches("(?s).*1 +barn temperature_c below 1.*2 +hall current_temperature below 1.*3 +sh\\* below 4.*"), rules);
+        assertFalse(isInDoubt("shed"));
+        assertEquals(List.of(), browser.errors());
+    }
+
+    @Test
+    void aLimitInFahrenheitIsNotCarriedOverToAFieldInCelsius() throws IOException {
+        sendThermostat("hall");
+        run("alarm", "add", "hall above 30");
+        openDashboard();
+        browser.awaitText("#head", "^hall may show wrong values");
+        browser.evaluate("document.querySelector('[data-degrees=f]').click()");
+        browser.awaitText("[data-sensor=hall] .limits", "86 °F");
+        browser.press("#settle", "Choose");
+        browser.awaitText("dialog", "Above, °F");
+        choose("current_temperature");
+        browser.press("dialog", "Save");
+        browser.awaitText("dialog", "Above, °C.*Type a limit");
+    }
+
+    @Test
+    void onlyALimitThatNamesACandidateSettlesADoubtAndNeverOneAboutAUnit() {
+        reader.post("/in/yard", "{\"temp_ws2902f\":70}");
+        sendThermostat("hall");
+        List.of("yard temp_ws2902f above 90", "hall below 1", "hall humidity above 90", "hall current_temperature silent")
+                .forEach(rule -> run("alarm", "add", rule));
+        assertTrue(isInDoubt("yard") && isInDoubt("hall"));
+        run("alarm", "add", "hall temperature below 1");
+        assertFalse(isInDoubt("hall"));
+        run("alarm", "remove", "hall below 1");
+        Await.until("the doubt returns without the rule", () -> isInDoubt("hall"));
+    }
+
+    /** The set point comes first, and so has the main column when the measured value arrives. */
+    private void sendThermostat(String id) {
+        reader.post("/in/" + id, "{\"temperature\":9,\"time\":\"" + Instant.now().minusSeconds(600) + "\"}");
+        reader.post("/in/" + id, "{\"temperature\":9,\"current_temperature\":2.5,\"humidity\":50}");
+        Await.until(id + " is in doubt", () -> isInDoubt(id));
+    }
+
+    private boolean isInDoubt(String id) {
+        return HttpIT.get(host, "/findings").contains(id + " may show wrong values");
+    }
+
+    private void answer(String sensor, String column, String action) {
+        browser.awaitText("#head", "^" + sensor + " may show wrong values");
+        browser.await("the last dialog has closed", "!document.querySelector('dialog[open]')");
+        browser.press("#settle", "Choose");
+        browser.awaitText("dialog[open] .fields", "Temperature9.0 °CCurrent temperature2.5 °C$");
+        choose(column);
+        browser.press("dialog", action);
+    }
+
+    private void choose(String column) {
+        assertEquals(false, browser.evaluate("document.querySelector('dialog form').checkValidity()"), "no field is preselected");
+        browser.tap("dialog .fields [value=" + column + "]");
+    }
+
+    private void openDashboard() throws IOException {
+        browser = new Browser(390, 844);
+        browser.size(390, 844, true);
+        browser.open(run("link", "--change").lines().findFirst().orElseThrow());
+    }
+
+    private String run(String... words) {
+        Jar.Ended ended = peers.ask(host, words);
+        assertEquals(0, ended.code(), ended::toString);
+        return ended.out();
+    }
+}
