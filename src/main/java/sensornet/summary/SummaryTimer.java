@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import sensornet.alarm.Now;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 import sensornet.summary.SummaryBook.Scheduled;
 
@@ -69,6 +71,9 @@ final class SummaryTimer {
     private Map<SummarySchedule, Long> owedSince = Map.of();
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
+    private List<List<LogbookEvent>> parsedEvents = List.of();
+    private Optional<DrillBook.Plan> drillPlan = Optional.empty();
+    private List<Scheduled> schedules = List.of();
 
     SummaryTimer(Logbook logbook, DrillBook drills, Composer composer) {
         this.logbook = logbook;
@@ -113,12 +118,23 @@ final class SummaryTimer {
 
     /** A drill rings, so only a host that has run into its time begins it, and none that has just started. */
     private List<Duty> duties(long wall) {
-        Stream<Duty> drill = drills.plan().stream().map(plan -> new Duty(plan.schedule().daily(),
+        readSchedules();
+        Stream<Duty> drill = drillPlan.stream().map(plan -> new Duty(plan.schedule().daily(),
                 period -> period.isInTurn() && drills.isOwed(plan, period.day(), wall),
                 period -> logbook.append("", drills.begin(plan, period.day(), wall))));
-        Stream<Duty> summaries = book.schedules().stream()
+        Stream<Duty> summaries = schedules.stream()
                 .map(each -> new Duty(each.schedule(), period -> isOwed(each, period), period -> write(each, period)));
         return Stream.concat(drill, summaries).toList();
+    }
+
+    /** Parses the schedules only after a change, because even an idle host checks them every ten seconds. */
+    private void readSchedules() {
+        List<List<LogbookEvent>> events = List.of(logbook.all(DrillBook.KIND), logbook.all(SummaryBook.SCHEDULE));
+        if (!events.equals(parsedEvents)) {
+            drillPlan = drills.plan();
+            schedules = book.schedules();
+            parsedEvents = events;
+        }
     }
 
     private long writeWhatIsOwed(List<Duty> duties, Map<SummarySchedule, Long> owedBefore, Now now) {
