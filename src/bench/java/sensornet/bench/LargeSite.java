@@ -30,10 +30,11 @@ final class LargeSite {
     private static final int WARM = -5;
     /** Two probes become a pair once each has reported three times after the other. */
     private static final int READINGS_TO_PAIR = 4;
-    /** The probes keep reporting during a slow setup, which would otherwise raise silence alarms. */
+    /** The probes keep reporting during a slow job, which would otherwise raise silence alarms. */
     private static final Duration READING_INTERVAL = Duration.ofSeconds(15);
     /** The work that follows the last response or message is part of a job. */
     private static final long SETTLE_MS = 1_000;
+    private static final int THAW_TIMEOUT_SECONDS = 240;
 
     private final AlarmPeers peers;
     private final int pairs;
@@ -129,17 +130,23 @@ final class LargeSite {
                 post("/name", "{\"sensor\":\"" + probe + "\",\"name\":\"Freezer-" + pair + "\"}");
             }
             peers.addRule("Freezer-" + pair + " above -15");
-            if (System.nanoTime() - reportedAt > READING_INTERVAL.toNanos()) {
-                report(COLD);
-            }
+            reportIfDue(COLD);
         }
     }
 
     private void thaw() throws Exception {
         int phones = 1 + pairs / PAIRS_PER_PERSON;
         report(WARM);
-        WaitUntil.until("alarm of each freezer at the webhook", AlarmPeers.PATIENCE_SECONDS, () -> alarmsAtWebhook.size() == pairs);
-        WaitUntil.until("alarm on each phone", AlarmPeers.PATIENCE_SECONDS, () -> notifiedTopics.size() == phones);
+        WaitUntil.until("alarm of each freezer at the webhook, and message on each phone", THAW_TIMEOUT_SECONDS, () -> {
+            reportIfDue(WARM);
+            return alarmsAtWebhook.size() == pairs && notifiedTopics.size() == phones;
+        });
+    }
+
+    private void reportIfDue(int degrees) throws IOException {
+        if (System.nanoTime() - reportedAt > READING_INTERVAL.toNanos()) {
+            report(degrees);
+        }
     }
 
     private static List<String> probes(int pair) {
