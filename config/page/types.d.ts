@@ -14,6 +14,8 @@ interface Probe {
   derived: Record<string, number>;
   /** For each main column, the device's field that fills it, and the columns that its rules monitor too. */
   sources?: Record<string, {field: string, rivals: string[]}>;
+  /** The fields that `map` directs to the main columns. A rule cannot use these names. */
+  mapped?: Record<string, string>;
 }
 
 /** An entry of /sensors. */

@@ -31,7 +31,7 @@ export function alternativesOf(sensor) {
 
 /** @type {(probe: Probe, column: string) => string} its label, with the device's field if the group knows that */
 export function fieldLabel(probe, column) {
-  const {label} = described(column), source = probe.sources?.[column]?.field ?? column;
+  const {label} = described(column), source = probe.mapped?.[column] ?? probe.sources?.[column]?.field ?? column;
   if (source !== column) return `${label} (device field ${source})`;
   return column !== TEMPERATURE && label === described(TEMPERATURE).label ? `${label} (extra field ${column})` : label;
 }
@@ -55,7 +55,8 @@ const withValues = (probe, columns) => columns.map(column => `${fieldLabel(probe
 
 /** @type {(sensor: Sensor) => [string, string][]} the lines for the sensor's view. A plain thermometer needs none beside its limits */
 export function monitoringFacts(sensor) {
-  const notable = new Set([...alternativesOf(sensor), ...Object.keys(sensor.sources ?? {})]), monitored = monitoredColumns(sensor);
+  const notable = new Set([...alternativesOf(sensor), ...Object.keys({...sensor.sources, ...sensor.mapped})]);
+  const monitored = monitoredColumns(sensor);
   /** @type {[string, string][]} */
   const facts = [['Monitored', withValues(sensor, monitored)],
     ['Not monitored', withValues(sensor, [...notable].filter(column => !monitored.includes(column)))]];

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Condition;
@@ -17,7 +18,9 @@ import sensornet.catalog.Derived;
 import sensornet.catalog.LiveCatalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
+import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.GroupSetting;
+import sensornet.internal.choice.SensorOrigins;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.WatchedColumns;
@@ -84,9 +87,10 @@ final class CalibrationRoutes {
     }
 
     private String corrected(Calibration calibration) {
-        return calibration.column() + catalog.get().titles(List.of(calibration.id())).values().stream()
-                .filter(title -> title.column().equals(calibration.column())).findAny()
-                .map(title -> " (device field " + title.name() + ")").orElse("");
+        Optional<String> chosen = catalog.get().titles(List.of(calibration.id())).values().stream()
+                .filter(title -> title.column().equals(calibration.column())).map(ChosenTitle::name).findAny();
+        return calibration.column() + new SensorOrigins(logbook).mapped(calibration.id(), calibration.column()).or(() -> chosen)
+                .map(field -> " (device field " + field + ")").orElse("");
     }
 
     /** Returns a line if the sensor's limits are all on other temperatures than the one that the offset corrects. */

@@ -193,7 +193,11 @@ public final class StatusJson {
             origins.flatMap(known -> known.host(l.id())).ifPresent(host -> json.member("host", host));
             origins.flatMap(known -> known.probe(l.id())).ifPresent(probe -> json.member("probe", probe));
             origins.flatMap(known -> known.model(l.id())).ifPresent(model -> json.member("model", model));
-            sources(json.name("sources"), catalog.titles(l.id()));
+            json.name("mapped").beginObject();
+            for (String column : ChosenTitle.COLUMNS) {
+                origins.flatMap(known -> known.mapped(l.id(), column)).ifPresent(field -> json.member(column, field));
+            }
+            sources(json.endObject().name("sources"), catalog.titles(l.id()));
             derived(json.name("derived"), l);
             more.accept(l);
             json.endObject();

@@ -26,7 +26,7 @@ class FieldChoiceIT {
     @BeforeEach
     void start() throws IOException {
         reader = DevicePort.start(peers, "a", peers.dir().resolve("reader"), PeerProcess.Launch.PLAIN, peers.broadcastPort(),
-                "--notify", "phone=run:true");
+                "--notify", "phone=run:true", "--sensor-option", "tank:map=temperature_2_c:temperature_c");
         host = peers.start("b", "--keep-data", "--notify", "phone=run:true");
         Peers.awaitOneGroup(List.of(reader.peer(), host));
     }
@@ -115,6 +115,18 @@ class FieldChoiceIT {
         assertFalse(isInDoubt("hall"));
         run("alarm", "remove", "hall below 1");
         Await.until("the doubt returns without the rule", () -> isInDoubt("hall"));
+    }
+
+    @Test
+    void theViewAndTheCalibrationNameAMappedField() throws IOException {
+        reader.post("/in/tank", "{\"temperature_C\":21,\"temperature_2_C\":4}");
+        Peers.awaitSameRows(1, List.of(host));
+        assertTrue(run("calibrate", "tank", "--offset", "1").contains("(device field temperature_2_c)"));
+        run("alarm", "add", "tank above 8");
+        openDashboard();
+        browser.awaitText("#head", "within its limits");
+        browser.evaluate("document.querySelector('[data-sensor=tank] .name').click()");
+        browser.awaitText("#sensor-facts", "MonitoredTemperature .device field temperature_2_c.: 4.0 °C");
     }
 
     /** The set point comes first, and so has the main column when the measured value arrives. */

@@ -1,6 +1,7 @@
 package sensornet.internal.choice;
 
 import java.util.Optional;
+import sensornet.base.Internal;
 import sensornet.logbook.Logbook;
 
 /** Where the readings of an id come from, as far as the logbook knows: of watched sensors, and of probes with a serial number. */
@@ -25,6 +26,13 @@ public final class SensorOrigins {
     public Optional<String> model(String id) {
         return logbook.get(FirstChoices.KIND, id + ' ' + BluetoothIds.MODEL).map(event -> event.field(BluetoothIds.MODEL))
                 .or(() -> BluetoothIds.isThermometer(id) ? Optional.of("Bluetooth thermometer") : Optional.empty());
+    }
+
+    /** Returns the device's fields that {@code map} directs to that main column, separated by spaces. */
+    @Internal
+    public Optional<String> mapped(String id, String column) {
+        return logbook.get(FirstChoices.KIND, id + ' ' + SeenFields.SUBJECT).map(event -> event.field(SeenFields.MAPPED + column))
+                .filter(fields -> !fields.isEmpty());
     }
 
     /** Its serial number. */
