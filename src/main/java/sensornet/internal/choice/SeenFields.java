@@ -17,6 +17,8 @@ import sensornet.payload.Ids;
 public final class SeenFields {
     /** The prefix of the list of fields that {@code map} directs to a column. */
     public static final String MAPPED = "mapped_";
+    /** Follows {@link #MAPPED} in the name of the list that all extra columns share. */
+    public static final String EXTRA = "extra";
     /** The prefix of the list of plain names that have filled a column since the measured field was last sent. */
     public static final String SUBSTITUTES = "substitutes_";
     public static final String SET_POINTS = "set_points";
@@ -24,7 +26,7 @@ public final class SeenFields {
 
     private static final int MOST_SENSORS = 3000;
     /** All lists of a sensor must fit into one logbook event. */
-    private static final int MOST_CHARACTERS = 900;
+    private static final int MOST_CHARACTERS = 800;
 
     private final FirstChoices group;
     /** This host's own changes take precedence, so that hosts with different options do not overwrite each other for ever. */
@@ -51,7 +53,9 @@ public final class SeenFields {
             return;
         }
         changes.computeIfAbsent(sensor, id -> new HashMap<>()).put(list, text);
-        group.put(sensor, SUBJECT, entry(sensor), list.replaceFirst("_", " ") + ": " + (text.isEmpty() ? "none" : text));
+        String label = list.replace(MAPPED + EXTRA, "renamed fields").replace(MAPPED, "fields mapped to ")
+                .replace(SUBSTITUTES, "substitute fields for ").replace(SET_POINTS, "set points");
+        group.put(sensor, SUBJECT, entry(sensor), "its " + label + " are: " + (text.isEmpty() ? "none" : text));
     }
 
     public void add(String sensor, String list, String name) {

@@ -151,7 +151,7 @@ final class ColumnOffers {
                 continue;
             }
             String column = offer.unit.quantity().column;
-            if (mapped.excludes(each, column, wanted)) {
+            if (mapped.excludes(id, each, column, fields, wanted)) {
                 omissions.sayOnce(offer.name(), () -> each.asSent() + " is an extra field, since map= gives " + column + " to another one");
             } else {
                 offers.add(offer);

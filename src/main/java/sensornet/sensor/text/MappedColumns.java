@@ -1,11 +1,10 @@
 package sensornet.sensor.text;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.SeenFields;
@@ -17,60 +16,56 @@ import sensornet.sensor.source.Quantity;
  * failed probe would never raise a silence alarm. A sensor that never sends the field is not affected. Not thread-safe.
  */
 final class MappedColumns {
-    private static final String EXTRA = "extra";
+    private static final List<String> LISTS = Stream.concat(ChosenTitle.COLUMNS.stream(), Stream.of(SeenFields.EXTRA)).toList();
     private static final int MOST_NAMES = 2000;
 
-    /** @param stored the logbook entry from which it was derived, which another host may change */
-    private record Reservation(Map<String, String> stored, Set<String> fields, Set<String> columns) {
-    }
-
     private final KeptColumns kept;
-    private final Map<String, Reservation> reservations = BoundedMap.of(MOST_NAMES);
+    /** The logbook entry at the time when a sensor last sent the same mapped fields. Another host may change it. */
+    private final Map<String, Map<String, String>> noted = BoundedMap.of(MOST_NAMES);
     private final Map<String, String> columns = BoundedMap.of(MOST_NAMES);
-    private Set<String> reserved = Set.of();
 
     MappedColumns(KeptColumns kept) {
         this.kept = kept;
     }
 
-    /** Finds the reserved columns of the line's sensor. Call it before {@link #excludes}. */
-    void beginLine(String id, List<NamedField> line, FieldRules wanted) {
+    /** Stores the mapped fields of a line, and forgets those whose option is gone. Call it before {@link #excludes}. */
+    void note(String id, List<NamedField> line, FieldRules wanted) {
         Map<String, String> stored = kept.seen().stored(id);
-        if (wanted.names().isEmpty() && stored.isEmpty()) {
-            reserved = Set.of();
+        List<String> present = line.stream()
+                .filter(each -> each.isMapped(wanted) && !each.text().isEmpty() && each.meaning().kind() == Meaning.Kind.QUANTITY)
+                .map(NamedField::sentName).toList();
+        if ((present.isEmpty() && stored.isEmpty()) || stored.equals(noted.put(id + present, stored))) {
             return;
         }
-        List<String> present = line.stream().filter(each -> !each.text().isEmpty() && each.meaning().kind() == Meaning.Kind.QUANTITY)
-                .map(NamedField::sentName).filter(wanted.names()::containsKey).toList();
-        Reservation known = reservations.get(id);
-        if (known == null || !known.stored.equals(stored) || !known.fields.containsAll(present)) {
-            Set<String> sent = rememberSent(id, present, wanted);
-            known = new Reservation(stored, sent, sent.stream().map(name -> target(name, wanted)).collect(Collectors.toSet()));
-            reservations.put(id, known);
-        }
-        reserved = known.columns;
-    }
-
-    /** Returns the mapped fields that the sensor has ever sent. It stores new ones, and forgets those whose option is gone. */
-    private Set<String> rememberSent(String id, List<String> present, FieldRules wanted) {
         Set<String> sent = new HashSet<>(present);
-        sent.addAll(kept.inFile(id));
-        for (Quantity quantity : Quantity.values()) {
-            sent.add(kept.titleSoFar(id, quantity));
-        }
-        List<String> lists = new ArrayList<>(ChosenTitle.COLUMNS);
-        lists.add(EXTRA);
-        lists.forEach(list -> sent.addAll(kept.seen().get(id, SeenFields.MAPPED + list)));
+        LISTS.forEach(list -> sent.addAll(kept.seen().get(id, SeenFields.MAPPED + list)));
         sent.retainAll(wanted.names().keySet());
-        for (String list : lists) {
+        for (String list : LISTS) {
             kept.seen().set(id, SeenFields.MAPPED + list, sent.stream().filter(name -> listOf(name, wanted).equals(list)).toList());
         }
-        return sent;
     }
 
     /** Returns whether the column is reserved for another field than this one. */
-    boolean excludes(NamedField field, String column, FieldRules wanted) {
-        return reserved.contains(column) && !column.equals(target(field.sentName(), wanted));
+    boolean excludes(String id, NamedField field, String column, List<NamedField> line, FieldRules wanted) {
+        for (String name : wanted.names().keySet()) {
+            if (target(name, wanted).equals(column) && wasSent(id, name, line, wanted)) {
+                return !target(field.sentName(), wanted).equals(column);
+            }
+        }
+        return false;
+    }
+
+    /** The sensor's titles and its file show what it sent before the option existed. */
+    private boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
+        return kept.seen().get(id, SeenFields.MAPPED + listOf(name, wanted)).contains(name)
+                || Stream.of(Quantity.values()).anyMatch(quantity -> kept.titleSoFar(id, quantity).equals(name))
+                || (kept.inFile(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
+    }
+
+    /** Returns whether the field gets that column by renaming, conversion or numbering. No device sends such a name. */
+    private static boolean isDerivedFrom(NamedField field, String column) {
+        String name = field.meaning().name();
+        return ChosenTitle.COLUMNS.contains(name) ? column.equals(name + "_2") : List.of(name, name + "_c", name + "_hpa").contains(column);
     }
 
     /** Returns the column to which {@code map} directs the field, or "" if it is not mapped. */
@@ -80,7 +75,7 @@ final class MappedColumns {
 
     private String listOf(String field, FieldRules wanted) {
         String column = target(field, wanted);
-        return ChosenTitle.COLUMNS.contains(column) ? column : EXTRA;
+        return ChosenTitle.COLUMNS.contains(column) ? column : SeenFields.EXTRA;
     }
 
     /** With a name such as {@code ambient_temp} or {@code temp1}, the user may mean an extra column beside the main one. */

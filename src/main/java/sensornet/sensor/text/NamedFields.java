@@ -356,7 +356,7 @@ final class NamedFields {
         wasCopy = isOfPeer && fields.stream().map(Field::path).toList().containsAll(QuantityNames.COLUMNS);
         List<Field> former = asFormerly(id, fields);
         List<NamedField> values = former != null ? named(former, wanted) : !hasRules || wanted.equals(rules(own)) ? named : named(fields, wanted);
-        mapped.beginLine(id, values, wanted);
+        mapped.note(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;

@@ -102,7 +102,7 @@ final class Quantities {
             isEmpty = false;
             if (!isMain) {
                 NamedField extra = inOurUnit(id, each, value, fields, wanted);
-                add(extra == null ? each : extra, extra == null ? value : extra.text(), further, wanted, fields);
+                add(id, extra == null ? each : extra, extra == null ? value : extra.text(), further, wanted, fields);
             } else if (wanted.takes(unit.quantity().column)) {
                 three[unit.quantity().ordinal()] = value;
             }
@@ -272,10 +272,13 @@ final class Quantities {
                 ? " of at most " + Numbers.MAX_LENGTH + " characters" : "") + " and is not recorded");
     }
 
-    private void add(NamedField field, String value, SortedMap<String, String> further, FieldRules wanted, List<NamedField> fields) {
+    private void add(String id, NamedField field, String value, SortedMap<String, String> further, FieldRules wanted,
+            List<NamedField> fields) {
         String name = field.meaning().name();
-        if (mapped.excludes(field, name, wanted)) {
+        if (mapped.excludes(id, field, name, fields, wanted)) {
             name = numbered(name, further); // This is not remembered, since other sensors of the source keep the plain name.
+            String renamed = wanted.names().getOrDefault(name, name);
+            name = QuantityNames.isName(renamed) && !further.containsKey(renamed) ? renamed : name;
         } else if (further.containsKey(name) || !QuantityNames.isName(name)) {
             name = another(field, further, fields);
         }

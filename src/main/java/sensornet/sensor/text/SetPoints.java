@@ -73,7 +73,7 @@ final class SetPoints {
         }
         // Earlier releases kept no list, so only the sensor's file or its options show that the field was an extra one.
         String column = offer.extraColumn(line);
-        boolean wasExtra = kept.inFile(id).contains(column) || wanted.dropped().contains(column);
+        boolean wasExtra = kept.inFile(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
         return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
+import sensornet.internal.choice.SeenFields;
 import sensornet.sensor.source.Reading;
 
 /** Tests which field fills a column across messages and restarts: with {@code map}, with set points, and in lists with labels. */
@@ -91,6 +92,9 @@ class FieldChoiceTest {
         "map=old:temperature_c map=new:temperature_c|{`old`:1} {`new`:2} {`temp`:3}|1 2 -",
         "map=current_temperature:temperature_c|{`id`:1,`temp`:9,`current_temperature`:2} {`id`:2,`temp`:-19} {`id`:1,`temp`:9}|2 -19 -",
         "map=bed:temp|{`id`:1,`temperature_C`:9,`bed`:2} {`id`:2,`temp`:5,`temperature_C`:4} {`id`:2,`temp`:5,`temperature_C`:3}|2 4 3",
+        "map=bed:temperature_c drop=temp|{`id`:1,`temp`:9,`bed`:2} {`id`:2,`temp`:-19} {`id`:1,`temp`:9}|2 -19 -",
+        "map=bed_temp_c:temperature_c|{`temp`:41,`bed_temp`:50,`unit`:`F`} {`rssi`:1} {`temp`:41,`bed_temp`:50,`unit`:`F`}|5.00 - 5.00",
+        "map=t2:bed map=bed:temperature_c|{`temp`:9,`t2`:2} {`temp`:9,`t2`:2}|9 9",
         "|{`temp_current`:-20.25} {`temp`:-19.75} {`temp`:-6.25}|-20.25 -19.75 -6.25",
         "|{`temp_current`:2} {`temp`:9} {`temp_current`:3} {`temp`:9} {`temp_current`:4}|2 9 3 - 4",
         "|{`temp_current`:2} {`temp`:9,`box_temp`:7} {`temp`:9,`temp_current`:3} {`temp`:9}|2 9 3 -",
@@ -124,6 +128,58 @@ class FieldChoiceTest {
         assertEquals("-", host.temperature("{`temp`:12}"));
         host.restart();
         assertEquals("12", host.temperature("{`temp`:12,`bed`:2}"));
+    }
+
+    @Test
+    void aMapAppliesToTheTitleThatHadTheColumnBeforeIt() {
+        ParserHost host = new ParserHost();
+        assertEquals("2", host.temperature("{`box_temp`:2}"));
+        host.restart("map=box_temp:temperature_c");
+        assertEquals("-", host.temperature("{`temp`:12}"));
+    }
+
+    @Test
+    void theLogbookListsMappedFieldsFromTheirFirstValueUntilTheOptionIsRemoved() {
+        ParserHost host = new ParserHost("map=bed:temperature_c");
+        host.read("{`bed`:``,`battery`:1}");
+        assertEquals(List.of(), host.seen(SeenFields.MAPPED + "temperature_c"));
+        host.read("{`bed`:2}");
+        assertEquals(List.of("bed"), host.seen(SeenFields.MAPPED + "temperature_c"));
+        host.restart();
+        host.read("{`temp`:12}");
+        assertEquals(List.of(), host.seen(SeenFields.MAPPED + "temperature_c"));
+        assertEquals(List.of(), host.seen(SeenFields.MAPPED + SeenFields.EXTRA));
+    }
+
+    @Test
+    void theLogbookListsASubstituteUntilTheMeasuredFieldReturns() {
+        ParserHost host = new ParserHost();
+        host.read("{`temp_current`:2}");
+        host.read("{`temp`:9}");
+        assertEquals(List.of("temp"), host.seen(SeenFields.SUBSTITUTES + "temperature_c"));
+        host.read("{`temp_current`:2}");
+        assertEquals(List.of(), host.seen(SeenFields.SUBSTITUTES + "temperature_c"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drop=battery", "drop=temp", "map=temp_current:temperature_c"})
+    void aSetPointOfAnEarlierReleaseStaysExtraAndRaisesADoubtAtOnce(String option) {
+        ParserHost host = new ParserHost(option);
+        assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
+        host.upgradeWithout("fields", option);
+        assertEquals("-", host.temperature("{`temp`:9}"));
+        assertEquals(1, host.doubts().size());
+    }
+
+    @Test
+    void aMapMakesTheTyrePressureTheMainOne() {
+        assertEquals("990", new ParserHost("map=p:pressure_hpa").read("{`type`:`TPMS`,`p`:990}").get(0).pressure());
+    }
+
+    @Test
+    void aDisplacedFieldCanBeRenamedByItsNumberedColumn() {
+        ParserHost host = new ParserHost("map=bed:temperature_c", "map=temperature_c_2:housing_c");
+        assertEquals(Map.of("housing_c", "9"), host.read("{`bed`:2,`temperature_C`:9}").get(0).further());
     }
 
     @Test
@@ -188,6 +244,23 @@ class FieldChoiceTest {
         assertEquals("normal warm", sensors(host, "normal1 warm2"));
         host.restart(option);
         assertEquals("own own", sensors(host, "normal3 warm4"));
+    }
+
+    @Test
+    void sensorsThatAnEarlierReleaseSplitKeepTheirIds() {
+        ParserHost host = new ParserHost();
+        assertEquals("normal", sensors(host, "normal1"));
+        host.upgradeWithout("kind of label in 'readings'");
+        assertEquals("normal normal", sensors(host, "normal2 normal3"));
+    }
+
+    @Test
+    void probesKeepTheirIdsAfterTheSenderReportsItsOwnTemperature() {
+        ParserHost host = new ParserHost();
+        assertEquals("front rear", sensors(host, "front1 rear1"));
+        host.read("{`temp`:20}");
+        host.restart();
+        assertEquals("front rear", sensors(host, "front2 rear2"));
     }
 
     @Test

@@ -2,12 +2,14 @@ package sensornet.sensor.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.choice.SeenFields;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
@@ -40,6 +42,17 @@ final class ParserHost {
                 id -> rowsOf(id).anyMatch(row -> !row.temperature().isEmpty()) ? Set.of(Quantity.TEMPERATURE) : Set.of());
         parser = new StdinParser("own", false, new SensorOptions(Fed.options(options).all(), TemperatureOffsets.NONE, choices),
                 Measuring.CLOCK, new Remarks(said -> { }, said -> { }), files);
+    }
+
+    /** Restarts without a logbook entry that earlier releases did not write. */
+    void upgradeWithout(String subject, String... options) {
+        choices.put("own", subject, Map.of(), "removed");
+        restart(options);
+    }
+
+    /** Returns one of the sensor's field lists, as another host would read it from the logbook. */
+    List<String> seen(String list) {
+        return new SeenFields(choices).get("own", list);
     }
 
     private Stream<Reading> rowsOf(String id) {
