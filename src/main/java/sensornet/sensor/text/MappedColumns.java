@@ -48,8 +48,9 @@ final class MappedColumns {
     /** Returns whether the column is reserved for another field than this one. */
     boolean excludes(String id, NamedField field, String column, List<NamedField> line, FieldRules wanted) {
         for (String name : wanted.names().keySet()) {
-            if (target(name, wanted).equals(column) && wasSent(id, name, line, wanted)) {
-                return !target(field.sentName(), wanted).equals(column);
+            boolean isForAnother = target(name, wanted).equals(column) && !target(field.sentName(), wanted).equals(column);
+            if (isForAnother && wasSent(id, name, line, wanted)) {
+                return true;
             }
         }
         return false;

@@ -68,11 +68,12 @@ final class SetPoints {
         if (expected.isEmpty()) {
             return false;
         }
-        if (offer.reason() == Reason.ELECTRONICS && !wanted.names().containsKey(expected)) {
+        String column = offer.extraColumn(line);
+        boolean hasSentMeasured = !wanted.names().containsKey(expected);
+        if (hasSentMeasured && (offer.reason() == Reason.ELECTRONICS || !wanted.takes(column))) {
             return true;
         }
         // Earlier releases kept no list, so only the sensor's file or its options show that the field was an extra one.
-        String column = offer.extraColumn(line);
         boolean wasExtra = kept.inFile(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
         return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
     }

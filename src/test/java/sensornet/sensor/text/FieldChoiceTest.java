@@ -162,7 +162,7 @@ class FieldChoiceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"drop=battery", "drop=temp", "map=temp_current:temperature_c"})
+    @ValueSource(strings = {"drop=battery", "drop=temp", "only=temperature_c", "map=temp_current:temperature_c"})
     void aSetPointOfAnEarlierReleaseStaysExtraAndRaisesADoubtAtOnce(String option) {
         ParserHost host = new ParserHost(option);
         assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
