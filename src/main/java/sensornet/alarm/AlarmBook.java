@@ -51,7 +51,7 @@ final class AlarmBook {
     /** The last daily line about an acknowledged alarm, by its id. It is no {@link Notice}, for programs must not get it. */
     final LogbookTable<String> lasting = new LogbookTable<>("alarm.lasting", e -> Optional.of(e.field("text")));
     /** By the id of a watched sensor. */
-    final LogbookTable<SensorMemo> memos = new LogbookTable<>("alarm.sensor", SensorMemo::of);
+    final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
     /** By host. */
     final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
     /** One for each time that a sensor has lately got a {@link RestartWait}. */
@@ -64,7 +64,7 @@ final class AlarmBook {
     final LogbookTable<String> permanent = hosts("host.permanent");
     /** For how long the host had been gone when this was written. */
     final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
-    /** By host: for how long it had recorded without a break when it learned that others had missed it. See {@link Reunion}. */
+    /** By host: for how long it had recorded without a break when it learned that others had missed it. See {@link PartitionRecovery}. */
     final LogbookTable<Long> recorded = new LogbookTable<>("host.recorded", e -> Optional.of(Alarm.whole(e, "for")));
     final LogbookTable<String> retired = hosts(RETIRED);
     /** The warning, by host. */
@@ -87,7 +87,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, memos, starts, restartWaits, losses, recorded, held)) {
+                lasting, metadata, starts, restartWaits, losses, recorded, held)) {
             table.read(logbook, now, isWitness);
         }
     }
@@ -106,7 +106,7 @@ final class AlarmBook {
     }
 
     boolean isDiscarded(String id, SensorNames names) {
-        return memos.has(id) && memos.get(id).value().pairing().isDiscarded(names.isName(names.name(id)));
+        return metadata.has(id) && metadata.get(id).value().pairing().isDiscarded(names.isName(names.name(id)));
     }
 
     /** An expired snooze stays in the logbook until the watcher removes it. */

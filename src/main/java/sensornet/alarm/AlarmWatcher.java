@@ -36,7 +36,7 @@ public final class AlarmWatcher {
     private static final long LONGEST_REST_MS = Spans.MINUTE;
 
     final AlarmBook book = new AlarmBook();
-    final Presence presence;
+    final HostPresence presence;
     final Logbook logbook;
     final Lookback lookback;
     final WatchList watched;
@@ -68,7 +68,7 @@ public final class AlarmWatcher {
         this.channels = channels;
         this.own = own;
         this.zone = zone;
-        this.presence = new Presence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
+        this.presence = new HostPresence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
         this.watched = new WatchList(lookback, book);
         this.outage = new OutageCheck(watched, presence, book);
         this.standby = new StandbyWatcher(new DegradedHosts(logbook));
@@ -133,7 +133,7 @@ public final class AlarmWatcher {
         }
         AllClear allClear = new AllClear(watched, presence, result);
         if (roster.caughtUp()) {
-            edits.addAll(new Reunion(allClear).report(roster.self()));
+            edits.addAll(new PartitionRecovery(allClear).report(roster.self()));
         }
         standby.see(roster);
         boolean decides = standby.takesPart(roster);
@@ -196,7 +196,7 @@ public final class AlarmWatcher {
         if (!isWatcher) {
             return standby.signed(edits);
         }
-        return edits.isEmpty() ? watched.memoEdits(presence::isMember, result.now) : edits;
+        return edits.isEmpty() ? watched.metadataEdits(presence::isMember, result.now) : edits;
     }
 
     private boolean isOfThisView(Alarm.Source source) {

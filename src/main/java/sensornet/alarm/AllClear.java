@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** One trouble can end while another goes on. This keeps the words "All clear" for sensors that are alive and within all their limits. */
-record AllClear(WatchList watched, Presence presence, Assessment result) {
+record AllClear(WatchList watched, HostPresence presence, Assessment result) {
     /** The message that a host is back waits so long for its sensors. */
     private static final long WAIT_MS = 10_000;
 

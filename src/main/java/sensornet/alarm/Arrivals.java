@@ -2,7 +2,7 @@ package sensornet.alarm;
 
 import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 
@@ -27,7 +27,7 @@ final class Arrivals {
     private boolean endsInBacklog;
 
     /** Of the pauses between its uploads. */
-    private final Rhythm pauses = new Rhythm();
+    private final IntervalEstimator pauses = new IntervalEstimator();
     private long rows;
     private long uploads;
     private long lastArrival = Now.LONG_AGO;
@@ -125,9 +125,9 @@ final class Arrivals {
     }
 
     /** @param remembered as for {@link #uploadMs} */
-    SilenceLimit silence(Rhythm rhythm, long remembered) {
+    SilenceLimit silence(IntervalEstimator estimator, long remembered) {
         long uploadMs = uploadMs(remembered);
-        return rhythm.limit(uploadMs, uploadMs > 0 ? 0 : firstBatchMs());
+        return estimator.limit(uploadMs, uploadMs > 0 ? 0 : firstBatchMs());
     }
 
     /** @param remembered stands until the feed has brought a reading */

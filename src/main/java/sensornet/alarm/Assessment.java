@@ -53,7 +53,7 @@ final class Assessment {
     final Map<AlarmKey, Alarm> findings = new LinkedHashMap<>();
     /** By id: the open alarms that have a newer value, but no finding. */
     final Map<String, Alarm> unsettled = new HashMap<>();
-    final Map<AlarmKey, Renewal> renewals = new LinkedHashMap<>();
+    final Map<AlarmKey, Renewal> reraising = new LinkedHashMap<>();
     /** By alarm id. */
     final Map<String, Ending> endings = new HashMap<>();
     /** The snoozes that have promised a message for an acknowledged alarm. */
@@ -92,8 +92,8 @@ final class Assessment {
     /** A pair has one alarm for a thaw, but each of its probes has its own for silence, so that the second death rings too. */
     AlarmKey key(Alarm.Source source) {
         AlarmKey key = AlarmKey.of(source, names);
-        LogbookEntry<SensorMemo> memo = book.memos.get(source.sensor());
-        boolean isOfOneProbe = source.isSilence() && memo != null && memo.value().pairing().isMember();
+        LogbookEntry<SensorMetadata> metadata = book.metadata.get(source.sensor());
+        boolean isOfOneProbe = source.isSilence() && metadata != null && metadata.value().pairing().isMember();
         return isOfOneProbe ? new AlarmKey(key.kind(), key.rule(), key.sensor(), source.sensor()) : key;
     }
 
@@ -283,7 +283,7 @@ final class Assessment {
 
     void unwatched(LogbookEntry<Alarm> alarm, String why) {
         endWithoutAllClear(alarm, alarm.value().evidence(), Wording.of(why));
-        renewals.remove(key(alarm.value()));
+        reraising.remove(key(alarm.value()));
     }
 
     /** Ends an alarm whose rules no longer select its probe. */
@@ -301,7 +301,7 @@ final class Assessment {
         AlarmKey key = key(next);
         long unansweredMs = acknowledgement(key) != null ? 0 : open(key).stream()
                 .mapToLong(old -> now.steady() - old.at(now) + Alarm.whole(old.event(), Notice.UNANSWERED)).max().orElse(0);
-        if (renewals.putIfAbsent(key, new Renewal(next, steps, unansweredMs)) == null) {
+        if (reraising.putIfAbsent(key, new Renewal(next, steps, unansweredMs)) == null) {
             open(key).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
                     old.value().evidence().from(), next.evidence().newest()), Wording.of(why + ", so a new alarm follows")));
         }

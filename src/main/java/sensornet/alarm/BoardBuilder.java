@@ -88,7 +88,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                 alarms.add(listed(result.present(open), Now.LONG_AGO));
             }
         }
-        result.renewals.values().forEach(renewal -> alarms.add(listed(renewal.alarm(), Now.LONG_AGO)));
+        result.reraising.values().forEach(renewal -> alarms.add(listed(renewal.alarm(), Now.LONG_AGO)));
         result.findings.forEach((key, alarm) -> {
             long held = result.heldUntil(alarm);
             if (result.open(key).isEmpty() && held > now.steady()) {

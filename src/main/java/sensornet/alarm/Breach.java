@@ -22,7 +22,7 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
                 .then(Sentences.breach(rule(), value(), excursion.isIntermittent(), series.newest().value(), series.measuredAt(),
                         result.scale))
                 .then(" since " + result.clock(since) + Sentences.trend(rule(), series.changePerHour(), result.scale));
-        Wording text = (series.isCovered(result.now) ? own.inThePast() : own).then(PairWords.otherValues(series, result));
+        Wording text = (series.isCovered(result.now) ? own.inThePast() : own).then(PairMessageText.otherValues(series, result));
         return result.alarm(rule().source(series.owner.id, ""), result.book.identity(rule()) + " " + first.time() + " " + first.sequence(),
                 since, evidence(since), text);
     }

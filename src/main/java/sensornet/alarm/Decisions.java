@@ -29,21 +29,21 @@ final class Decisions {
     private final AlarmBook book;
     private final AllClear allClear;
     private final SilenceBatching batching;
-    private final Reunion reunion;
+    private final PartitionRecovery partitionRecovery;
     private final Now now;
     private final List<Edit> edits = new ArrayList<>();
 
     Decisions(Assessment result, AllClear allClear) {
         this.allClear = allClear;
         this.batching = new SilenceBatching(allClear.watched(), result);
-        this.reunion = new Reunion(allClear);
+        this.partitionRecovery = new PartitionRecovery(allClear);
         this.result = result;
         this.book = result.book;
         this.now = result.now;
     }
 
     /** @param missed the absent hosts whose going has to be remembered */
-    List<Edit> make(Presence presence, List<String> missed) {
+    List<Edit> make(HostPresence presence, List<String> missed) {
         for (String host : missed) {
             if (!book.gone.has(host)) {
                 edits.add(book.gone.put(host, Map.of("lasted", Long.toString(now.steady() - presence.went(host, now)),
@@ -53,10 +53,10 @@ final class Decisions {
         book.gone.keys().stream().filter(presence::isMember).forEach(host -> edits.add(book.gone.remove(host,
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::follow);
-        result.renewals.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
+        result.reraising.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.findings.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
-                result.whenDue(Math.max(result.heldUntil(alarm), reunion.awaitsRowsUntil(alarm)), () -> raiseFirst(alarm));
+                result.whenDue(Math.max(result.heldUntil(alarm), partitionRecovery.awaitsRowsUntil(alarm)), () -> raiseFirst(alarm));
             }
         });
         tellStillOpen();
@@ -94,7 +94,7 @@ final class Decisions {
     }
 
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
-        String missing = reunion.causeOf(alarm.source());
+        String missing = partitionRecovery.causeOf(alarm.source());
         Alarm announced = steps > 0 ? alarm.withPrefix("It got worse: ") : alarm;
         tell(announced, Notice.State.RAISED, 0, isLate, false, unansweredMs, details(announced, missing, ""));
         Map<String, String> fields = alarm.fields();
@@ -148,21 +148,21 @@ final class Decisions {
     }
 
     private long allClearAt(LogbookEntry<Alarm> open) {
-        if (reunion.isOfOutage(open)) {
+        if (partitionRecovery.isOfOutage(open)) {
             allClear.awaitSensors(open.value().source());
-            return reunion.endsAt();
+            return partitionRecovery.endsAt();
         }
-        return Math.max(result.allClearHeldUntil(result.key(open.value())), reunion.awaitsReportUntil(open));
+        return Math.max(result.allClearHeldUntil(result.key(open.value())), partitionRecovery.awaitsReportUntil(open));
     }
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
-        boolean isOfOutage = reunion.isOfOutage(open);
+        boolean isOfOutage = partitionRecovery.isOfOutage(open);
         // What a cut-off host said of the others must not hold back the alarm for a real death. Its own comings and goings do count.
         boolean wasSaidByCutOffHost = isOfOutage && open.event().field("alone").equals("true");
         boolean countsAsFlapping = ending.isRecovery() && !wasSaidByCutOffHost;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
-                "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, Reunion.missingHost(open),
-                NoticeDetails.OUTAGE, isOfOutage ? reunion.sentence() : ""));
+                "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, PartitionRecovery.missingHost(open),
+                NoticeDetails.OUTAGE, isOfOutage ? partitionRecovery.sentence() : ""));
         more.values().removeIf(String::isEmpty);
         clear(ending.alarm(), ending.isRecovery(), more);
     }
@@ -192,7 +192,7 @@ final class Decisions {
         long number = last == null ? 1 : last.value() + 1;
         Alarm present = result.present(open)
                 .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
-        tell(present, Notice.State.REMINDER, number, false, false, 0, details(present, Reunion.missingHost(open), ""));
+        tell(present, Notice.State.REMINDER, number, false, false, 0, details(present, PartitionRecovery.missingHost(open), ""));
         // The entry holds the value that people know. They do not get each late reminder, so a worse value in one is still news.
         // A moment within the limits takes nothing back.
         Alarm before = book.lastTold(open).value();
@@ -245,7 +245,7 @@ final class Decisions {
         return new NoticeDetails(wholeSensor, missing, outage, measured, result.zone, sentence);
     }
 
-    private void forgetStarts(Presence presence) {
+    private void forgetStarts(HostPresence presence) {
         boolean areTooMany = book.starts.keys().size() > MAX_STARTS;
         for (String host : book.starts.keys()) {
             if (!presence.isMember(host) && !book.permanent.has(host)) {

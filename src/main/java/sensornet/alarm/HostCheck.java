@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds hosts that are missing, disks that are filling up, and entries of the logbook that a host has lost to a damaged disk. */
-record HostCheck(Presence presence, AlarmBook book, Assessment result, boolean hasChannel) {
+record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boolean hasChannel) {
     /** It names no host, or a member of release 0.5.0 would end it as a disk that has room again. */
     static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
     /** For so long after a host has come, lost events may be on their way. */

@@ -55,10 +55,10 @@ final class Judge {
         private BadRun newestRun;
         private double worst;
 
-        Intermittent(BadShare share, long time, Rule rule) {
+        Intermittent(OutOfRangeRatio share, long time, Rule rule) {
             first = share.oldest().first();
             from = share.oldest().from();
-            neededMs = Math.min(time - from, BadShare.WINDOWS * rule.forMs());
+            neededMs = Math.min(time - from, OutOfRangeRatio.WINDOWS * rule.forMs());
             clearingMs = share.longestGoodMs() * 3 / 2;
             worst = share.worst();
         }
@@ -78,7 +78,7 @@ final class Judge {
     private final Now epoch;
     private final Consumer<Episode> ended;
     /** Null unless the rule has a {@code for} and is about a temperature. */
-    private final BadShare share;
+    private final OutOfRangeRatio share;
     private final SeriesClock clock = new SeriesClock();
     private final FollowedAlarm alarm = new FollowedAlarm();
     /** The judge's own time at {@link #previous}. The times of runs are on this scale too. */
@@ -98,7 +98,7 @@ final class Judge {
         this.rule = rule;
         this.epoch = epoch;
         this.ended = ended;
-        share = canBeIntermittent(rule) ? new BadShare(rule) : null;
+        share = canBeIntermittent(rule) ? new OutOfRangeRatio(rule) : null;
     }
 
     /** For a caller that looks only at the present, and at what {@link #take} returns. */
@@ -108,7 +108,7 @@ final class Judge {
 
     /** How far back readings can decide whether the present one breaks that rule. */
     static long memoryMs(Rule rule) {
-        return (BadShare.WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
+        return (OutOfRangeRatio.WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
     }
 
     static boolean canBeIntermittent(Rule rule) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 
 /**
@@ -35,18 +35,18 @@ final class LateCheck {
     private final WatchList watched;
     private final Logbook logbook;
     private final Assessment result;
-    private final ToldSpans told;
+    private final ReportedExcursions told;
     private final Now now;
     private final List<Assessment.Late> found = new ArrayList<>();
     /** Null until it is needed. */
-    private List<Tenure> allRules;
+    private List<ValidityPeriod> allRules;
     private int values;
 
     LateCheck(WatchList watched, Logbook logbook, Assessment result) {
         this.watched = watched;
         this.logbook = logbook;
         this.result = result;
-        this.told = new ToldSpans(logbook, result);
+        this.told = new ReportedExcursions(logbook, result);
         this.now = result.now;
     }
 
@@ -122,8 +122,8 @@ final class LateCheck {
                 .forEach(rule -> terms.add(new Term(rule, result.book.identity(rule), result.book.addedAt(rule, now), Now.NEVER)));
         long from = series.toSteady(series.spans.from());
         if (from < series.owner.sensor().rulesSince) {
-            allRules = allRules != null ? allRules : Tenure.all(logbook, Set.of(AlarmBook.RULE), now.wall());
-            Stream<Tenure> endedSince = allRules.stream().filter(past -> past.to() != Now.NEVER && now.toSteady(past.to()) > from);
+            allRules = allRules != null ? allRules : ValidityPeriod.all(logbook, Set.of(AlarmBook.RULE), now.wall());
+            Stream<ValidityPeriod> endedSince = allRules.stream().filter(past -> past.to() != Now.NEVER && now.toSteady(past.to()) > from);
             Predicate<Rule> isAboutSeries = rule -> rule.isAboutValues() && rule.quantity().equals(series.rules().quantity())
                     && result.names.selects(rule.subject(), series.owner.id);
             endedSince.forEach(past -> AlarmBook.rule(past.put()).filter(isAboutSeries)
@@ -227,7 +227,7 @@ final class LateCheck {
                 new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), Wording.of(text));
         Alarm ending = new Alarm(alarm.id(), source, alarm.since(), last.end() - first.since(),
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
-                alarm.sentence().then(Wording.NOW_IT_IS).thenValue(PairWords.at(series, result), series.measuredAt()));
+                alarm.sentence().then(Wording.NOW_IT_IS).thenValue(PairMessageText.at(series, result), series.measuredAt()));
         return new Assessment.Late(alarm, ending, told.follows(source, first));
     }
 

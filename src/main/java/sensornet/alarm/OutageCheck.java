@@ -28,7 +28,7 @@ final class OutageCheck {
     private static final Set<Alarm.Kind> NO_SILENCES = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
 
     private final WatchList watched;
-    private final Presence presence;
+    private final HostPresence presence;
     private final AlarmBook book;
     private long started = Now.LONG_AGO;
     private long lastStep = Now.LONG_AGO;
@@ -39,7 +39,7 @@ final class OutageCheck {
     private Assessment.Late untold;
     private long tellBy;
 
-    OutageCheck(WatchList watched, Presence presence, AlarmBook book) {
+    OutageCheck(WatchList watched, HostPresence presence, AlarmBook book) {
         this.watched = watched;
         this.presence = presence;
         this.book = book;

@@ -135,7 +135,7 @@ final class PairChanges {
 
     private void change(WatchedId id, Pairing next) {
         if (!next.equals(id.pairing())) {
-            edits.add(result.book.memos.put(id.id, id.newMemo(next, now).fields()));
+            edits.add(result.book.metadata.put(id.id, id.newMetadata(next, now).fields()));
         }
     }
 }

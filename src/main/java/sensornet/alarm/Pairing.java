@@ -7,8 +7,8 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Whether a probe is one of a pair. It is part of the probe's {@link SensorMemo}, so it is the same on every host and outlasts a restart.
- * Only {@link PairChanges} changes it.
+ * Whether a probe is one of a pair. It is part of the probe's {@link SensorMetadata}, so it is the same on every host and outlasts a
+ * restart. Only {@link PairChanges} changes it.
  *
  * @param lastTime for a probe that was given up, the time of its last reading on its own clock; a later one brings it back. One
  *     that is expected again keeps it, so that its old values stay out of the alarms
@@ -25,14 +25,14 @@ public record Pairing(State state, long lastTime) {
         return logbook.get(SensorOrigins.MEMO, id).map(Pairing::of).orElse(NONE);
     }
 
-    static Pairing of(LogbookEvent memo) {
-        if (!memo.field("lost").isEmpty()) {
-            return new Pairing(State.LOST, Alarm.whole(memo, "lost"));
+    static Pairing of(LogbookEvent metadata) {
+        if (!metadata.field("lost").isEmpty()) {
+            return new Pairing(State.LOST, Alarm.whole(metadata, "lost"));
         }
-        if (!memo.field("gone").isEmpty()) {
-            return new Pairing(State.GONE, Alarm.whole(memo, "gone"));
+        if (!metadata.field("gone").isEmpty()) {
+            return new Pairing(State.GONE, Alarm.whole(metadata, "gone"));
         }
-        return memo.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.whole(memo, "after")) : NONE;
+        return metadata.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.whole(metadata, "after")) : NONE;
     }
 
     /** Release 0.7.0 reads only {@code twin}. It takes a probe that was given up for a replaced one, and does not ring for it either. */

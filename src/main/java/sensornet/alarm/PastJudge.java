@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import sensornet.internal.series.Episode;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
@@ -15,7 +15,7 @@ final class PastJudge implements SeriesJudge {
     private final Rule rule;
     private final LongFunction<SilenceLimit.Terms> terms;
     private final Consumer<Episode> found;
-    private final Rhythm rhythm = new Rhythm();
+    private final IntervalEstimator estimator = new IntervalEstimator();
     private Judge judge;
     private long last;
 
@@ -28,7 +28,7 @@ final class PastJudge implements SeriesJudge {
 
     @Override
     public void learn(long time) {
-        rhythm.take(time);
+        estimator.take(time);
         last = time;
     }
 
@@ -45,6 +45,6 @@ final class PastJudge implements SeriesJudge {
     }
 
     private long limitMs() {
-        return rhythm.limit().under(terms.apply(last)).millis();
+        return estimator.limit().under(terms.apply(last)).millis();
     }
 }

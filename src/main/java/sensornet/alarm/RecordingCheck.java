@@ -5,7 +5,7 @@ final class RecordingCheck {
     static final long LEAST_MS = 2 * Spans.MINUTE;
     static final String RULE = "group records nothing";
 
-    private final Presence presence;
+    private final HostPresence presence;
     private final Lookback lookback;
     private final WatchList watched;
     private String lastSensor;
@@ -16,7 +16,7 @@ final class RecordingCheck {
     private long usualMs;
     private boolean isAwaited;
 
-    RecordingCheck(Presence presence, Lookback lookback, WatchList watched) {
+    RecordingCheck(HostPresence presence, Lookback lookback, WatchList watched) {
         this.watched = watched;
         this.presence = presence;
         this.lookback = lookback;

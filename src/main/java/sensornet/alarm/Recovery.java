@@ -116,8 +116,8 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         Sample last = givenUp.newest();
         Alarm.Mark covered = living.stream().map(series -> series.newest().mark()).max(Alarm.Mark.ORDER).orElse(last.mark());
         result.endWithoutAllClear(open, new Alarm.Evidence(last.value(), worst, open.value().evidence().from(), covered),
-                Wording.of("it goes on without " + givenUp.owner.id + ", which was last " + PairWords.at(givenUp, result))
-                        .then(PairWords.values(living.stream(), result)));
+                Wording.of("it goes on without " + givenUp.owner.id + ", which was last " + PairMessageText.at(givenUp, result))
+                        .then(PairMessageText.values(living.stream(), result)));
     }
 
     private void recover(WatchedSeries series, long goodSince, double worst) {
@@ -129,12 +129,12 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         }
         Sample covered = newest;
         LogbookEntry<Alarm> ack = result.acknowledgement(result.key(open.value()));
-        if (Renewals.hasRelapsed(judge, ack)) { // a whole further excursion, which is told by itself
+        if (AlarmReraising.hasRelapsed(judge, ack)) { // a whole further excursion, which is told by itself
             covered = judge.beforeRelapse();
             series.spans.add(covered.time(), newest.time(), result.now.steady(), 0);
         }
         Wording back = Sentences.recovery(rule, newest.value(), series.measuredAt(), worst, result.lasted(open, goodSince), result.scale);
         result.recovered(open, goodSince, new Alarm.Evidence(newest.value(), worst, raised.from(), covered.mark()),
-                Wording.of(series.subject()).then(back).then(PairWords.otherValues(series, result)));
+                Wording.of(series.subject()).then(back).then(PairMessageText.otherValues(series, result)));
     }
 }

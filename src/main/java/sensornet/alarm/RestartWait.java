@@ -9,7 +9,7 @@ import sensornet.internal.series.SilenceLimit;
  * The time that a sensor gets to report after its host or the group was away. The logbook counts how often it was given, so that a host
  * which restarts again and again cannot put a silence off for ever.
  */
-record RestartWait(Presence presence, Assessment result) {
+record RestartWait(HostPresence presence, Assessment result) {
     static final long REMEMBERED_MS = 15 * Spans.MINUTE;
 
     private static final long LEAST_MS = 30_000;

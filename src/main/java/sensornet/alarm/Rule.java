@@ -161,7 +161,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     @Internal
     public boolean namesQuantity() {
         try {
-            return !quantity.equals(TEMPERATURE) || new RuleWords(text).after(subject.text()).matches("(?i)\\W?temperature.*");
+            return !quantity.equals(TEMPERATURE) || new RuleTokenizer(text).after(subject.text()).matches("(?i)\\W?temperature.*");
         } catch (RuleException e) {
             return false; // No parser has made this rule.
         }
@@ -192,7 +192,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     }
 
     private String textWithSubject(String name) throws RuleException {
-        return new Selector(name) + " " + new RuleWords(text).after(subject.text());
+        return new Selector(name) + " " + new RuleTokenizer(text).after(subject.text());
     }
 
     /** The same in terms of a column that stands in for its quantity: see {@link WatchedColumns}. */

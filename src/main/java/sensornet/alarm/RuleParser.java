@@ -47,7 +47,7 @@ public final class RuleParser {
             "([-+]?(?:\\d{1,15}(?:[.,]\\d{1,15})?|\\.\\d{1,15})(?:[eE][-+]?\\d{1,2})?)\u00b0?([^\\d.,].*|)");
     private static final Pattern HOURS = Pattern.compile("([01]?\\d|2[0-3]):([0-5]\\d)-([01]?\\d|2[0-3]|24(?=:00)):([0-5]\\d)");
 
-    private final RuleWords words;
+    private final RuleTokenizer words;
     /** Is written behind each temperature that has no unit; may be empty. */
     private final String bareUnit;
     private String quantity = Rule.ANY;
@@ -56,7 +56,7 @@ public final class RuleParser {
     private DailyWindow during;
     private String channel;
 
-    private RuleParser(RuleWords words, String bareUnit) {
+    private RuleParser(RuleTokenizer words, String bareUnit) {
         this.bareUnit = bareUnit;
         this.words = words;
     }
@@ -78,7 +78,7 @@ public final class RuleParser {
         if (text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
             throw new RuleException("the rule has a control character: type it again");
         }
-        return new RuleParser(new RuleWords(text), bareUnit).rule();
+        return new RuleParser(new RuleTokenizer(text), bareUnit).rule();
     }
 
     private Rule rule() throws RuleException {

@@ -17,7 +17,7 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 import sensornet.internal.series.Episode;
 import sensornet.internal.series.HeldState;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
@@ -80,7 +80,7 @@ public final class RuleTrial {
                 List<String> columns = subjects.columns(rule, stint.id(), sensors.size(), now);
                 for (String column : columns.isEmpty() ? List.of(rule.quantity()) : columns) {
                     SensorTrial probe = trial.new SensorTrial(name, column, own, from, stint.to());
-                    lookback.inTimeOrder(stint.id(), Math.max(stint.from(), from - Rhythm.MEMORY_MS),
+                    lookback.inTimeOrder(stint.id(), Math.max(stint.from(), from - IntervalEstimator.MEMORY_MS),
                             Math.min(stint.to(), now.wall() + Spans.DAY), probe);
                     probes.add(probe);
                 }

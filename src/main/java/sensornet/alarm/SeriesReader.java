@@ -13,7 +13,7 @@ import sensornet.csvfile.DamagedFile;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldState;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 
 /** Reads the past of watched series from the record. A file that cannot be read must not keep new readings, or others, from ringing. */
 final class SeriesReader {
@@ -25,7 +25,7 @@ final class SeriesReader {
     private static final int WIDER = 8;
     private static final int MOST_REPLAYED = 500_000;
     /** So many rows are read to learn silence limits: in one step, of all sensors together, and of each at least. */
-    private static final long LEARNED_A_STEP = Rhythm.MOST_ROWS;
+    private static final long LEARNED_A_STEP = IntervalEstimator.MOST_ROWS;
     private static final long ALL_LEARNED = 2_000_000;
     private static final long LEAST_LEARNED = 1_000;
 
@@ -105,7 +105,7 @@ final class SeriesReader {
             return;
         }
         long spanMs = measured.get(measured.size() - 1).millis() - measured.get(0).millis();
-        if (rows.size() >= Lookback.LEAST_DEPTH && spanMs < Rhythm.MEMORY_MS) {
+        if (rows.size() >= Lookback.LEAST_DEPTH && spanMs < IntervalEstimator.MEMORY_MS) {
             unlearned.put(series, spanMs / measured.size());
         }
     }
@@ -117,14 +117,14 @@ final class SeriesReader {
         for (long rows = 0; rows < LEARNED_A_STEP && waiting.hasNext(); waiting.remove()) {
             Map.Entry<WatchedSeries, Long> next = waiting.next();
             WatchedSeries series = next.getKey();
-            long span = Math.min(Rhythm.MEMORY_MS + Spans.DAY, each * next.getValue());
+            long span = Math.min(IntervalEstimator.MEMORY_MS + Spans.DAY, each * next.getValue());
             if (series.newest() != null && span > 0 && ids.get(series.owner.id) == series.owner) {
-                Rhythm rhythm = new Rhythm();
+                IntervalEstimator estimator = new IntervalEstimator();
                 if (orElse(series.owner.id, () -> replay(series, series.newest().time() - span, sample -> {
-                    rhythm.take(sample.time());
+                    estimator.take(sample.time());
                     return true;
                 }), () -> false, now)) {
-                    series.learn(rhythm);
+                    series.learn(estimator);
                 }
                 rows += span / next.getValue();
             }

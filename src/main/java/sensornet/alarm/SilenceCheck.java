@@ -28,7 +28,7 @@ final class SilenceCheck {
     }
 
     private final WatchList watched;
-    private final Presence presence;
+    private final HostPresence presence;
     private final Assessment result;
     private final RestartWait restartWait;
     private final Now now;
@@ -38,7 +38,7 @@ final class SilenceCheck {
     private final Map<OnHost, List<WatchedSeries>> silentOnHost = new LinkedHashMap<>();
     private long lastHeard = Now.LONG_AGO;
 
-    SilenceCheck(WatchList watched, Presence presence, Assessment result) {
+    SilenceCheck(WatchList watched, HostPresence presence, Assessment result) {
         this.watched = watched;
         this.presence = presence;
         this.result = result;
@@ -147,7 +147,7 @@ final class SilenceCheck {
     /** Whether a probe was given up while its host was gone, and that host has just returned. Nobody has seen the probe itself fail. */
     boolean isBackWithItsHost(WatchedId id) {
         LogbookEntry<Long> gone = result.book.gone.get(id.host());
-        return gone != null && presence.isMember(id.host()) && result.book.memos.get(id.id).event().clock() > gone.event().clock();
+        return gone != null && presence.isMember(id.host()) && result.book.metadata.get(id.id).event().clock() > gone.event().clock();
     }
 
     /** Columns that stop together are one alarm. One that stops later is news. */
@@ -207,7 +207,7 @@ final class SilenceCheck {
         String lastValue = Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale);
         String limit = " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
         Wording text = Wording.of(series.owner.name() + what + since + lastValue + limit)
-                .then(PairWords.whoWatches(series, watchingInsteadOf(series)));
+                .then(PairMessageText.whoWatches(series, watchingInsteadOf(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         // If the absent host also finds its sensor silent, that is another alarm, which a network outage does not explain.
@@ -242,7 +242,7 @@ final class SilenceCheck {
         WatchedId id = own.owner;
         if (open.value().source().kind() == Alarm.Kind.QUIET && isRetired(id)) {
             result.unwatched(open, "its host was retired");
-        } else if (own.measuresSomethingElse() && id.hasMemo()) {
+        } else if (own.measuresSomethingElse() && id.hasMetadata()) {
             result.unwatched(open, "it measures something else");
         } else if (id.hasGivenUp(own)) {
             result.unwatched(open, "it goes on without " + id.id);
@@ -276,7 +276,7 @@ final class SilenceCheck {
             String name = isSameProbe ? series.owner.name() : series.owner.sensor().name;
             Wording text = Wording.of(name + " reports again after " + result.lasted(open, newest.heard()) + " of silence");
             if (!Double.isNaN(value)) {
-                text = text.then(", and").then(Wording.IS).thenValue(PairWords.at(series, result), series.measuredAt());
+                text = text.then(", and").then(Wording.IS).thenValue(PairMessageText.at(series, result), series.measuredAt());
             }
             result.recovered(open, newest.heard(), new Alarm.Evidence(value, Double.NaN, open.value().evidence().from(), newest.mark()),
                     text);

@@ -7,8 +7,8 @@ import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.internal.health.DegradedHosts;
-import sensornet.internal.health.Overdue;
 import sensornet.internal.health.Part;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.Memo;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
@@ -21,9 +21,9 @@ import sensornet.logbook.Roster;
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;
-    private final Overdue present = new Overdue();
+    private final StallDetector present = new StallDetector();
     /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
-    private final Map<WatchedSeries, Overdue> late = new WeakHashMap<>();
+    private final Map<WatchedSeries, StallDetector> late = new WeakHashMap<>();
     private Roster roster;
 
     StandbyWatcher(DegradedHosts degraded) {
@@ -68,7 +68,7 @@ final class StandbyWatcher {
     }
 
     private long waitMs() {
-        return Overdue.waitMs(roster.keepers().indexOf(roster.self()));
+        return StallDetector.waitMs(roster.keepers().indexOf(roster.self()));
     }
 
     /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
@@ -95,7 +95,7 @@ final class StandbyWatcher {
             return;
         }
         List<String> owed = untold.stream().map(each -> each.raised().id()).toList();
-        long takesOver = late.computeIfAbsent(series, any -> new Overdue()).at(owed, waitMs(), now.steady());
+        long takesOver = late.computeIfAbsent(series, any -> new StallDetector()).at(owed, waitMs(), now.steady());
         if (now.steady() < takesOver) {
             untold.clear();
         }

@@ -76,7 +76,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             long began = breaches.stream().mapToLong(one -> one.excursion().since()).min().orElseThrow();
             List<LogbookEntry<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? began : result.since(open.get(0)), result));
-            open.stream().findFirst().ifPresent(first -> new Renewals(watched.record, result, first, breaches, worst).review());
+            open.stream().findFirst().ifPresent(first -> new AlarmReraising(watched.record, result, first, breaches, worst).review());
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.logbook.Edit;
 
 /** The sensors that rules name, each with its ids and their series. Every member follows their readings, so that each can take over. */
@@ -58,7 +58,7 @@ final class WatchList {
             watch(next, version != namesVersion, now);
             namesVersion = version;
         }
-        book.memos.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.memos.get(id.id)));
+        book.metadata.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.metadata.get(id.id)));
         record.repaired(now).stream().map(byId::get).filter(Objects::nonNull).forEach(id -> readAnew(id, now));
         record.learn(byId, now);
     }
@@ -74,7 +74,7 @@ final class WatchList {
     private void watch(List<Rule> next, boolean hasNewNames, Now now) {
         Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
         ids.addAll(byId.keySet());
-        ids.addAll(book.memos.keys());
+        ids.addAll(book.metadata.keys());
         Map<String, WatchedId> before = byId;
         Set<String> unwatchedBefore = Set.copyOf(unwatched);
         Set<Rule> older = Set.copyOf(rules);
@@ -121,7 +121,7 @@ final class WatchList {
         }
         WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id), record.lookback, judges);
         watched.join(byName.get(name));
-        watched.recall(book.memos.get(id));
+        watched.recall(book.metadata.get(id));
         byId.put(id, watched);
         return watched;
     }
@@ -145,7 +145,7 @@ final class WatchList {
             }
             Sample newest = series.newest();
             for (Rule rule : newest == null ? List.<Rule>of() : series.rules().onValues()) {
-                boolean wasBadLately = series.spans.reachPast(newest.time() - BadShare.WINDOWS * rule.forMs());
+                boolean wasBadLately = series.spans.reachPast(newest.time() - OutOfRangeRatio.WINDOWS * rule.forMs());
                 if (!isFull() && (rule.needsJudge(newest.value()) || wasBadLately) && series.judges.of(rule) == null) {
                     series.judges.put(record.judge(series, rule, Now.NEVER, now));
                 }
@@ -164,29 +164,30 @@ final class WatchList {
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
-            return book.memos.has(reading.sensor()) ? now.steady() : Now.NEVER; // a discarded probe is back
+            return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER; // a discarded probe is back
         }
-        boolean needsMemo = id.series().isEmpty() && book.memos.keys().size() < SensorMemo.MOST;
-        return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMemo ? now.steady() : Now.NEVER);
+        boolean needsMetadata = id.series().isEmpty() && book.metadata.keys().size() < SensorMetadata.MOST;
+        return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMetadata ? now.steady() : Now.NEVER);
     }
 
-    /** Brings the memos up to date. */
-    List<Edit> memoEdits(Predicate<String> isMember, Now now) {
+    /** Brings the metadata up to date. */
+    List<Edit> metadataEdits(Predicate<String> isMember, Now now) {
         List<Edit> edits = new ArrayList<>();
-        book.memos.keys().stream().filter(id -> !byId.containsKey(id) && !staysDiscarded(id, now))
-                .forEach(id -> edits.add(book.memos.forget(id)));
-        int room = SensorMemo.MOST - book.memos.keys().size();
+        book.metadata.keys().stream().filter(id -> !byId.containsKey(id) && !staysDiscarded(id, now))
+                .forEach(id -> edits.add(book.metadata.forget(id)));
+        int room = SensorMetadata.MOST - book.metadata.keys().size();
         for (WatchedId id : ids()) {
-            if (id.hasMemo() ? id.isMemoOutdated(isMember.and(host -> !book.retired.has(host)), now) : id.wasHeard() && room-- > 0) {
-                edits.add(book.memos.put(id.id, id.newMemo(id.pairing(), now).fields()));
+            if (id.hasMetadata() ? id.isMetadataOutdated(isMember.and(host -> !book.retired.has(host)), now)
+                    : id.wasHeard() && room-- > 0) {
+                edits.add(book.metadata.put(id.id, id.newMetadata(id.pairing(), now).fields()));
             }
         }
         return edits;
     }
 
-    /** Only its memo keeps such a probe off the page, although no rule names it. */
+    /** Only its metadata keeps such a probe off the page, although no rule names it. */
     private boolean staysDiscarded(String id, Now now) {
-        long lastTime = book.memos.get(id).value().pairing().lastTime();
+        long lastTime = book.metadata.get(id).value().pairing().lastTime();
         return book.isDiscarded(id, names) && record.lately(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
     }
 
@@ -221,12 +222,12 @@ final class WatchList {
 
     /** How long any sensor, watched or not, may be silent after these readings, unless a rule {@code silent} allows more. */
     long allowedSilenceMs(String id, List<CommittedReading> rows) {
-        Rhythm rhythm = new Rhythm();
-        rows.forEach(row -> rhythm.take(row.millis()));
+        IntervalEstimator estimator = new IntervalEstimator();
+        rows.forEach(row -> estimator.take(row.millis()));
         WatchedId watched = byId.get(id);
-        return watched == null ? arrivals(id).silence(rhythm, 0).millis() : watched.sensor().sets.stream()
+        return watched == null ? arrivals(id).silence(estimator, 0).millis() : watched.sensor().sets.stream()
                 .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
-                        LongStream.of(watched.silence(rhythm).under(set.learning(watched.sensor().sets)).millis())))
+                        LongStream.of(watched.silence(estimator).under(set.learning(watched.sensor().sets)).millis())))
                 .max().orElseThrow();
     }
 

@@ -10,7 +10,7 @@ import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.SensorClock;
 import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SilenceLimit;
 
 /**
@@ -38,7 +38,7 @@ final class WatchedId {
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
     /** Null if the logbook has none. */
-    private LogbookEntry<SensorMemo> memo;
+    private LogbookEntry<SensorMetadata> metadata;
 
     WatchedId(String id, Arrivals arrivals, Lookback lookback, SeriesJudges.Count allJudges) {
         this.id = id;
@@ -109,8 +109,8 @@ final class WatchedId {
         }
         if (!rows.isEmpty()) {
             repeats.take(rows.get(rows.size() - 1), rows.get(rows.size() - 1).millis());
-        } else if (hasMemo()) { // its rows have expired, or lie behind an import
-            own.recall(new Sample(0, memo.event().timeMs(), Double.NaN, now.steady(), arrived, false), now);
+        } else if (hasMetadata()) { // its rows have expired, or lie behind an import
+            own.recall(new Sample(0, metadata.event().timeMs(), Double.NaN, now.steady(), arrived, false), now);
         }
     }
 
@@ -123,7 +123,7 @@ final class WatchedId {
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
         long millis = reading.millis();
         long time = time(millis, arrival);
-        arrivals.take(reading.origin(), time, arrival, isCatchingUp && hasMemo(), now);
+        arrivals.take(reading.origin(), time, arrival, isCatchingUp && hasMetadata(), now);
         boolean followsSkip = reading.origin().isEmpty();
         long measured = now.toSteady(arrival.heard());
         // After a flood the feed hands over a present value that it had skipped.
@@ -164,32 +164,32 @@ final class WatchedId {
         }
     }
 
-    void recall(LogbookEntry<SensorMemo> known) {
-        memo = known;
+    void recall(LogbookEntry<SensorMetadata> known) {
+        metadata = known;
         turns = pairing().isMember() ? 0 : turns;
     }
 
-    boolean hasMemo() {
-        return memo != null;
+    boolean hasMetadata() {
+        return metadata != null;
     }
 
-    private SensorMemo remembered() {
-        return hasMemo() ? memo.value() : SensorMemo.NONE;
+    private SensorMetadata remembered() {
+        return hasMetadata() ? metadata.value() : SensorMetadata.NONE;
     }
 
-    SensorMemo newMemo(Pairing pairing, Now now) {
-        return new SensorMemo(host(), arrivals.uploadMs(remembered().uploadMs()), givenColumns(), pairing,
+    SensorMetadata newMetadata(Pairing pairing, Now now) {
+        return new SensorMetadata(host(), arrivals.uploadMs(remembered().uploadMs()), givenColumns(), pairing,
                 now.steady() - watchedAfter(now));
     }
 
-    boolean isMemoOutdated(Predicate<String> isInService, Now now) {
-        return memo.value().isOutdatedBy(newMemo(pairing(), now), now.steady() - memo.seen(), isInService)
-                || renamedAfter > memo.seen() - memo.value().watchedMs();
+    boolean isMetadataOutdated(Predicate<String> isInService, Now now) {
+        return metadata.value().isOutdatedBy(newMetadata(pairing(), now), now.steady() - metadata.seen(), isInService)
+                || renamedAfter > metadata.seen() - metadata.value().watchedMs();
     }
 
     /** Readings up to this steady time were not watched when they came, or were judged by a release that told no late excursions. */
     long watchedAfter(Now now) {
-        return Math.max(renamedAfter, hasMemo() ? memo.at(now) - memo.value().watchedMs() : foundAfter);
+        return Math.max(renamedAfter, hasMetadata() ? metadata.at(now) - metadata.value().watchedMs() : foundAfter);
     }
 
     /** Empty if it is not known. It is never guessed, since a host that is gone excuses the silence of its sensors. */
@@ -197,8 +197,8 @@ final class WatchedId {
         return arrivals.host(remembered().host());
     }
 
-    SilenceLimit silence(Rhythm rhythm) {
-        return arrivals.silence(rhythm, remembered().uploadMs());
+    SilenceLimit silence(IntervalEstimator estimator) {
+        return arrivals.silence(estimator, remembered().uploadMs());
     }
 
     Pairing pairing() {
@@ -226,13 +226,13 @@ final class WatchedId {
     }
 
     private boolean hasNoValueSinceGivenUp(WatchedSeries own) {
-        return own.newest() == null || memo.compare(own.newest(), new Alarm.Mark(pairing().lastTime(), Long.MAX_VALUE)) <= 0;
+        return own.newest() == null || metadata.compare(own.newest(), new Alarm.Mark(pairing().lastTime(), Long.MAX_VALUE)) <= 0;
     }
 
     /** The steady time at which it was given up, or replaced in a pair; else {@link Now#LONG_AGO}. */
     long leftPairAt(Now now) {
-        boolean isReplaced = hasMemo() && !isPaired() && sensor.isPair();
-        return pairing().isGivenUp() || isReplaced ? memo.at(now) : Now.LONG_AGO;
+        boolean isReplaced = hasMetadata() && !isPaired() && sensor.isPair();
+        return pairing().isGivenUp() || isReplaced ? metadata.at(now) : Now.LONG_AGO;
     }
 
     boolean hasTakenTurns() {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldState;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SilenceLimit;
 
 /** One watched column of one probe: its newest value, how often it reports, and the excursions that are under way. */
@@ -34,7 +34,7 @@ final class WatchedSeries {
     /** This is null except during a defrost. */
     private RangeHistory rangeHistory;
     private RuleSet rules;
-    private Rhythm rhythm = new Rhythm();
+    private IntervalEstimator estimator = new IntervalEstimator();
     private Sample newest;
     /** Until there is a value: the first reading that is known to lack one, or null. */
     private Sample lacking;
@@ -106,8 +106,8 @@ final class WatchedSeries {
         isImportedOnly = true;
     }
 
-    void learn(Rhythm fromRecord) {
-        rhythm = fromRecord;
+    void learn(IntervalEstimator fromRecord) {
+        estimator = fromRecord;
     }
 
     /**
@@ -173,16 +173,16 @@ final class WatchedSeries {
         if (!sample.hasValue()) {
             if (newest == null) {
                 lacking = lacking == null || state.isHeld() ? sample : lacking;
-                rhythm.take(sample.time());
+                estimator.take(sample.time());
             }
             return;
         }
         if (newest == null) {
-            rhythm = new Rhythm();
+            estimator = new IntervalEstimator();
         } else {
             long step = sample.time() - newest.time();
             long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
-            rhythm.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time()); // its clock may crawl
+            estimator.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time()); // its clock may crawl
         }
         if (!sample.lags()) {
             uploadEnds = Now.LONG_AGO;
@@ -255,12 +255,12 @@ final class WatchedSeries {
 
     /** What it has learned, and what the {@code for} of its rules adds. */
     SilenceLimit silence() {
-        return owner.silence(rhythm).under(rules.learning(owner.sensor().sets));
+        return owner.silence(estimator).under(rules.learning(owner.sensor().sets));
     }
 
     /** Its limit at present, which a rule {@code silent} may set. */
     SilenceLimit silence(Now now) {
-        return owner.silence(rhythm).under(rules.terms(settingSets(), now.wall()));
+        return owner.silence(estimator).under(rules.terms(settingSets(), now.wall()));
     }
 
     /** A rule about the silence of the whole sensor does not excuse a single column that stops. */
@@ -270,7 +270,7 @@ final class WatchedSeries {
 
     /** For how long a value stands if no other comes. */
     long standsMs(Now now) {
-        return owner.silence(rhythm).under(rules.terms(owner.sensor().sets, now.wall())).millis();
+        return owner.silence(estimator).under(rules.terms(owner.sensor().sets, now.wall())).millis();
     }
 
     /** When a silence from that steady time on is too long. The last value may have come late, or from a clock that is behind. */

@@ -30,8 +30,8 @@ import sensornet.group.ViewListener;
 import sensornet.model.Member;
 
 /**
- * Answers for {@code GROUP.local}, or the name that {@link NameClaim} finds instead, when {@link AnswerTurn} says so. One thread owns
- * the socket; the view's listener only wakes it.
+ * Answers for {@code GROUP.local}, or the name that {@link NameClaim} finds instead, when {@link ResponseScheduler} says so. One thread
+ * owns the socket; the view's listener only wakes it.
  */
 public final class GroupName implements ViewListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupName.class);
@@ -53,7 +53,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     private final Selector selector = Selector.open();
     /** This peer's rank in a view that the thread has not seen yet. */
     private final AtomicReference<Integer> newRank = new AtomicReference<>();
-    private final AnswerTurn turn = new AnswerTurn();
+    private final ResponseScheduler turn = new ResponseScheduler();
     private final Map<OneShot, Boolean> oneShots = BoundedMap.of(MAX_ONE_SHOTS);
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, 1, Duration.ofHours(1));
     private int rank = -1;
@@ -185,8 +185,8 @@ public final class GroupName implements ViewListener, AutoCloseable {
             }
             speak(channel, self);
             if (from == null) {
-                long due = Math.min(turn.due(), rank < 0 ? AnswerTurn.NEVER : claim.due());
-                selector.select(due == AnswerTurn.NEVER ? CHECK_MS : Math.max(1, due - now()));
+                long due = Math.min(turn.due(), rank < 0 ? ResponseScheduler.NEVER : claim.due());
+                selector.select(due == ResponseScheduler.NEVER ? CHECK_MS : Math.max(1, due - now()));
                 selector.selectedKeys().clear();
             }
         }
@@ -246,7 +246,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
             }
         } else if (other.address() != self.address()) {
             turn.onAnswerOfAnother();
-            if (turn.due() == AnswerTurn.NEVER) {
+            if (turn.due() == ResponseScheduler.NEVER) {
                 oneShots.clear();
             }
         }

@@ -21,7 +21,7 @@ final class NameClaim {
     private int lost;
     private int probes;
     private boolean isHeld;
-    private long due = AnswerTurn.NEVER;
+    private long due = ResponseScheduler.NEVER;
 
     int number() {
         return number;
@@ -49,7 +49,7 @@ final class NameClaim {
             return Step.NOTHING;
         }
         isHeld = probes++ == PROBES;
-        due = isHeld ? AnswerTurn.NEVER : now + PROBE_EVERY_MS;
+        due = isHeld ? ResponseScheduler.NEVER : now + PROBE_EVERY_MS;
         return isHeld ? Step.ANNOUNCE : Step.PROBE;
     }
 

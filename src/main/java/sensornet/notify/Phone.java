@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Logbook;
+import sensornet.notify.delivery.DrillSent;
 import sensornet.notify.delivery.PhoneAnswer;
-import sensornet.notify.delivery.PhoneAsked;
 
 /**
  * What is known of the phone behind a channel with buttons. A server that takes a message proves nothing about it; only a tap does.
@@ -23,7 +23,7 @@ import sensornet.notify.delivery.PhoneAsked;
  * @param asked its last drill
  */
 @Internal
-public record Phone(String name, boolean isPerson, String target, Optional<PhoneAsked> asked, Optional<PhoneAnswer> answer) {
+public record Phone(String name, boolean isPerson, String target, Optional<DrillSent> asked, Optional<PhoneAnswer> answer) {
     private static final String FINDING = "phone_unanswered";
     /** More findings than this would crowd all other advice out of a summary. */
     private static final int MAX_SINGLE = 3;
@@ -32,11 +32,11 @@ public record Phone(String name, boolean isPerson, String target, Optional<Phone
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
 
     public static Phone of(Logbook logbook, String name, boolean isPerson, String target) {
-        return new Phone(name, isPerson, target, PhoneAsked.last(logbook, target), PhoneAnswer.last(logbook, target));
+        return new Phone(name, isPerson, target, DrillSent.last(logbook, target), PhoneAnswer.last(logbook, target));
     }
 
     /** Its last drill, unless it has been heard from since. */
-    public Optional<PhoneAsked> unanswered() {
+    public Optional<DrillSent> unanswered() {
         return asked.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
     }
 

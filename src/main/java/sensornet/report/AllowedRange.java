@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import sensornet.alarm.Condition;
 import sensornet.alarm.DailyWindow;
 import sensornet.alarm.Rule;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.timeline.PastRules;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
@@ -33,7 +33,7 @@ final class AllowedRange {
         }
     }
 
-    private record Limit(Rule rule, Bound bound, Tenure tenure, Span column) {
+    private record Limit(Rule rule, Bound bound, ValidityPeriod validity, Span column) {
         boolean isOnColumn(long time) {
             return time >= column.from() && time < column.to();
         }
@@ -59,25 +59,25 @@ final class AllowedRange {
     /** @param service outside it the sensor has no readings, so no limit begins or ends there */
     AllowedRange(List<PastRules.Limit> rules, List<Span> service, ReportPeriod period) {
         List<Limit> limits = rules.stream()
-                .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.tenure(), each.column())))
-                .sorted(Comparator.comparingLong(limit -> limit.tenure.from())).toList();
+                .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.validity(), each.column())))
+                .sorted(Comparator.comparingLong(limit -> limit.validity.from())).toList();
         List<Limit> first = first(limits);
         inForce = limits.stream().map(each -> new Breaches.InForce(each.rule,
-                Math.max(each.column.from(), first.contains(each) ? Long.MIN_VALUE : each.tenure.from()),
-                Math.min(each.column.to(), each.tenure.to()))).distinct().toList();
-        long firstSet = first.isEmpty() ? Long.MIN_VALUE : first.get(0).tenure.from();
+                Math.max(each.column.from(), first.contains(each) ? Long.MIN_VALUE : each.validity.from()),
+                Math.min(each.column.to(), each.validity.to()))).distinct().toList();
+        long firstSet = first.isEmpty() ? Long.MIN_VALUE : first.get(0).validity.from();
         NavigableMap<Long, String> changes = new TreeMap<>();
         service.forEach(span -> changes.put(span.from(), ""));
         limits.forEach(limit -> List.of(limit.column.from(), limit.column.to()).forEach(time -> changes.put(time, "")));
-        limits.forEach(limit -> changes.put(limit.tenure.to(), limit.tenure.endedBy()));
-        limits.forEach(limit -> changes.put(limit.tenure.from(), limit.tenure.put().author()));
+        limits.forEach(limit -> changes.put(limit.validity.to(), limit.validity.endedBy()));
+        limits.forEach(limit -> changes.put(limit.validity.from(), limit.validity.put().author()));
         Term term = new Term(period.from(), period.to(), List.of(), Long.MIN_VALUE, "");
         for (long at : changes.headMap(period.to()).keySet()) {
             if (service.stream().noneMatch(span -> at >= span.from() && at < span.to())) {
                 continue;
             }
             long from = at == service.get(0).from() ? period.from() : Math.max(at, period.from());
-            List<Bound> bounds = inOrder((at < firstSet ? first.stream() : limits.stream().filter(limit -> limit.tenure.contains(at)))
+            List<Bound> bounds = inOrder((at < firstSet ? first.stream() : limits.stream().filter(limit -> limit.validity.contains(at)))
                     .filter(limit -> limit.isOnColumn(at)).map(Limit::bound));
             if (at == firstSet || !bounds.equals(term.bounds)) {
                 long set = bounds.isEmpty() ? at : Math.max(at, firstSet);
@@ -93,9 +93,9 @@ final class AllowedRange {
     private static List<Limit> first(List<Limit> byTime) {
         List<Limit> found = new ArrayList<>();
         for (Limit next : byTime) {
-            Tenure first = byTime.get(0).tenure;
-            boolean isTogether = next.tenure.equals(first)
-                    || next.tenure.from() < Math.min(first.to(), first.from() + SensorTimeline.AT_ONCE_MS);
+            ValidityPeriod first = byTime.get(0).validity;
+            boolean isTogether = next.validity.equals(first)
+                    || next.validity.from() < Math.min(first.to(), first.from() + SensorTimeline.AT_ONCE_MS);
             if (isTogether && found.stream().filter(known -> known.column.equals(next.column)).map(Limit::bound)
                     .noneMatch(known -> known.isUpper == next.bound.isUpper
                             && (known.during == null || next.bound.during == null || known.during.equals(next.bound.during)))) {

@@ -17,8 +17,8 @@ import sensornet.base.text.DurationText;
 import sensornet.internal.past.Past;
 import sensornet.logbook.Logbook;
 import sensornet.notify.delivery.Drill;
+import sensornet.notify.delivery.DrillSent;
 import sensornet.notify.delivery.PhoneAnswer;
-import sensornet.notify.delivery.PhoneAsked;
 import sensornet.report.HtmlTable.Column;
 
 /**
@@ -32,8 +32,8 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
     private static final Past.Index<Long> HELD = new Past.Index<>(Set.of(Drill.KIND),
             event -> Drill.of(event).filter(drill -> !drill.isPutOff()).map(Drill::at));
     /** In these two, the outline is the id of the message. */
-    private static final Past.Index<String> ASKED = new Past.Index<>(Set.of(PhoneAsked.KIND),
-            event -> PhoneAsked.of(event).map(PhoneAsked::drill));
+    private static final Past.Index<String> ASKED = new Past.Index<>(Set.of(DrillSent.KIND),
+            event -> DrillSent.of(event).map(DrillSent::drill));
     private static final Past.Index<String> ANSWERED = new Past.Index<>(Set.of(PhoneAnswer.KIND),
             event -> PhoneAnswer.of(event).map(answer -> answer.messages().get(0)));
 
@@ -49,14 +49,14 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
                 }
             });
             past.each(ASKED, entry -> Optional.ofNullable(byKey.get(entry.outline()))
-                    .ifPresent(drill -> PhoneAsked.of(entry.event()).ifPresent(drill::add)));
+                    .ifPresent(drill -> DrillSent.of(entry.event()).ifPresent(drill::add)));
             past.each(ANSWERED, entry -> Optional.ofNullable(byKey.get(entry.outline()))
                     .ifPresent(drill -> PhoneAnswer.of(entry.event()).ifPresent(drill::add)));
             return byKey.values().stream().sorted(Comparator.comparingLong(PastDrill::at)).toList();
         });
     }
 
-    private void add(PhoneAsked asked) {
+    private void add(DrillSent asked) {
         takenAt.merge(asked.target(), asked.takenAt(), Math::min);
     }
 

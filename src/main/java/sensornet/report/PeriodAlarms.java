@@ -12,7 +12,7 @@ import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmRecords.PastAlarm;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.choice.SensorOrigins;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.timeline.PastRules;
 import sensornet.logbook.Logbook;
 import sensornet.query.Selection.Span;
@@ -27,7 +27,7 @@ final class PeriodAlarms {
     private final List<PastAlarm> alarms;
     private final boolean isCut;
     /** Which host read which id at which time. It is read only if a host was missing. */
-    private final List<Tenure> origins;
+    private final List<ValidityPeriod> origins;
 
     PeriodAlarms(Logbook logbook, List<NamedSensor> sensors, ReportPeriod period, long now) {
         Set<String> ids = sensors.stream().flatMap(sensor -> sensor.ids().stream()).collect(Collectors.toSet());
@@ -37,7 +37,7 @@ final class PeriodAlarms {
         isCut = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
         alarms = last.stream().filter(reachesPeriod).toList();
         boolean namesHost = alarms.stream().anyMatch(past -> !past.alarm().source().host().isEmpty());
-        origins = namesHost ? Tenure.all(logbook, Set.of(SensorOrigins.MEMO), now) : List.of();
+        origins = namesHost ? ValidityPeriod.all(logbook, Set.of(SensorOrigins.MEMO), now) : List.of();
     }
 
     /** Whether it says that a host was missing, or that the whole group recorded nothing. */

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 
 /** The serial numbers of the probes that measured in the period, by which an auditor finds their certificates. */
 record ProbeSerials(ProbeIds probes, ReportPeriod period) {
     /** Reads the logbook's file, since a probe that was replaced later still belongs in the report. */
     static ProbeSerials of(ReportSource source, ReportPeriod period) {
-        List<Tenure> claims = Tenure.all(source.logbook(), Set.of(ProbeClaim.KIND), source.now());
-        return new ProbeSerials(new ProbeIds(claims.stream().map(Tenure::put).toList()), period);
+        List<ValidityPeriod> claims = ValidityPeriod.all(source.logbook(), Set.of(ProbeClaim.KIND), source.now());
+        return new ProbeSerials(new ProbeIds(claims.stream().map(ValidityPeriod::put).toList()), period);
     }
 
     /** A paragraph for each of those ids whose probe has a serial number. */

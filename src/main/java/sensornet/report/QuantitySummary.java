@@ -21,8 +21,8 @@ import sensornet.internal.series.Gaps;
 import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.HeldValues.Held;
 import sensornet.internal.series.KindEvidence;
+import sensornet.internal.series.LatestProbeValues;
 import sensornet.internal.series.SilenceLimit;
-import sensornet.internal.series.StandingValues;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
@@ -43,7 +43,7 @@ final class QuantitySummary {
     private final Excursions tooLow;
     private final Excursions tooHigh;
     private final HeldValues held;
-    private final StandingValues standing;
+    private final LatestProbeValues standing;
     private final ProbeBands probeBands;
     private final Silences silences;
     private final Breaches breaches;
@@ -72,7 +72,7 @@ final class QuantitySummary {
         meaning = ColumnMeaning.of(quantity);
         LongFunction<SilenceLimit.Terms> terms = sensor.life().rules().silence(quantity, period.to());
         held = new HeldValues(meaning, terms, this::hold);
-        standing = new StandingValues(meaning, sensor.ids().size());
+        standing = new LatestProbeValues(meaning, sensor.ids().size());
         probeBands = new ProbeBands(meaning, terms, period);
         breaches = new Breaches(meaning, range.rules(), terms, period);
         evidence = new KindEvidence(meaning);
@@ -117,7 +117,7 @@ final class QuantitySummary {
     void add(Stint stint, long time, double value) {
         String id = stint.id();
         boolean isExcluded = excludedReadings.contains(time);
-        List<StandingValues.Standing> probes = standing.take(stint, time, value, isExcluded);
+        List<LatestProbeValues.Standing> probes = standing.take(stint, time, value, isExcluded);
         held.add(time, value, probes);
         if (!probes.isEmpty() && !isExcluded) {
             probeBands.add(id, time, value);

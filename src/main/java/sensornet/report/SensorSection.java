@@ -14,7 +14,7 @@ import sensornet.base.text.DurationText;
 import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.calibration.Calibration;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
 import sensornet.report.Excursions.Excursion;
@@ -70,10 +70,10 @@ final class SensorSection {
 
     /** Those of the period. If it had none, the next one still tells how good the probe was. */
     private void calibrations(TemperatureScale scale) throws IOException {
-        List<Tenure> own = sensor.life().calibrations().stream()
+        List<ValidityPeriod> own = sensor.life().calibrations().stream()
                 .filter(each -> sensor.ids().contains(each.put().key()) && each.to() > period.from()).toList();
-        List<Tenure> during = own.stream().filter(each -> each.from() < period.to()).toList();
-        for (Tenure each : during.isEmpty() ? own.stream().limit(1).toList() : during) {
+        List<ValidityPeriod> during = own.stream().filter(each -> each.from() < period.to()).toList();
+        for (ValidityPeriod each : during.isEmpty() ? own.stream().limit(1).toList() : during) {
             Calibration one = Calibration.of(each.put());
             boolean isIdle = one.offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
                     rows -> rows.getKey().id().equals(each.put().key()) && rows.getValue().began().containsKey(one.column()));

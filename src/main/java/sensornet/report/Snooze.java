@@ -3,7 +3,7 @@ package sensornet.report;
 import java.util.List;
 import java.util.Set;
 import sensornet.export.table.NamedSensor;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 
 /**
@@ -16,15 +16,16 @@ import sensornet.logbook.Logbook;
 record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String author, String comment) {
     /** Those that touch the period. */
     static List<Snooze> all(Logbook logbook, ReportPeriod period, long now) {
-        return Tenure.all(logbook, Set.of("alarm.snooze"), now).stream().filter(each -> each.put().field("length").matches("\\d{1,18}"))
+        return ValidityPeriod.all(logbook, Set.of("alarm.snooze"), now).stream()
+                .filter(each -> each.put().field("length").matches("\\d{1,18}"))
                 .map(Snooze::of).filter(snooze -> snooze.touches(period.from(), period.to())).toList();
     }
 
-    private static Snooze of(Tenure tenure) {
-        String sensor = tenure.put().field("sensor");
-        return new Snooze(sensor.isEmpty() ? tenure.put().key() : sensor, !sensor.isEmpty(), tenure.from(),
-                Math.min(tenure.to(), tenure.from() + Long.parseLong(tenure.put().field("length"))), tenure.put().author(),
-                tenure.put().field("comment"));
+    private static Snooze of(ValidityPeriod validity) {
+        String sensor = validity.put().field("sensor");
+        return new Snooze(sensor.isEmpty() ? validity.put().key() : sensor, !sensor.isEmpty(), validity.from(),
+                Math.min(validity.to(), validity.from() + Long.parseLong(validity.put().field("length"))), validity.put().author(),
+                validity.put().field("comment"));
     }
 
     boolean touches(long start, long end) {

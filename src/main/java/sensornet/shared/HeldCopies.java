@@ -103,7 +103,7 @@ public final class HeldCopies<T> {
     private final String self;
     private final Entries copies = new Entries();
     private final Entries rows = new Entries();
-    private final Punctuality punctuality = new Punctuality();
+    private final DelayedRowDetector delayedRows = new DelayedRowDetector();
     private List<String> receivers = List.of();
     private boolean stopping;
     private long cancelled;
@@ -137,7 +137,7 @@ public final class HeldCopies<T> {
             return false;
         }
         long heard = now - hold(seen.host());
-        Entry row = new Entry(key, seen.timestamp(), heard, punctuality.judge(seen, heard), null);
+        Entry row = new Entry(key, seen.timestamp(), heard, delayedRows.judge(seen, heard), null);
         if (copies.removeFirst(key, row::cancels)) {
             cancelled++;
         } else if (now - heard <= LATER_MS) {

@@ -29,7 +29,7 @@ public final class PostedCopies {
     private final String self;
     /** The newest of each sensor, oldest first. */
     private final Map<String, List<Row>> rows = BoundedMap.of(MOST_SENSORS);
-    private final Punctuality punctuality = new Punctuality();
+    private final DelayedRowDetector delayedRows = new DelayedRowDetector();
     private List<String> receivers = List.of();
 
     public PostedCopies(String self) {
@@ -51,7 +51,7 @@ public final class PostedCopies {
         List<Row> newest = rows.computeIfAbsent(seen.sensor(), sensor -> new ArrayList<>());
         newest.removeIf(row -> now - row.committed > 2 * (NEXT_POST_MS + hold(self)));
         newest.add(new Row(seen.host().isEmpty() || seen.host().equals(self) ? null : key, now, seen.millis(),
-                punctuality.judge(seen, now - hold(seen.host()))));
+                delayedRows.judge(seen, now - hold(seen.host()))));
         if (newest.size() > MOST_ROWS) {
             newest.remove(0);
         }

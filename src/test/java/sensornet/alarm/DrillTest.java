@@ -24,9 +24,9 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.notify.Phone;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.DrillSent;
 import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.PhoneAnswer;
-import sensornet.notify.delivery.PhoneAsked;
 import sensornet.summary.DrillBook;
 import sensornet.summary.DrillStatus;
 
@@ -311,7 +311,7 @@ class DrillTest {
     @Test
     void whatAClockFarAheadHasWrittenHoldsOffNoDrill() {
         long nextYear = now() + 365 * DAY;
-        append(List.of(new PhoneAsked("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
+        append(List.of(new DrillSent("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
         set(MONTHLY);
         g.run(2 * HOUR);
         assertBothRangOnlyAt("02T04:00");
@@ -322,7 +322,7 @@ class DrillTest {
         set(MONTHLY);
         g.run(HOUR + MINUTE);
         tap("owner");
-        append(List.of(new PhoneAsked("owner", lastDrill, now(), now() + MINUTE, now()).edit()));
+        append(List.of(new DrillSent("owner", lastDrill, now(), now() + MINUTE, now()).edit()));
         assertTrue(book().phones().get().get(1).isConfirmed(now() + 4 * DAY));
     }
 

@@ -42,23 +42,23 @@ class GroupNameTest {
 
     @Test
     void aLaterMemberAnswersOnlyIfNobodyElseHas() {
-        AnswerTurn second = new AnswerTurn();
+        ResponseScheduler second = new ResponseScheduler();
         second.onQuestion(0);
-        assertEquals(AnswerTurn.NEVER, second.due(), "it is in no view");
+        assertEquals(ResponseScheduler.NEVER, second.due(), "it is in no view");
         second.onView(1, 0);
         second.onAnswerOfAnother();
         assertFalse(second.takeTurn(1_000));
         second.onQuestion(2_000);
         assertFalse(second.takeTurn(2_000));
-        assertTrue(second.takeTurn(2_000 + AnswerTurn.PER_RANK_MS));
+        assertTrue(second.takeTurn(2_000 + ResponseScheduler.PER_RANK_MS));
     }
 
     @Test
     void theFirstMemberAnswersAtOnceButNotWithoutLimit() {
-        AnswerTurn first = new AnswerTurn();
+        ResponseScheduler first = new ResponseScheduler();
         first.onView(0, 0);
         assertTrue(first.takeTurn(0));
         first.onQuestion(1);
-        assertEquals(AnswerTurn.MIN_GAP_MS, first.due());
+        assertEquals(ResponseScheduler.MIN_GAP_MS, first.due());
     }
 }

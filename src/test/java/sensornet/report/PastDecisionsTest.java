@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.export.table.Intervals;
 import sensornet.internal.calibration.Calibration;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.logbook.MadeUpPast;
@@ -36,10 +36,10 @@ class PastDecisionsTest {
                 past.goOn();
                 long now = round % 3 == 0 ? past.someTime() : past.now(); // the clock of the asked host may be wrong too
                 Map<LogbookEvent, Long> times = believedTimes(past, now);
-                List<Tenure> tenures = Tenure.all(past.indexed, KINDS, now);
-                assertEquals(Tenure.all(past, KINDS, now), tenures, "seed " + seed);
-                for (Tenure tenure : tenures) {
-                    assertEquals(times.get(tenure.put()), tenure.from(), "seed " + seed);
+                List<ValidityPeriod> validities = ValidityPeriod.all(past.indexed, KINDS, now);
+                assertEquals(ValidityPeriod.all(past, KINDS, now), validities, "seed " + seed);
+                for (ValidityPeriod validity : validities) {
+                    assertEquals(times.get(validity.put()), validity.from(), "seed " + seed);
                 }
                 long from = past.someTime();
                 long to = from + 300 * MadeUpPast.HOUR;

@@ -10,8 +10,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.Drill;
+import sensornet.notify.delivery.DrillSent;
 import sensornet.notify.delivery.PhoneAnswer;
-import sensornet.notify.delivery.PhoneAsked;
 
 class PastDrillTest {
     private static final long MINUTE = 60_000;
@@ -35,8 +35,8 @@ class PastDrillTest {
     @Test
     void itSaysWhoAnsweredThatVeryDrillAndHowSoon() {
         append(new Drill(KEY, 100, "", PHONES).edit(), new Drill(KEY, 101, "", PHONES).edit()); // both sides of a cut
-        Stream.of("a", "b", "c").forEach(target -> append(new PhoneAsked(target, KEY, 100, MINUTE, 100).edit()));
-        append(new PhoneAsked("b", KEY, 101, 5 * MINUTE, 100).edit());
+        Stream.of("a", "b", "c").forEach(target -> append(new DrillSent(target, KEY, 100, MINUTE, 100).edit()));
+        append(new DrillSent("b", KEY, 101, 5 * MINUTE, 100).edit());
         tap("a", KEY, MINUTE + 59_000);
         tap("b", KEY, 76 * MINUTE + 30_000);
         tap("b", "2", 99 * MINUTE);

@@ -81,7 +81,7 @@ public final class AlarmCommand implements Subcommand {
     }
 
     private static CommandSpec changing(String name, String purpose) {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name(name));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name(name));
         spec.usageMessage().header(purpose);
         ChangeOptions.addTo(spec);
         return spec;

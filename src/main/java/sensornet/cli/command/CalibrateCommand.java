@@ -16,7 +16,7 @@ import sensornet.json.JsonWriter;
 final class CalibrateCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("calibrate"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("calibrate"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "Its id or name. Without an option, its calibration is shown."));
         spec.addOption(option("--offset", "N", "Added to new temperatures, in place of any earlier offset: -0.4, or -0.7F."));
         spec.addOption(option("--due", "DATE", "The day of the next calibration, such as 2027-03-01."));

@@ -14,7 +14,7 @@ import sensornet.json.JsonWriter;
 public final class HideCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("hide"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("hide"));
         spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "An id, a name, or a pattern with *, in quotes."));
         spec.addOption(OptionSpec.builder("--stop-recording").description("Also refuse and count their readings from now on.").build());
         spec.addOption(OptionSpec.builder("--undo").description("Show and record them again.").build());

@@ -15,7 +15,7 @@ import sensornet.json.JsonWriter;
 final class InstructCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("instruct"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("instruct"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("TEXT", "Up to " + CatalogDesk.MAX_INSTRUCTION + " characters. The ntfy server and all"
                 + " who see the page can read it for ever, so it is no place for a door code."));

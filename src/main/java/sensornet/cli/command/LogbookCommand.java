@@ -53,7 +53,7 @@ public final class LogbookCommand implements Subcommand {
         HttpText client = PeerOptions.client(line);
         try (HttpText.Stream answer = open(client, PeerOptions.find(line), path)) {
             long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(),
-                    line.hasMatchedOption("--kind") ? (event, fields) -> true : new LogbookNews(), out);
+                    line.hasMatchedOption("--kind") ? (event, fields) -> true : new BookkeepingFilter(), out);
             if (events == 0 && !json) {
                 err.println(whyNothingIsShown(line));
             }

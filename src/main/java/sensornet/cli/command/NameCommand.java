@@ -23,7 +23,7 @@ public final class NameCommand implements Subcommand {
 
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("name"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("name"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "Its id, or its present name."));
         spec.addPositional(optional("NAME", "In any script. Two ids with one name are one sensor."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the name.").build());

@@ -18,7 +18,7 @@ import sensornet.query.Moments;
 public final class NoteCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("note"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("note"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("TEXT", "What happened."));
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("T")

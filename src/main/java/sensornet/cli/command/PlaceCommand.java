@@ -14,7 +14,7 @@ import sensornet.json.JsonWriter;
 final class PlaceCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("place"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("place"));
         spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "An id, a name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("PLACE", "A room, a deck, a greenhouse."));
         spec.addOption(OptionSpec.builder("--undo").description("Take them out of that place.").build());

@@ -20,7 +20,7 @@ final class SetCommand implements Subcommand {
         String keys = GroupSetting.listed(GroupSetting::key, " or ");
         String values = GroupSetting.listed(setting -> setting.help().values(), "; or ");
         String defaults = GroupSetting.listed(setting -> setting.help().undone(), ", or to ");
-        CommandSpec spec = MinusWords.allowedIn(CommandSpec.create().name("set"));
+        CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("set"));
         spec.addPositional(AlarmCommand.parameter(0, "SETTING", keys + "."));
         spec.addPositional(NameCommand.optional("VALUE", values + "."));
         spec.addOption(OptionSpec.builder("--undo").description("Back to " + defaults + ".").build());

@@ -35,7 +35,7 @@ final class SetupQuestions {
     private final HostOptions options;
     private final Prompter prompter;
     private final Path sysfs;
-    private final List<SensorWish> wishes = new ArrayList<>();
+    private final List<SensorSettings> wishes = new ArrayList<>();
     private final List<String> replaced = new ArrayList<>();
     private final List<List<String>> commands = new ArrayList<>();
     private final SetupPeople people;
@@ -52,7 +52,7 @@ final class SetupQuestions {
      * @param commands the arguments of {@code peer} that set the group's title, add a summary or a drill, or add or remove a person
      * @param reviewsSensors whether to offer the group's sensors for names and limits
      */
-    record Answers(List<SensorWish> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
+    record Answers(List<SensorSettings> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
             boolean wantsJoinLine) {
         /** The name in its first command about a person. */
         Optional<String> personOfGroup() {
@@ -203,7 +203,7 @@ final class SetupQuestions {
         if (STREAMS.contains(spec.source())) {
             reviewsSensors = true;
         } else if (prompter.asks() && !spec.source().equals("none")) {
-            wishes.add(SensorWish.ask(prompter, id, label, wishes.stream().map(SensorWish::name).toList(), celsius));
+            wishes.add(SensorSettings.ask(prompter, id, label, wishes.stream().map(SensorSettings::name).toList(), celsius));
         }
     }
 
@@ -240,7 +240,7 @@ final class SetupQuestions {
         if (!id.isEmpty()) {
             options.removeSensors(options.sensors().stream().filter(spec -> spec.id().equals(old.id())).toList());
             replaced.add(old.id());
-            wishes.add(new SensorWish(id, names.name(old.id()), "", true, true));
+            wishes.add(new SensorSettings(id, names.name(old.id()), "", true, true));
         }
     }
 

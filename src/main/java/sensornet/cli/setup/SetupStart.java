@@ -86,7 +86,7 @@ public final class SetupStart {
                 ? "sudo systemctl enable " + unit + " && sudo systemctl restart " + unit
                 : "set -a; " + options.paths().stream().map(path -> ". " + EnvFile.quote(path.toString()) + "; ")
                         .collect(Collectors.joining()) + "set +a; peer &\nWithout the package, write 'java -jar peer.jar' for 'peer'."));
-        for (SensorWish wish : answers.wishes()) {
+        for (SensorSettings wish : answers.wishes()) {
             if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
                 prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id()) + ", write that for "
                         + wish.id() + " here:");
@@ -195,7 +195,7 @@ public final class SetupStart {
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer.client().status().view().ids()));
         valuesDueAt = System.nanoTime() + NEWS_LIMIT.toNanos();
-        for (SensorWish wish : answers.wishes()) {
+        for (SensorSettings wish : answers.wishes()) {
             if (unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
                 grantToProbe(wish, unsettled.get(wish.id()), joins);
             } else {
@@ -282,7 +282,7 @@ public final class SetupStart {
         List<SensorStatus> sensors = peer.client().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
         prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
         for (SensorStatus sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
-            grant(SensorWish.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
+            grant(SensorSettings.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
         }
     }
 
@@ -292,7 +292,7 @@ public final class SetupStart {
     }
 
     /** A name or rule for an id that was only guessed would later pass to the probe that has it. */
-    private void grantToProbe(SensorWish wish, String serial, boolean joins) throws IOException {
+    private void grantToProbe(SensorSettings wish, String serial, boolean joins) throws IOException {
         Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
                 .filter(held -> held.isSure() || !joins);
         if (!ServicePeer.await(timeForValues(), () -> claim.get().isPresent())) {
@@ -308,7 +308,7 @@ public final class SetupStart {
     }
 
     /** Only the peer knows the names on other hosts and the quantities of the sensor, so what it refuses is asked again. */
-    private void grant(SensorWish first) throws IOException {
+    private void grant(SensorSettings first) throws IOException {
         String id = first.id();
         if (first.commands().isEmpty()) {
             return;
@@ -323,10 +323,10 @@ public final class SetupStart {
         SensorStatus own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
         List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
         List<AlarmStatus.LimitRule> oldLimits = peer.client().alarms().limits();
-        SensorWish wish = first.checked(prompter, own.temperature());
+        SensorSettings wish = first.checked(prompter, own.temperature());
         while ((taken.contains(wish.name()) && !wish.replaces() && !confirmsSameSensor(wish))
                 || !wish.commands(own.name()).stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
-            wish = SensorWish.ask(prompter, id, label(own), List.of(), own.temperature());
+            wish = SensorSettings.ask(prompter, id, label(own), List.of(), own.temperature());
         }
         boolean hasNewLimits = peer.client().alarms().limits().size() > oldLimits.size();
         SensorStatus named = peer.client().sensors().stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElse(own);
@@ -339,7 +339,7 @@ public final class SetupStart {
 
     private void offerToRemove(String rule, String sensor) throws IOException {
         List<String> removal = List.of("alarm", "remove", rule);
-        if (prompter.agrees("Remove the older rule '" + SensorWish.shown(rule, sensor) + "'?", false)) {
+        if (prompter.agrees("Remove the older rule '" + SensorSettings.shown(rule, sensor) + "'?", false)) {
             hasFailed |= !run(removal);
         } else {
             prompter.say("The older rule stays and still rings, even if the new one waits longer. To remove it:");
@@ -347,7 +347,7 @@ public final class SetupStart {
         }
     }
 
-    private boolean confirmsSameSensor(SensorWish wish) throws IOException {
+    private boolean confirmsSameSensor(SensorSettings wish) throws IOException {
         prompter.say("The group has a " + wish.name() + ". With that name, " + wish.id() + " becomes its second probe, or takes over from a"
                 + " dead one.");
         return prompter.agrees("Does " + wish.id() + " measure " + wish.name() + " too?", false);

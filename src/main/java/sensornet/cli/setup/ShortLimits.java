@@ -56,6 +56,6 @@ final class ShortLimits {
     }
 
     private static double inCelsius(String amount) {
-        return ((Condition.Limits) SensorWish.parse("above " + amount).condition()).high();
+        return ((Condition.Limits) SensorSettings.parse("above " + amount).condition()).high();
     }
 }

@@ -20,7 +20,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Extent;
-import sensornet.internal.series.Rhythm;
+import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.timeline.SensorLife;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Heartbeat;
@@ -177,7 +177,8 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         if (!states.isEmpty() && from - sensor.earliest() > FAR_MS && fewest(sensor.with(states), from - FAR_MS, from) == 0) {
             return STATE_MS;
         }
-        return Math.max(NEAR_MS, Math.min(FAR_MS, NEAR_MS * Rhythm.MOST_ROWS / Math.max(1, fewest(sensor, from - NEAR_MS, from))));
+        return Math.max(NEAR_MS,
+                Math.min(FAR_MS, NEAR_MS * IntervalEstimator.MOST_ROWS / Math.max(1, fewest(sensor, from - NEAR_MS, from))));
     }
 
     /** How many readings the rarest quantity has in that time. */

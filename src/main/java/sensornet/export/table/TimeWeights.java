@@ -8,7 +8,7 @@ import java.util.List;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.Figures;
 import sensornet.internal.series.HeldValues;
-import sensornet.internal.series.StandingValues;
+import sensornet.internal.series.LatestProbeValues;
 
 /**
  * How long each value of one quantity stood in successive intervals. It has a cursor of its own, because that is known only some readings
@@ -25,7 +25,7 @@ final class TimeWeights {
     private final Exclusions excludedTime;
     private final Deque<Stood> waiting = new ArrayDeque<>();
     private final HeldValues held;
-    private final StandingValues standing;
+    private final LatestProbeValues standing;
     private final Exclusions excludedRows;
 
     private TimeWeights(SensorRows rows, long to) throws IOException {
@@ -34,7 +34,7 @@ final class TimeWeights {
         Exclusions excludedReadings = new Exclusions(rows.sensor());
         excludedRows = new Exclusions(rows.sensor());
         String column = rows.sensor().quantities().get(0);
-        standing = new StandingValues(ColumnMeaning.of(column), rows.sensor().ids().size());
+        standing = new LatestProbeValues(ColumnMeaning.of(column), rows.sensor().ids().size());
         held = new HeldValues(ColumnMeaning.of(column), rows.sensor().life().rules().silence(column, to), (reading, until) -> {
             if (!excludedReadings.contains(reading.time())) {
                 waiting.add(new Stood(reading.time(), until, reading.mean()));

@@ -139,7 +139,7 @@ public final class Gaps {
             return false;
         }
         double emptyMs = (distance - 1) * partMs;
-        if (limitMs > 0 && emptyMs > Math.max(limitMs, Rhythm.MOST_MS)) {
+        if (limitMs > 0 && emptyMs > Math.max(limitMs, IntervalEstimator.MOST_MS)) {
             return true;
         }
         if (isDense && emptyMs >= LEAST_MS) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongFunction;
 import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.series.StandingValues.Standing;
+import sensornet.internal.series.LatestProbeValues.Standing;
 
 /**
  * Decides how long each reading of a quantity stands for its value: until the next one, or for one interval if a gap
@@ -89,7 +89,7 @@ public final class HeldValues {
     private final ColumnMeaning meaning;
     private final LongFunction<SilenceLimit.Terms> terms;
     private final Sink sink;
-    private final Rhythm rhythm = new Rhythm();
+    private final IntervalEstimator estimator = new IntervalEstimator();
     private final HeldState state;
     private long taken;
     private long passed;
@@ -116,7 +116,7 @@ public final class HeldValues {
         add(time, value, List.of());
     }
 
-    /** The same for a sensor that may have several probes, with what {@link StandingValues#take} has returned for this reading. */
+    /** The same for a sensor that may have several probes, with what {@link LatestProbeValues#take} has returned for this reading. */
     public void add(long time, double value, List<Standing> standing) {
         double confirmed = state.next(time, value);
         if (Double.isNaN(value)) {
@@ -177,8 +177,8 @@ public final class HeldValues {
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);
         }
-        rhythm.take(held.time);
-        SilenceLimit limit = rhythm.limit().under(terms.apply(held.time));
+        estimator.take(held.time);
+        SilenceLimit limit = estimator.limit().under(terms.apply(held.time));
         boolean mayStillBeUploaded = awaitsUpload && passed + 1 == taken && length <= limit.millis();
         boolean isGap = limit.isGap(length, missedThree) && !mayStillBeUploaded;
         long most = longestHold(length, isGap, limit, before, after);

@@ -127,12 +127,12 @@ final class NamingHistory {
 
     private boolean isTogether(long first, long second) {
         return second < first + SensorTimeline.AT_ONCE_MS
-                && timeline.rules().stream().noneMatch(each -> each.tenure().from() >= first && each.tenure().from() < second);
+                && timeline.rules().stream().noneMatch(each -> each.validity().from() >= first && each.validity().from() < second);
     }
 
     /** The readings that a rule has judged as those of another sensor stay with that one. */
     private boolean wasAnotherFreezer(Naming naming, SensorLife old) {
-        return timeline.rules().stream().filter(each -> each.tenure().from() <= naming.time).map(each -> each.rule().subject())
+        return timeline.rules().stream().filter(each -> each.validity().from() <= naming.time).map(each -> each.rule().subject())
                 .anyMatch(subject -> subject.matches(old.name()) && !(old.name().equals(naming.id) && subject.matches(naming.name)));
     }
 

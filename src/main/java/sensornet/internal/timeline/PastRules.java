@@ -20,7 +20,7 @@ import sensornet.alarm.RuleTrial;
 import sensornet.alarm.SensorNames;
 import sensornet.base.text.SensorPattern;
 import sensornet.internal.past.Stint;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Extent;
 import sensornet.internal.series.SilenceLimit;
@@ -32,13 +32,13 @@ import sensornet.query.Selection.Span;
 public final class PastRules {
     /**
      * @param rule in terms of the column
-     * @param tenure the part of the rule's time in which it chose this sensor
+     * @param validity the part of the rule's time in which it chose this sensor
      * @param column the time in which the column was the one that it meant
      */
-    public record Limit(Rule rule, Tenure tenure, Span column) {
+    public record Limit(Rule rule, ValidityPeriod validity, Span column) {
     }
 
-    private record Part(PastRule whole, Tenure tenure) {
+    private record Part(PastRule whole, ValidityPeriod validity) {
     }
 
     static final Span ALWAYS = new Span(Long.MIN_VALUE, Long.MAX_VALUE);
@@ -67,7 +67,7 @@ public final class PastRules {
         for (long from : changes.subSet(sensor.probes().get(0).named(), end)) {
             SensorNames then = new NamesAt(from);
             for (PastRule past : timeline.rules()) {
-                past.tenure().within(from, changes.higher(from)).filter(part -> then.selects(past.rule().subject(), sensor.name()))
+                past.validity().within(from, changes.higher(from)).filter(part -> then.selects(past.rule().subject(), sensor.name()))
                         .ifPresent(part -> parts.add(new Part(past, part)));
             }
         }
@@ -107,8 +107,8 @@ public final class PastRules {
      * forgotten does not keep a scrapped sensor in the periods after it was hidden.
      */
     boolean isHiddenFrom(long from, long to) {
-        List<Tenure> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
-                .map(Part::tenure).toList();
+        List<ValidityPeriod> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
+                .map(Part::validity).toList();
         boolean wasWatched = watched.stream().anyMatch(part -> part.within(from, to).isPresent())
                 || (!watched.isEmpty() && watched.stream().allMatch(part -> part.from() >= to));
         return !wasWatched || (sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
@@ -122,12 +122,12 @@ public final class PastRules {
 
     /** The rules that choose it today. */
     public List<Rule> today() {
-        return parts.stream().filter(part -> part.tenure.contains(SensorTimeline.TODAY)).map(part -> part.whole.rule()).toList();
+        return parts.stream().filter(part -> part.validity.contains(SensorTimeline.TODAY)).map(part -> part.whole.rule()).toList();
     }
 
     /** When the last rule on a column ceased to watch it, as by a retirement; {@link Long#MIN_VALUE} if there never was one. */
     public long watchedUntil(String column, long before) {
-        return partsOn(column, before).stream().mapToLong(part -> part.tenure.to()).max().orElse(Long.MIN_VALUE);
+        return partsOn(column, before).stream().mapToLong(part -> part.validity.to()).max().orElse(Long.MIN_VALUE);
     }
 
     private List<Part> partsOn(String column, long before) {
@@ -142,22 +142,22 @@ public final class PastRules {
         List<Part> fitting = parts.stream().filter(part -> part.whole.rule().condition() instanceof Condition.Limits
                 && !meant.computeIfAbsent(part.whole.rule().quantity(), quantity -> quantity.equals(column) ? List.of(ALWAYS)
                         : columns(quantity, before).getOrDefault(column, List.of())).isEmpty()).toList();
-        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.tenure.from()).min()
+        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.validity.from()).min()
                 .orElse(Long.MAX_VALUE);
-        return fitting.stream().filter(part -> part.tenure.from() - SensorTimeline.AT_ONCE_MS >= first || !wasCorrected(part, fitting))
+        return fitting.stream().filter(part -> part.validity.from() - SensorTimeline.AT_ONCE_MS >= first || !wasCorrected(part, fitting))
                 .flatMap(part -> meant.get(part.whole.rule().quantity()).stream()
-                        .map(span -> new Limit(part.whole.rule().onColumn(column), part.tenure, span))).toList();
+                        .map(span -> new Limit(part.whole.rule().onColumn(column), part.validity, span))).toList();
     }
 
     /** What its rules said at each time about the silence limit of a column. As with limits, the first ones speak for the time before. */
     public LongFunction<SilenceLimit.Terms> silence(String column, long before) {
         List<Part> fitting = partsOn(column, before);
-        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.tenure.from()).min().orElse(0)
+        long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.validity.from()).min().orElse(0)
                 + SensorTimeline.AT_ONCE_MS;
         NavigableMap<Long, LongFunction<SilenceLimit.Terms>> terms = new TreeMap<>();
-        Stream<Long> changes = fitting.stream().flatMap(part -> Stream.of(part.tenure.from(), part.tenure.to()));
+        Stream<Long> changes = fitting.stream().flatMap(part -> Stream.of(part.validity.from(), part.validity.to()));
         Stream.concat(Stream.of(first), changes).filter(time -> time >= first && time < Long.MAX_VALUE).distinct().forEach(time -> {
-            List<Rule> inForce = fitting.stream().filter(part -> part.tenure.contains(time)).map(part -> part.whole.rule())
+            List<Rule> inForce = fitting.stream().filter(part -> part.validity.contains(time)).map(part -> part.whole.rule())
                     .map(rule -> rule.quantity().equals(Rule.ANY) ? rule : rule.onColumn(column)).toList();
             terms.put(time, RuleTrial.terms(inForce, column));
         });
@@ -169,9 +169,9 @@ public final class PastRules {
 
     /** Such a slip must not become the first rule, which judges all earlier time. */
     private boolean wasCorrected(Part part, List<Part> rivals) {
-        Tenure own = part.whole.tenure();
+        ValidityPeriod own = part.whole.validity();
         return own.to() < own.from() + SensorTimeline.AT_ONCE_MS
-                && (timeline.wasEdited(own) || rivals.stream().anyMatch(other -> other.whole.tenure().to() > own.to()));
+                && (timeline.wasEdited(own) || rivals.stream().anyMatch(other -> other.whole.validity().to() > own.to()));
     }
 
     /** The columns that a rule about that quantity has meant before that time, each with when. Like the alarms, it looks at each id. */

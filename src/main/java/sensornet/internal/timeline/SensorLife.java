@@ -19,7 +19,7 @@ import sensornet.catalog.Derived;
 import sensornet.catalog.Note;
 import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.past.Stint;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.series.Extent;
 import sensornet.internal.timeline.SensorTimeline.PastNote;
 import sensornet.query.Selection;
@@ -223,7 +223,7 @@ public final class SensorLife {
     }
 
     /** The parts of calibrations in which their probe was this sensor. */
-    public List<Tenure> calibrations() {
+    public List<ValidityPeriod> calibrations() {
         return timeline.calibrations().stream().flatMap(each -> stints().stream().filter(stint -> stint.id().equals(each.put().key()))
                 .flatMap(stint -> each.within(stint.from(), stint.to()).stream())).toList();
     }

@@ -22,7 +22,7 @@ import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.past.Stint;
-import sensornet.internal.past.Tenure;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.series.Extent;
 import sensornet.internal.timeline.NamingHistory.Naming;
 import sensornet.logbook.Logbook;
@@ -52,7 +52,7 @@ public final class SensorTimeline {
         }
     }
 
-    record PastRule(Rule rule, Tenure tenure) {
+    record PastRule(Rule rule, ValidityPeriod validity) {
     }
 
     /** @param removed {@link Long#MAX_VALUE} if it was not */
@@ -67,7 +67,7 @@ public final class SensorTimeline {
     private List<Said> hidings = new ArrayList<>();
     private List<PastRule> rules = new ArrayList<>();
     private List<PastNote> notes = new ArrayList<>();
-    private List<Tenure> calibrations = new ArrayList<>();
+    private List<ValidityPeriod> calibrations = new ArrayList<>();
     /** By id, and by the name that they give. */
     private Map<String, List<Naming>> namings = new HashMap<>();
     /** By id, all sensors that share a name or an id with it at any time. */
@@ -112,7 +112,7 @@ public final class SensorTimeline {
     }
 
     private void read(Logbook logbook, long now) {
-        for (Tenure each : Tenure.all(logbook, Set.of(NAME, HIDE, NOTE, RULE, Calibration.KIND), now)) {
+        for (ValidityPeriod each : ValidityPeriod.all(logbook, Set.of(NAME, HIDE, NOTE, RULE, Calibration.KIND), now)) {
             switch (each.put().kind()) {
                 case NAME -> names.add(new Said(each.put().key(), each.put().field(NAME), each.from(), each.to()));
                 case HIDE -> hidings.add(new Said(each.put().key(), "", each.from(), each.to()));
@@ -143,7 +143,7 @@ public final class SensorTimeline {
             }
         }
         NavigableSet<Long> builtOn = new TreeSet<>();
-        rules.forEach(each -> builtOn.add(each.tenure.from()));
+        rules.forEach(each -> builtOn.add(each.validity.from()));
         notes.forEach(each -> builtOn.add(each.written));
         List<Naming> all = byId.values().stream().flatMap(List::stream).toList();
         for (int i = 0; i < all.size(); i++) {
@@ -224,8 +224,8 @@ public final class SensorTimeline {
     }
 
     /** Whether {@code alarm edit} put another rule in its place. */
-    boolean wasEdited(Tenure rule) {
-        return rules.stream().map(PastRule::tenure)
+    boolean wasEdited(ValidityPeriod rule) {
+        return rules.stream().map(PastRule::validity)
                 .anyMatch(next -> next.from() == rule.to() && next.put().clock() > rule.put().clock() && next.to() > rule.to());
     }
 
@@ -245,7 +245,7 @@ public final class SensorTimeline {
         return notes;
     }
 
-    List<Tenure> calibrations() {
+    List<ValidityPeriod> calibrations() {
         return calibrations;
     }
 

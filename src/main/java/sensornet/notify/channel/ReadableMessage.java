@@ -82,7 +82,8 @@ final class ReadableMessage {
         this.ringing = ringing;
         textRepeatsTitle = false;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
-        HostNews.withoutNeedless(notices).forEach(notice -> bySubject.computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
+        HostAlarmFilter.withoutNeedless(notices).forEach(notice -> bySubject
+                .computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
         Map<List<Object>, Line> distinct = new LinkedHashMap<>();
         for (Map<String, List<Notice>> alarms : bySubject.values()) {

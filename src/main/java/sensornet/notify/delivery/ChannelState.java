@@ -123,18 +123,18 @@ final class ChannelState {
     }
 
     private void addUnsent(AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, List<Due> unsent) {
-        Telling telling = Telling.of(this, alarm, route, isHushed, now);
+        DeliveryDecision decision = DeliveryDecision.of(this, alarm, route, isHushed, now);
         for (Seen<Notice> message : alarm.messages()) {
             Notice notice = message.value();
             if (!lacks(alarm, message) || (notice.state() == State.REMINDER && isHushed)) {
                 continue;
             }
-            Optional<Due> due = switch (telling.reason()) {
+            Optional<Due> due = switch (decision.reason()) {
                 case NOT_CONCERNED, SPARED -> Optional.empty();
                 case AT_ONCE -> Optional.of(new Due(notice, Math.min(now, message.since())));
-                case AFTER_DELAY -> Optional.of(new Due(notice, telling.from()));
+                case AFTER_DELAY -> Optional.of(new Due(notice, decision.from()));
                 case AS_STAND_IN -> route.taken().contains(message.key()) ? Optional.empty()
-                        : Optional.of(new Due(route.explained(notice), telling.from()));
+                        : Optional.of(new Due(route.explained(notice), decision.from()));
             };
             due.ifPresent(unsent::add);
         }
@@ -193,7 +193,7 @@ final class ChannelState {
 
     /** Whether one of them has to go now, whatever its sender knows of the quota. */
     boolean isUrgent(List<Due> due) {
-        return traits.isReadByPeople() ? Pacing.hasNewAlarm(due) : !due.isEmpty();
+        return traits.isReadByPeople() ? MessageThrottle.hasNewAlarm(due) : !due.isEmpty();
     }
 
     boolean wasTold(AlarmMessages alarm) {

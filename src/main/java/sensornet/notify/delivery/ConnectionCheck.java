@@ -96,7 +96,7 @@ final class ConnectionCheck {
         newestFault = Math.max(newestFault, newest);
         ChannelState channel = state.channels.get(local.spec.id());
         return channel == null ? Optional.empty()
-                : begin(channel, unansweredTests(state, timer.now), Math.min(dueAt, local.meeting.checkAt()), timer);
+                : begin(channel, unansweredTests(state, timer.now), Math.min(dueAt, local.reconnectDelay.checkAt()), timer);
     }
 
     long firstAt(long now) {
@@ -185,7 +185,7 @@ final class ConnectionCheck {
             dueAt = now + Math.max(pauseMs, Turn.holdMs(result));
         }
         isRunning = false;
-        local.meeting.checkEnded(result, now);
+        local.reconnectDelay.checkEnded(result, now);
         lastResult = result;
         lastResultAt = now;
         edits.addAll(answer(asking, result, offer));

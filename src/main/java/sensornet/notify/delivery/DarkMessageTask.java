@@ -10,7 +10,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
@@ -135,7 +135,7 @@ final class DarkMessageTask implements BackgroundTask {
         if (!hasNewPost(target)) {
             return StepTimer.NEVER;
         }
-        boolean hasQuota = local.pacing.quotaLeft >= ServiceAnswer.Quota.RESERVE;
+        boolean hasQuota = local.throttle.quotaLeft >= ServiceAnswer.Quota.RESERVE;
         return hasQuota ? StepTimer.AT_ONCE : followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS;
     }
 
@@ -152,7 +152,7 @@ final class DarkMessageTask implements BackgroundTask {
                 .mapToLong(message -> message.since() + Math.max(thirdMs, message.value().renewMs())).max().orElse(Long.MIN_VALUE);
         long owedFrom = thirdMs > 0 ? renewalAllowedAt(due, timer.now) : StepTimer.NEVER;
         timer.lookAgainAt(owedFrom);
-        return timer.isDue(owedFrom) ? Optional.of(new Takeover.Owed(due, Math.min(Overdue.PATIENCE_MS, thirdMs))) : Optional.empty();
+        return timer.isDue(owedFrom) ? Optional.of(new Takeover.Owed(due, Math.min(StallDetector.PATIENCE_MS, thirdMs))) : Optional.empty();
     }
 
     @Override

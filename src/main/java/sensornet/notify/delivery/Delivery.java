@@ -53,12 +53,12 @@ public final class Delivery {
     private final KindReader<Person> people = new KindReader<>(Person.KIND, Person::of);
     private final KindReader<Turn> turns = new KindReader<>(Turn.KIND, Turn::of);
     private final KindReader<SendRecord> records = new KindReader<>(SendRecord.KIND, SendRecord::of);
-    private final Sweeper sweeper = new Sweeper();
+    private final DeliveryCleanup cleanup = new DeliveryCleanup();
     private final SharedPause sharedPause = new SharedPause();
     private final Reachability reachability = new Reachability();
     private final DegradedHosts degraded;
     private final LostChannels lost;
-    private final OwnOffer offer;
+    private final OfferPublisher offer;
     /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
@@ -104,7 +104,7 @@ public final class Delivery {
         lost = new LostChannels(logbook);
         errands = new TaskScheduler(logbook, hushed, this::allWellAt);
         localChannels = new LocalChannels(own, traits, errands);
-        offer = new OwnOffer(logbook, localChannels.options(), errands.checksConnections(), lost);
+        offer = new OfferPublisher(logbook, localChannels.options(), errands.checksConnections(), lost);
     }
 
     /** Whether an errand under way should be broken off, as when another host has its turn now. */
@@ -154,10 +154,10 @@ public final class Delivery {
             }
         }
         if (degraded.sweeps(state.roster) || (state.roster.caughtUp() && !unrecorded.isEmpty())) {
-            append(sweeper.sweep(state, hushed, timer), timer);
+            append(cleanup.sweep(state, hushed, timer), timer);
             append(lost.sweep(logbook, state, timer), timer);
         } else if (state.roster.caughtUp()) {
-            sweeper.pause();
+            cleanup.pause();
         }
         localChannels.begun(sends);
         return new Step(sends, timer.next(), state);
@@ -188,12 +188,12 @@ public final class Delivery {
     private Optional<Send> next(LocalChannel local, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         Seen<ChannelOffer> sender = channel == null ? null : channel.rotation.sender();
-        local.meeting.observe(state, timer.now);
+        local.reconnectDelay.observe(state, timer.now);
         if (local.sending != null || sender == null) {
             return Optional.empty();
         }
         if (local.traits.isReadByPeople()) {
-            local.pacing.observe(state, channel, hushed, timer.now);
+            local.throttle.observe(state, channel, hushed, timer.now);
         }
         if (!isSelf(sender)) {
             takeFromOldRelease(local, channel, sender, timer);
@@ -241,13 +241,13 @@ public final class Delivery {
 
     /** Returns the messages that the channel should get now, and asks for a step for the rest. */
     private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
-        List<Due> due = local.meeting.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), local.spec, timer);
+        List<Due> due = local.reconnectDelay.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), local.spec, timer);
         boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
         if (hasButtons && !timer.isDue(sendsSince + REPLAY_MS)) {
             timer.lookAgainAt(sendsSince + REPLAY_MS);
             due = due.stream().filter(message -> local.spec.delayMs() == 0 && message.notice().state() != Notice.State.REMINDER).toList();
         }
-        return local.traits.isReadByPeople() ? local.pacing.admit(due, timer) : due;
+        return local.traits.isReadByPeople() ? local.throttle.admit(due, timer) : due;
     }
 
     /**
@@ -316,7 +316,7 @@ public final class Delivery {
         }
         LocalChannel local = localChannels.get(send.channel().id());
         local.sending = null;
-        local.meeting.messageEnded(result, now);
+        local.reconnectDelay.messageEnded(result, now);
         if (!result.isSent() || local.following.isEmpty()) {
             nextReadAt = Long.MIN_VALUE;
         }

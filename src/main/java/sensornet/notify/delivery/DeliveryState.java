@@ -203,7 +203,8 @@ public final class DeliveryState {
     public Map<String, List<Told>> told(Predicate<String> hushed, long now, long wallMs) {
         Map<String, List<Told>> told = new HashMap<>();
         alarms.stream().filter(alarm -> !alarm.isOver()).forEach(alarm -> told.put(alarm.id(), channels.values().stream()
-                .flatMap(channel -> Telling.shown(channel, alarm, route(alarm), hushed.test(alarm.id()), now, wallMs - now).stream())
+                .flatMap(channel -> DeliveryDecision.shown(channel, alarm, route(alarm), hushed.test(alarm.id()), now, wallMs - now)
+                        .stream())
                 .sorted(Comparator.comparing(Told::state).thenComparingLong(Told::at)).toList()));
         return told;
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
 import sensornet.internal.choice.GroupSetting;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
@@ -36,7 +36,7 @@ final class DrillTask implements BackgroundTask {
     private final Logbook logbook;
     private final Predicate<String> hushed;
     private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
-    private final KindReader<PhoneAsked> askedReader = new KindReader<>(PhoneAsked.KIND, PhoneAsked::of);
+    private final KindReader<DrillSent> askedReader = new KindReader<>(DrillSent.KIND, DrillSent::of);
     /** By channel. */
     private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
     /** Null unless a drill is being held. */
@@ -77,7 +77,7 @@ final class DrillTask implements BackgroundTask {
         if (drill == null || !drill.value().phones().containsKey(traits.target())) {
             return false;
         }
-        boolean wasAsked = PhoneAsked.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
+        boolean wasAsked = DrillSent.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
         return !wasAsked && !state.isAnyRinging(hushed);
     }
 
@@ -85,7 +85,7 @@ final class DrillTask implements BackgroundTask {
     private boolean maySend(LocalChannel local, DeliveryState state) {
         boolean hasSeenItBegin = state.offers.stream()
                 .anyMatch(offer -> offer.host().equals(state.roster.self()) && offer.clock() < drill.clock());
-        return hasSeenItBegin && local.pacing.quotaLeft >= SCARCE;
+        return hasSeenItBegin && local.throttle.quotaLeft >= SCARCE;
     }
 
     /** Asks for a step if the phone has to wait. All hosts put the phones in the same order, with the failing ones last. */
@@ -115,7 +115,7 @@ final class DrillTask implements BackgroundTask {
     @Override
     public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         boolean isOwed = maySend(local, state) && isNext(local, state, timer);
-        return isOwed ? Optional.of(new Takeover.Owed(drill.value().key(), Overdue.PATIENCE_MS)) : Optional.empty();
+        return isOwed ? Optional.of(new Takeover.Owed(drill.value().key(), StallDetector.PATIENCE_MS)) : Optional.empty();
     }
 
     @Override
@@ -129,15 +129,15 @@ final class DrillTask implements BackgroundTask {
         Drill sent = underWay.remove(local.spec.id());
         String target = local.traits.target();
         long takenAt = answer instanceof ServiceAnswer.Taken taken ? taken.atMs() : sent.at();
-        long waitsSince = Phone.of(logbook, local.spec.id(), false, target).unanswered().map(PhoneAsked::waitsSince).orElse(sent.at());
-        return List.of(new PhoneAsked(target, sent.key(), sent.at(), takenAt, waitsSince).edit());
+        long waitsSince = Phone.of(logbook, local.spec.id(), false, target).unanswered().map(DrillSent::waitsSince).orElse(sent.at());
+        return List.of(new DrillSent(target, sent.key(), sent.at(), takenAt, waitsSince).edit());
     }
 
     /** A channel may only be away with its hosts, so what is known of its phone stays until many have piled up. */
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
         Set<String> present = state.channels.values().stream().map(channel -> channel.traits.target()).collect(Collectors.toSet());
-        return Stream.of(PhoneAsked.KIND, PhoneAnswer.KIND).flatMap(kind -> {
+        return Stream.of(DrillSent.KIND, PhoneAnswer.KIND).flatMap(kind -> {
             List<String> gone = logbook.all(kind).stream().map(LogbookEvent::key).filter(target -> !present.contains(target)).toList();
             return gone.stream().limit(Math.max(0, gone.size() - MAX_PHONES)).map(target -> Edit.remove(kind, target));
         });

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 import sensornet.internal.health.DegradedHosts;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
@@ -37,8 +37,8 @@ final class LocalChannel {
     /** Only the delay of a person changes. */
     ChannelSpec spec;
     final ChannelTraits traits;
-    final Pacing pacing = new Pacing();
-    final MeetingWait meeting = new MeetingWait();
+    final MessageThrottle throttle = new MessageThrottle();
+    final ReconnectDelay reconnectDelay = new ReconnectDelay();
     final Takeover takeover = new Takeover();
     /** How many requests of this channel have used its quota. */
     long requests;
@@ -147,7 +147,7 @@ final class LocalChannel {
         boolean owes = timer.isDue(owedFrom);
         Takeover.Owed owed = null;
         if (owes) {
-            owed = new Takeover.Owed(channel.lastSent(), Overdue.PATIENCE_MS);
+            owed = new Takeover.Owed(channel.lastSent(), StallDetector.PATIENCE_MS);
         } else if (spec.kind() == ChannelSpec.Kind.PING) {
             owed = Takeover.suspected(channel.rotation, self, degraded);
         }
@@ -253,7 +253,7 @@ final class LocalChannel {
     void succeeded(Delivery.Send send, long now) {
         failures = 0;
         requests++;
-        pacing.sent(send.notices(), now);
+        throttle.sent(send.notices(), now);
         if (spec.kind() != ChannelSpec.Kind.PING) {
             notBefore = now + (traits.isReadByPeople() ? BURST_MS : 0);
         } else if (send.notices().isEmpty()) {

@@ -51,7 +51,7 @@ public final class LostChannels {
             // The former offer is in force for a moment longer, and is older.
             boolean isBack = state.offers.stream().anyMatch(offer -> offer.host().equals(lost.host()) && offer.clock() > lost.clock()
                     && offer.value().channels().containsKey(lost.value()));
-            timer.whenDue(isBack ? timer.now : lost.at() + Sweeper.GIVE_UP_MS, () -> edits.add(Edit.remove(KIND, lost.key())));
+            timer.whenDue(isBack ? timer.now : lost.at() + DeliveryCleanup.GIVE_UP_MS, () -> edits.add(Edit.remove(KIND, lost.key())));
         }
         return edits;
     }

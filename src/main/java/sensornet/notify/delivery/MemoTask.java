@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.base.BoundedMap;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
@@ -146,7 +146,7 @@ final class MemoTask implements BackgroundTask {
 
     /** The last quarter of the quota is for alarms. "Still open" is one message a day, but each tap would cost one on each topic. */
     private static List<Seen<Update>> affordable(LocalChannel local, List<Seen<Update>> updates) {
-        boolean hasQuota = local.pacing.quotaLeft >= RESERVE;
+        boolean hasQuota = local.throttle.quotaLeft >= RESERVE;
         return updates.stream().filter(update -> hasQuota || !update.value().title().equals(ACKNOWLEDGED)).toList();
     }
 
@@ -160,7 +160,7 @@ final class MemoTask implements BackgroundTask {
             return timer.isDue(gatheredAt) ? Optional.of(announce(channel, untold)) : Optional.empty();
         }
         List<Memo> waiting = unsent(channel, state, timer.now).stream()
-                .filter(memo -> memo.isSummary() || local.pacing.quotaLeft >= RESERVE).toList();
+                .filter(memo -> memo.isSummary() || local.throttle.quotaLeft >= RESERVE).toList();
         List<Memo> ends = waiting.stream().filter(Memo::isWatchedAgain).toList();
         boolean areEndsDue = !ends.isEmpty() && areGathered(ends, timer);
         // The newest first, so that one which the service refuses blocks no later one.
@@ -194,7 +194,7 @@ final class MemoTask implements BackgroundTask {
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
                 affordable(local, untold(channel, state, timer.now)).stream().map(update -> update.value().mark())).toList();
         boolean hasReport = local.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
-        long patienceMs = hasReport ? REPORT_MS : Overdue.PATIENCE_MS;
+        long patienceMs = hasReport ? REPORT_MS : StallDetector.PATIENCE_MS;
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
     }
 

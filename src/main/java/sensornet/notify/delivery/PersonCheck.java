@@ -52,7 +52,7 @@ final class PersonCheck {
         }
         List<AlarmMessages> tests = own.unansweredTests(state, timer.now);
         boolean needsFreshResult = tests.stream().anyMatch(test -> !isForAll(test) && !isAskedHere(test, state) && !canAnswer(test));
-        base.checkBy(needsFreshResult ? timer.now : local.meeting.checkAt());
+        base.checkBy(needsFreshResult ? timer.now : local.reconnectDelay.checkAt());
         // Not the host with the turn, since that changes with each failure.
         boolean hasRunLongest = channel.rotation.hosts.get(0).host().equals(state.roster.self());
         if (!hasRunLongest) {

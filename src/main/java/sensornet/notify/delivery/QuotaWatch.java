@@ -9,9 +9,9 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.Delivery.Send;
 
 /**
- * Asks an ntfy server how much of the daily quota of messages is left, so that {@link Pacing} can keep room for alarms. It asks after each
- * message. While less than half is left it also asks every ten minutes, since only the server's answer shows that a new day has filled the
- * quota again.
+ * Asks an ntfy server how much of the daily quota of messages is left, so that {@link MessageThrottle} can keep room for alarms. It asks
+ * after each message. While less than half is left it also asks every ten minutes, since only the server's answer shows that a new day has
+ * filled the quota again.
  */
 final class QuotaWatch {
     private static final long AGAIN_MS = 600_000;
@@ -45,14 +45,14 @@ final class QuotaWatch {
         if (hasUsedQuota || local.knowsQuotaOf < local.wantsQuotaOf) {
             return StepTimer.AT_ONCE;
         }
-        return local.pacing.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + AGAIN_MS;
+        return local.throttle.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + AGAIN_MS;
     }
 
     void finished(SendResult result) {
         isAsking = false;
         local.knowsQuotaOf = askedAt;
         if (result.answer() instanceof ServiceAnswer.Quota quota) {
-            local.pacing.quotaLeft = quota.left();
+            local.throttle.quotaLeft = quota.left();
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.alarm.Notice;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
@@ -18,9 +18,9 @@ import sensornet.notify.delivery.ChannelState.Due;
  */
 final class Reachability {
     /** Two further hosts have had their try by then. */
-    private static final long WAIT_MS = Overdue.waitMs(3);
+    private static final long WAIT_MS = StallDetector.waitMs(3);
 
-    private final Overdue overdue = new Overdue();
+    private final StallDetector overdue = new StallDetector();
     private boolean isLost;
 
     /** A group without channels has promised no message. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
@@ -72,7 +72,7 @@ final class RepeatTask implements BackgroundTask {
         List<Due> all = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
             long at = dueAt(alarm, channel, state, timer.now);
-            if (at != StepTimer.NEVER && !local.pacing.wasHushed(alarm.id())) {
+            if (at != StepTimer.NEVER && !local.throttle.wasHushed(alarm.id())) {
                 all.add(new Due(alarm.last().value(), at));
             }
         }
@@ -80,11 +80,11 @@ final class RepeatTask implements BackgroundTask {
         long gatheredAt = all.stream().mapToLong(Due::at).filter(at -> at <= firstAt + GATHER_MS).max().orElse(0);
         List<Due> reminders = timer.takeDue(all, repeat -> Math.max(repeat.at(), gatheredAt)).stream()
                 .map(repeat -> new Due(repeat.notice().asReminder(NUMBER), repeat.at())).toList();
-        List<Due> due = local.meeting.admit(reminders, local.spec, timer);
+        List<Due> due = local.reconnectDelay.admit(reminders, local.spec, timer);
         if (!due.isEmpty()) {
             local.wantsQuotaOf = firstAt; // Another host may have sent the alarm.
         }
-        boolean hasQuota = local.knowsQuotaOf >= firstAt && local.pacing.quotaLeft >= SCARCE;
+        boolean hasQuota = local.knowsQuotaOf >= firstAt && local.throttle.quotaLeft >= SCARCE;
         return hasQuota ? due.stream().map(repeat -> repeat.notice().asReadAt(wallMs)).toList() : List.of();
     }
 
@@ -96,12 +96,13 @@ final class RepeatTask implements BackgroundTask {
 
     @Override
     public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
-        return takeDue(local, state, timer).stream().findFirst().map(repeat -> new Takeover.Owed(repeat.alarm(), Overdue.PATIENCE_MS));
+        return takeDue(local, state, timer).stream().findFirst()
+                .map(repeat -> new Takeover.Owed(repeat.alarm(), StallDetector.PATIENCE_MS));
     }
 
     @Override
     public void ended(LocalChannel local, SendResult result, long now) {
-        local.meeting.messageEnded(result, now);
+        local.reconnectDelay.messageEnded(result, now);
     }
 
     @Override

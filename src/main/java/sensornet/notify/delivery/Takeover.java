@@ -2,11 +2,11 @@ package sensornet.notify.delivery;
 
 import java.util.List;
 import sensornet.internal.health.DegradedHosts;
-import sensornet.internal.health.Overdue;
+import sensornet.internal.health.StallDetector;
 
 /** Says when this host takes the {@link Turn} at a job from another host that has it, but does not do the work. */
 final class Takeover {
-    private final Overdue overdue = new Overdue();
+    private final StallDetector overdue = new StallDetector();
     /** The takeover before which the quota was last asked for. */
     private long askedBefore;
 
@@ -32,13 +32,13 @@ final class Takeover {
         }
         int place = 1 + rotation.after(rotation.sender().host()).indexOf(self);
         return overdue.at(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
-                Overdue.waitMs(place) * owed.patienceMs() / Overdue.PATIENCE_MS, now);
+                StallDetector.waitMs(place) * owed.patienceMs() / StallDetector.PATIENCE_MS, now);
     }
 
     /** The other host may only be sparing the quota. So this one asks for it once, shortly before it would take the turn at that time. */
     void askForQuotaBefore(long at, LocalChannel local, StepTimer timer) {
         if (at != askedBefore) {
-            timer.whenDue(at - Overdue.PATIENCE_MS / 2, () -> {
+            timer.whenDue(at - StallDetector.PATIENCE_MS / 2, () -> {
                 askedBefore = at;
                 local.requests++;
             });
@@ -56,6 +56,6 @@ final class Takeover {
     static Owed suspected(HostRotation rotation, Seen<ChannelOffer> self, DegradedHosts degraded) {
         DegradedHosts.Standing ofSender = degraded.standing(rotation.sender().host(), rotation.turnClock());
         boolean isBetter = degraded.standing(self.host(), 0).compareTo(ofSender) < 0;
-        return isBetter ? new Owed("", Overdue.PATIENCE_MS / 4) : null; // the wait is short, since noticing the fault took time
+        return isBetter ? new Owed("", StallDetector.PATIENCE_MS / 4) : null; // the wait is short, since noticing the fault took time
     }
 }

@@ -55,7 +55,7 @@ class LogbookCommandTest {
     private static String print(String answer, boolean json) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         LogbookCommand.print(new ByteArrayInputStream(answer.getBytes(UTF_8)), json, ZoneId.of("Europe/Berlin"),
-                new LogbookNews(), new PrintStream(out, true, UTF_8));
+                new BookkeepingFilter(), new PrintStream(out, true, UTF_8));
         return out.toString(UTF_8);
     }
 

@@ -134,8 +134,8 @@ class SetupChangeTest {
 
     @Test
     void aRuleIsShownWithItsSensorsName() {
-        assertEquals("\"Freezer 1\" above -15", SensorWish.shown("'lab1' above -15", "Freezer 1"));
-        assertEquals("Freezer 1 above -15", SensorWish.shown("Freezer 1 above -15", "Freezer 1"));
+        assertEquals("\"Freezer 1\" above -15", SensorSettings.shown("'lab1' above -15", "Freezer 1"));
+        assertEquals("Freezer 1 above -15", SensorSettings.shown("Freezer 1 above -15", "Freezer 1"));
     }
 
     @Test

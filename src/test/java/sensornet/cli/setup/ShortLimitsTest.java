@@ -27,7 +27,7 @@ class ShortLimitsTest {
         "2 - 8||outside 2..8", "-10|0|above -10"})
     void whatCanMeanOnlyOneThingIsTaken(String answer, Double celsius, String limits) {
         assertEquals(limits, ShortLimits.expand(answer, celsius));
-        assertTrue(SensorWish.parse(limits).condition() instanceof Condition.Limits);
+        assertTrue(SensorSettings.parse(limits).condition() instanceof Condition.Limits);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class ShortLimitsTest {
     void theAnswerIsRepeatedInItsOwnUnit(String answer, String words) throws IOException {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         InputStream typed = new ByteArrayInputStream(("Fridge\n" + answer + "\n\n").getBytes(UTF_8));
-        SensorWish.ask(new Prompter(typed, new PrintStream(screen, true, UTF_8), true), "p1", "a probe", List.of(), null);
+        SensorSettings.ask(new Prompter(typed, new PrintStream(screen, true, UTF_8), true), "p1", "a probe", List.of(), null);
         assertTrue(screen.toString(UTF_8).contains("Alarm when it is " + words), screen::toString);
     }
 
@@ -61,7 +61,7 @@ class ShortLimitsTest {
             double to = random.nextInt(-900, 900) / 10.0;
             List<String> between = from < 0 && to >= 0 ? List.of(" to ", "..") : List.of(" to ", "..", "-", " – ");
             String answer = from + between.get(random.nextInt(between.size())) + to;
-            Condition.Limits read = (Condition.Limits) SensorWish.parse(ShortLimits.expand(answer, null)).condition();
+            Condition.Limits read = (Condition.Limits) SensorSettings.parse(ShortLimits.expand(answer, null)).condition();
             assertEquals(List.of(Math.min(from, to), Math.max(from, to)), List.of(read.low(), read.high()), answer);
         }
     }

@@ -7,7 +7,7 @@ import java.util.Deque;
  * Says for which share of the recent time a temperature was bad. The window is three times as long as the rule's delay: under
  * {@code for 20m}, 48 bad minutes in the last hour are a share of 0.8. Times are on the own clock of the {@link Judge} that uses it.
  */
-final class BadShare {
+final class OutOfRangeRatio {
     static final int WINDOWS = 3;
 
     /** Stretches that begin within such a part of the window are joined, which bounds memory. */
@@ -22,7 +22,7 @@ final class BadShare {
     private long windowFrom;
     private long badMs;
 
-    BadShare(Rule rule) {
+    OutOfRangeRatio(Rule rule) {
         this.rule = rule;
         this.windowMs = WINDOWS * rule.forMs();
     }

@@ -13,7 +13,7 @@ import sensornet.internal.health.HostReports;
 import sensornet.logbook.Edit;
 
 /** Leaves out the events that tell a person nothing new: the bookkeeping of alarms and of their delivery. */
-final class LogbookNews implements LogbookText.Filter {
+final class BookkeepingFilter implements LogbookText.Filter {
     private static final String SENDER = "sender";
     private static final Set<String> DELIVERY = Set.of(Notice.KIND, SENDER, "delivery");
     private static final int MAX_FAILURES = 1_000;

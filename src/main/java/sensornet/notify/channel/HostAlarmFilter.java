@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 
 /** Each side of a cut network raises its own alarms for the hosts that it misses. This leaves out those that tell a reader nothing. */
-final class HostNews {
-    private HostNews() {
+final class HostAlarmFilter {
+    private HostAlarmFilter() {
     }
 
     /** @param notices those of one message */

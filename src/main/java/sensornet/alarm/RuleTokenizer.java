@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The words of a rule, taken one by one. A name in quotes is one word; inside it, a doubled quote stands for one. */
-final class RuleWords {
+final class RuleTokenizer {
     private static final String OPENING = "\"'\u201c\u201e";
     /** Phones type the curly ones by themselves. */
     private static final String CLOSING = "\"'\u201d\u201c";
@@ -17,7 +17,7 @@ final class RuleWords {
     private final List<Word> words = new ArrayList<>();
     private int next;
 
-    RuleWords(String rule) throws RuleException {
+    RuleTokenizer(String rule) throws RuleException {
         for (int i = 0; i < rule.length(); ) {
             if (isBlank(rule.charAt(i))) {
                 i++;

@@ -9,7 +9,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
 
 /** Keeps the {@link ChannelOffer} of this start in the logbook. */
-final class OwnOffer {
+final class OfferPublisher {
     private final Logbook logbook;
     private final Map<String, LocalChannel> options;
     private final boolean checksConnections;
@@ -22,7 +22,7 @@ final class OwnOffer {
     private long clock;
     private long nextOfferAt = Long.MIN_VALUE;
 
-    OwnOffer(Logbook logbook, Map<String, LocalChannel> options, boolean checksConnections, LostChannels lost) {
+    OfferPublisher(Logbook logbook, Map<String, LocalChannel> options, boolean checksConnections, LostChannels lost) {
         this.logbook = logbook;
         this.options = options;
         this.checksConnections = checksConnections;

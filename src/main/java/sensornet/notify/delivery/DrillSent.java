@@ -18,7 +18,7 @@ import sensornet.logbook.LogbookEvent;
  * @param waitsSince the time of the first drill in a row that has no answer. Without it, daily drills would never leave one for days
  */
 @Internal
-public record PhoneAsked(String target, String drill, long at, long takenAt, long waitsSince) {
+public record DrillSent(String target, String drill, long at, long takenAt, long waitsSince) {
     public static final String KIND = "notify.asked";
 
     public Edit edit() {
@@ -27,16 +27,16 @@ public record PhoneAsked(String target, String drill, long at, long takenAt, lon
     }
 
     /** Empty for an entry that this release cannot read. */
-    public static Optional<PhoneAsked> of(LogbookEvent event) {
+    public static Optional<DrillSent> of(LogbookEvent event) {
         if (!Stream.of("at", "taken", "since").allMatch(name -> event.field(name).matches("\\d{1,15}"))) {
             return Optional.empty();
         }
-        return Optional.of(new PhoneAsked(event.key(), event.field("drill"), Long.parseLong(event.field("at")),
+        return Optional.of(new DrillSent(event.key(), event.field("drill"), Long.parseLong(event.field("at")),
                 Long.parseLong(event.field("taken")), Long.parseLong(event.field("since"))));
     }
 
-    public static Optional<PhoneAsked> last(Logbook logbook, String target) {
-        return logbook.get(KIND, target).flatMap(PhoneAsked::of);
+    public static Optional<DrillSent> last(Logbook logbook, String target) {
+        return logbook.get(KIND, target).flatMap(DrillSent::of);
     }
 
     /** A host may die before it has recorded that it asked. The next one then asks again, after the tap has come. */

@@ -23,7 +23,7 @@ import sensornet.notify.delivery.ChannelState.Due;
  * waits until its sensor has been calm for a while. A sensor that hovers around its limit then stays in alarm for the reader, and its next
  * alarm needs no message of its own.
  */
-final class Pacing {
+final class MessageThrottle {
     /** Just under an hour, so that the hourly reminder of a single alarm does not wait. */
     private static final long ROUND_MS = Reminders.EVERY_MS - 30_000;
     private static final int SLOWER_IN_RESERVE = 4;
@@ -78,7 +78,8 @@ final class Pacing {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
         // The ends of a network outage wait for each other, since they are one message.
-        long outageAt = bySubject.values().stream().filter(Pacing::endsOutage).mapToLong(this::earliest).max().orElse(Long.MIN_VALUE);
+        long outageAt = bySubject.values().stream().filter(MessageThrottle::endsOutage)
+                .mapToLong(this::earliest).max().orElse(Long.MIN_VALUE);
         return timer.takeDue(bySubject.values(), ofSubject -> endsOutage(ofSubject) ? outageAt : earliest(ofSubject)).stream()
                 .flatMap(List::stream).toList();
     }

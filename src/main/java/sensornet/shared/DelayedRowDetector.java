@@ -8,7 +8,7 @@ import sensornet.base.BoundedMap;
  * message that was heard just now, even if the values are equal. A row is punctual if as much time has passed since the previous row of
  * the same host and sensor as their timestamps say. So a clock is only ever compared with itself.
  */
-final class Punctuality {
+final class DelayedRowDetector {
     private static final long JITTER_MS = 400;
     /** Clocks without NTP drift by far less than one part in this many. */
     private static final long DRIFT = 2_000;

@@ -12,7 +12,7 @@ import sensornet.internal.quantity.ValueKind;
  * Remembers the newest value of each probe of a sensor, so that a reading of a cold probe does not end the excursion of a warm one. A value
  * stands for three of its probe's intervals at most. Times are milliseconds since 1970, and must not fall.
  */
-public final class StandingValues {
+public final class LatestProbeValues {
     /**
      * The newest value of one probe.
      *
@@ -30,7 +30,7 @@ public final class StandingValues {
 
     /** What is known of one id. */
     public static final class Probe {
-        private final Rhythm rhythm = new Rhythm();
+        private final IntervalEstimator estimator = new IntervalEstimator();
         private Standing newest;
         private boolean isExcluded;
         /** Whether it has reported again after another probe, without having been silent. */
@@ -42,7 +42,7 @@ public final class StandingValues {
     private Probe lastHeard;
 
     /** @param ids how many the sensor has */
-    public StandingValues(ColumnMeaning meaning, int ids) {
+    public LatestProbeValues(ColumnMeaning meaning, int ids) {
         // Two meters or two doors have no common value.
         mayBePair = ids > 1 && meaning.kind() == ValueKind.GAUGE;
     }
@@ -61,8 +61,8 @@ public final class StandingValues {
         boolean wasAlive = probe.newest != null && time <= probe.newest.until;
         probe.takesTurns |= wasAlive && lastHeard != probe;
         lastHeard = probe;
-        probe.rhythm.take(time);
-        probe.newest = new Standing(probe, time, value, Math.min(stint.to(), time + probe.rhythm.limit().missedMs()));
+        probe.estimator.take(time);
+        probe.newest = new Standing(probe, time, value, Math.min(stint.to(), time + probe.estimator.limit().missedMs()));
         probe.isExcluded = isExcluded;
         return standingAt(time);
     }

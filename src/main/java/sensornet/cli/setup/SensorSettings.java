@@ -23,7 +23,7 @@ import sensornet.internal.quantity.TemperatureScale;
  * @param isChecked whether the limits were held against a value of the sensor
  * @param replaces whether the owner has said that it takes the place of the sensor with that name
  */
-record SensorWish(String id, String name, String limits, boolean isChecked, boolean replaces) {
+record SensorSettings(String id, String name, String limits, boolean isChecked, boolean replaces) {
     /** An open door is shorter. */
     private static final String USUAL_DELAY = "20m";
     /** Outlasts the heating and the recovery of a freezer that defrosts itself. */
@@ -34,7 +34,7 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
      * @param taken names of other sensors: two ids with one name would become one sensor
      * @param celsius its present temperature, or null
      */
-    static SensorWish ask(Prompter prompter, String id, String label, Collection<String> taken, Number celsius) throws IOException {
+    static SensorSettings ask(Prompter prompter, String id, String label, Collection<String> taken, Number celsius) throws IOException {
         prompter.say("\nSensor " + id + ": " + label);
         String name = prompter.ask("Its name, such as Freezer 1 (Enter to skip)", "", answer -> {
             if (taken.contains(answer) && !answer.isEmpty()) {
@@ -45,11 +45,11 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
             }
             return answer;
         });
-        return new SensorWish(id, name, askLimits(prompter, celsius), false, false).checked(prompter, celsius);
+        return new SensorSettings(id, name, askLimits(prompter, celsius), false, false).checked(prompter, celsius);
     }
 
     /** Asks again while the limits can hardly ring, as when the minus of a freezer is missing. */
-    SensorWish checked(Prompter prompter, Number celsius) throws IOException {
+    SensorSettings checked(Prompter prompter, Number celsius) throws IOException {
         if (isChecked || celsius == null) {
             return this;
         }
@@ -58,7 +58,7 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
                 && !prompter.agrees("'" + text + "' can hardly ring, since the sensor is at " + celsius + " °C. Keep it?", false)) {
             text = askLimits(prompter, celsius);
         }
-        return new SensorWish(id, name, text, true, replaces);
+        return new SensorSettings(id, name, text, true, replaces);
     }
 
     private static boolean canHardlyRing(Rule rule, double celsius) {
@@ -119,8 +119,8 @@ record SensorWish(String id, String name, String limits, boolean isChecked, bool
     }
 
     /** The same for a probe that has turned out to have another id. */
-    SensorWish forId(String other) {
-        return new SensorWish(other, name, limits, isChecked, replaces);
+    SensorSettings forId(String other) {
+        return new SensorSettings(other, name, limits, isChecked, replaces);
     }
 
     /** The arguments of {@code peer} that carry it out. */

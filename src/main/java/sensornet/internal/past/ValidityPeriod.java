@@ -21,12 +21,12 @@ import sensornet.logbook.LogbookEvent;
  * @param to exclusive; {@link Long#MAX_VALUE} if it still is
  * @param endedBy who removed or replaced it
  */
-public record Tenure(LogbookEvent put, long from, long to, String endedBy) {
+public record ValidityPeriod(LogbookEvent put, long from, long to, String endedBy) {
     /** There was no logbook before: such an event is from a host whose clock was not set. */
     private static final long FIRST = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
     /** Reads the logbook's file. The result is in the order of the logbook. */
-    public static List<Tenure> all(Logbook logbook, Set<String> kinds, long now) {
+    public static List<ValidityPeriod> all(Logbook logbook, Set<String> kinds, long now) {
         return Past.ask(logbook, past -> {
             BelievedTimes believed = new BelievedTimes(past, now);
             past.each(Past.Index.of(kinds), entry -> believed.add(entry.event(), entry.position()));
@@ -66,18 +66,18 @@ public record Tenure(LogbookEvent put, long from, long to, String endedBy) {
         }
     }
 
-    private static List<Tenure> of(Map<LogbookEvent, Long> times, Set<EventId> inForce, long now) {
-        Map<EventId, Tenure> tenures = new LinkedHashMap<>();
+    private static List<ValidityPeriod> of(Map<LogbookEvent, Long> times, Set<EventId> inForce, long now) {
+        Map<EventId, ValidityPeriod> validities = new LinkedHashMap<>();
         times.forEach((event, time) -> {
             for (EventId replaced : event.replaces()) {
-                tenures.computeIfPresent(replaced,
-                        (id, old) -> time > old.to ? old : new Tenure(old.put, old.from, Math.max(old.from, time), event.author()));
+                validities.computeIfPresent(replaced,
+                        (id, old) -> time > old.to ? old : new ValidityPeriod(old.put, old.from, Math.max(old.from, time), event.author()));
             }
             if (event.action() == Edit.Action.PUT) {
-                tenures.put(event.id(), new Tenure(event, time, inForce.contains(event.id()) ? Long.MAX_VALUE : now, ""));
+                validities.put(event.id(), new ValidityPeriod(event, time, inForce.contains(event.id()) ? Long.MAX_VALUE : now, ""));
             }
         });
-        return List.copyOf(tenures.values());
+        return List.copyOf(validities.values());
     }
 
     public boolean contains(long time) {
@@ -85,11 +85,11 @@ public record Tenure(LogbookEvent put, long from, long to, String endedBy) {
     }
 
     /** Its part between these times. A rule that was replaced at once still has one, since it may be a sensor's first. */
-    public Optional<Tenure> within(long start, long end) {
+    public Optional<ValidityPeriod> within(long start, long end) {
         boolean endedBefore = to <= start && from < start;
         if (from >= end || endedBefore) {
             return Optional.empty();
         }
-        return Optional.of(new Tenure(put, Math.max(from, start), Math.min(to, end), to <= end ? endedBy : ""));
+        return Optional.of(new ValidityPeriod(put, Math.max(from, start), Math.min(to, end), to <= end ? endedBy : ""));
     }
 }

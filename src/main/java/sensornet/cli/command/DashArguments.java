@@ -3,8 +3,8 @@ package sensornet.cli.command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Lets a parameter begin with a minus, as "-80 freezer" does. */
-final class MinusWords {
-    private MinusWords() {
+final class DashArguments {
+    private DashArguments() {
     }
 
     /** A line with a word that looks like an option and is none stays strict: a slip such as --udno must not become a name. */

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What a message about one probe of a pair adds about the others. For a single probe that is nothing. */
-final class PairWords {
-    private PairWords() {
+final class PairMessageText {
+    private PairMessageText() {
     }
 
     /** Such as "; its probe lab2 is at -20 °C". */

@@ -16,7 +16,7 @@ import sensornet.notify.delivery.ChannelState.Due;
  * <p>A host learns that its network is back only by trying. So once a message of a lone host has failed, connection checks do the trying,
  * and each one that fails prolongs the wait.
  */
-final class MeetingWait {
+final class ReconnectDelay {
     private static final long AFTER_FAILURE_MS = 30_000;
     /** With a check that takes 10 s to time out, this still leaves the hosts 10 s to meet. */
     private static final long CHECK_MS = 10_000;

@@ -8,7 +8,7 @@ import java.util.Map;
  * Measures how long another host has left some work undone, such as raising an alarm, so that this host can take it over. It never asks why
  * the work is not done, so it also covers faults that nobody has thought of. Times are on this host's steady clock. One thread at a time.
  */
-public final class Overdue {
+public final class StallDetector {
     /** Longer than any request for an alarm takes, so a host that works is not overtaken. */
     public static final long PATIENCE_MS = 60_000;
     /** Enough for each further member to learn that the one before it has acted. */

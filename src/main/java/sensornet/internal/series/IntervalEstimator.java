@@ -7,7 +7,7 @@ import java.util.Arrays;
  * a radio link leaves every day. Both are bounded by the interval that the sensor has kept up for a good while, so that the limit of a
  * fading sensor does not grow with its pauses. Times are milliseconds. Not thread-safe.
  */
-public final class Rhythm {
+public final class IntervalEstimator {
     private static final long HOUR = 3_600_000;
     /** Today and the last seven. */
     private static final int DAYS = 8;

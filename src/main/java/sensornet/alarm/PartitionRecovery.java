@@ -12,7 +12,7 @@ import sensornet.logbook.Edit;
  * for the others. A host that then finds such an alarm about itself reports for how long it has been recording. If that is longer than the
  * alarm, it was only cut off. All such alarms end together, with one sentence about the outage.
  */
-final class Reunion {
+final class PartitionRecovery {
     /** Hosts return one by one. So long after the first, the outage is told without waiting for more. */
     private static final long GATHER_MS = 15_000;
     /** A host of release 0.8.0 never reports. */
@@ -21,14 +21,14 @@ final class Reunion {
     private static final long ROWS_MS = Spans.MINUTE;
 
     private final AllClear allClear;
-    private final Presence presence;
+    private final HostPresence presence;
     private final Assessment result;
     /** The open alarms that were raised because a host was absent. */
     private final List<LogbookEntry<Alarm>> absences;
     /** Those of them that end now, and whose host was only cut off. */
     private final List<LogbookEntry<Alarm>> cutOff;
 
-    Reunion(AllClear allClear) {
+    PartitionRecovery(AllClear allClear) {
         this.allClear = allClear;
         this.presence = allClear.presence();
         this.result = allClear.result();
@@ -114,7 +114,7 @@ final class Reunion {
 
     /** Such as "a, b and c could not reach each other from 03:10 to 03:15". */
     String sentence() {
-        List<String> hosts = cutOff.stream().flatMap(Reunion::bothSides).distinct().sorted().toList();
+        List<String> hosts = cutOff.stream().flatMap(PartitionRecovery::bothSides).distinct().sorted().toList();
         List<String> loners = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
                 .toList();
         String who = loners.size() == 1 ? loners.get(0) + " and the other hosts" : Sentences.some(hosts);

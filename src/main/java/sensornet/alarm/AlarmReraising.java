@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param all the probes of its sensor that are bad now
  * @param worst the one of them that speaks for the sensor
  */
-record Renewals(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
+record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
     void review() {
         if (!result.isSnoozed(open.value())) {
             // The first that has news renews the alarm. With a milder value, the worst would ring again a moment later.

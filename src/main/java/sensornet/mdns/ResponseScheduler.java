@@ -5,7 +5,7 @@ package sensornet.mdns;
  * to its rank, and keeps quiet if it hears an answer meanwhile. So the name survives a leader that is dead and not yet removed,
  * or that runs without {@code --mdns}. Pure; times are monotonic milliseconds.
  */
-final class AnswerTurn {
+final class ResponseScheduler {
     static final long NEVER = Long.MAX_VALUE;
     static final long PER_RANK_MS = 200;
     /** Bounds what a flood of questions makes this host send. */

@@ -15,7 +15,7 @@ import sensornet.FullTier;
 
 /** What the page says of an alarm is what the channels get. The siren waits for 10 minutes, Anna for 30 and Ben for 45. */
 @FullTier
-class TellingTest {
+class DeliveryDecisionTest {
     private static final long MINUTE = 60_000;
     private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
 

@@ -17,7 +17,7 @@ import sensornet.logbook.LogbookEvent;
  * Says which excursions were reported already, or fell into a snooze. It looks at the open and recent alarms first, and reads the logbook's
  * file only for an excursion that none of those covers.
  */
-final class ToldSpans {
+final class ReportedExcursions {
     private static final int MOST_EVENTS = 20_000;
 
     /**
@@ -55,7 +55,7 @@ final class ToldSpans {
     private boolean hasReadMemory;
     private boolean hasReadFile;
 
-    ToldSpans(Logbook logbook, Assessment result) {
+    ReportedExcursions(Logbook logbook, Assessment result) {
         this.logbook = logbook;
         this.result = result;
     }

@@ -14,7 +14,7 @@ import sensornet.logbook.Roster;
  * Which hosts are there and since when, as this member has seen it and as the logbook remembers it. Times are on this host's steady clock:
  * see {@link Now}.
  */
-final class Presence {
+final class HostPresence {
     /** Hosts without a fixed id come back under a new one each time. */
     private static final int MAX_HOSTS = 1_024;
     /** After a start, the others get this long to come, however long they have been gone. */
@@ -41,7 +41,7 @@ final class Presence {
     /** When this member last ceased to be {@linkplain #isAway away}. The other hosts and their rows may take a moment more. */
     private long returned = Now.LONG_AGO;
 
-    Presence(AlarmBook book, Predicate<String> hasChannel) {
+    HostPresence(AlarmBook book, Predicate<String> hasChannel) {
         this.book = book;
         this.hasChannel = hasChannel;
     }

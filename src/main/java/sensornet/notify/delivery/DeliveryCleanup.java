@@ -15,7 +15,7 @@ import sensornet.logbook.Edit;
  * them. The logbook has room for only so many values in force, and new alarms need that room. The events that wrote a removed value stay in
  * the logbook's history.
  */
-final class Sweeper {
+final class DeliveryCleanup {
     private static final long MINUTE_MS = 60_000;
     /** A finished alarm stays this long, so that a late copy of one of its messages is known as sent. */
     private static final long KEEP_MS = 10 * MINUTE_MS;

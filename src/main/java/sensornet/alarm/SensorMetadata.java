@@ -16,16 +16,16 @@ import sensornet.logbook.LogbookEvent;
  * @param columns the watched ones in which it has given values
  * @param watchedMs for how long it had been watched when this was written
  */
-record SensorMemo(String host, long uploadMs, Set<String> columns, Pairing pairing, long watchedMs) {
-    static final SensorMemo NONE = new SensorMemo("", 0, Set.of(), Pairing.NONE, 0);
+record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing pairing, long watchedMs) {
+    static final SensorMetadata NONE = new SensorMetadata("", 0, Set.of(), Pairing.NONE, 0);
     /** Memos live in the logbook's memory. The probes of a pair get one beyond this number, since they cannot do without. */
     static final int MOST = 500;
 
     private static final int MOST_COLUMNS = 16;
     private static final long FOR_EVER_MS = 100 * 365 * Spans.DAY;
 
-    static Optional<SensorMemo> of(LogbookEvent event) {
-        return Optional.of(new SensorMemo(event.field("host"), Alarm.whole(event, "upload"),
+    static Optional<SensorMetadata> of(LogbookEvent event) {
+        return Optional.of(new SensorMetadata(event.field("host"), Alarm.whole(event, "upload"),
                 Arrays.stream(event.field("columns").split(" ")).filter(column -> !column.isEmpty()).collect(Collectors.toSet()),
                 Pairing.of(event), Alarm.whole(event, "watched")));
     }
@@ -39,7 +39,7 @@ record SensorMemo(String host, long uploadMs, Set<String> columns, Pairing pairi
     }
 
     /** A shared sensor changes its host all the time, and some devices their habit. That must not fill the logbook. */
-    boolean isOutdatedBy(SensorMemo next, long ageMs, Predicate<String> isInService) {
+    boolean isOutdatedBy(SensorMetadata next, long ageMs, Predicate<String> isInService) {
         boolean hasMoved = !next.host.equals(host) && (!isInService.test(host) || ageMs >= Spans.DAY);
         boolean uploadsOtherwise = Math.max(next.uploadMs, uploadMs) > 2 * Math.min(next.uploadMs, uploadMs)
                 && (uploadMs == 0 || ageMs >= Spans.HOUR);

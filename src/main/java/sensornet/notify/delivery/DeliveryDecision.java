@@ -9,7 +9,7 @@ import sensornet.notify.Told;
  *
  * @param from the time before which the channel gets nothing
  */
-record Telling(Reason reason, long from) {
+record DeliveryDecision(Reason reason, long from) {
     enum Reason {
         /** The alarm is for other channels, a lost channel had it before it went, or it ended before the group had this one. */
         NOT_CONCERNED,
@@ -22,23 +22,23 @@ record Telling(Reason reason, long from) {
     }
 
     /** @param isHushed whether the alarm is acknowledged or snoozed */
-    static Telling of(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now) {
+    static DeliveryDecision of(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now) {
         if (!channel.concerns(alarm, route) || isNeedlessTest(alarm, route, now)) {
-            return new Telling(Reason.NOT_CONCERNED, StepTimer.NEVER);
+            return new DeliveryDecision(Reason.NOT_CONCERNED, StepTimer.NEVER);
         }
         if (route.standIns().contains(channel)) {
             if (alarm.messages().stream().allMatch(message -> route.taken().contains(message.key()))) {
-                return new Telling(Reason.NOT_CONCERNED, StepTimer.NEVER);
+                return new DeliveryDecision(Reason.NOT_CONCERNED, StepTimer.NEVER);
             }
-            return new Telling(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
+            return new DeliveryDecision(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
         }
         if (!waitsForDelay(channel, alarm, route, isHushed)) {
-            return new Telling(Reason.AT_ONCE, alarm.first().since());
+            return new DeliveryDecision(Reason.AT_ONCE, alarm.first().since());
         }
         if (alarm.isOver() || isHushed) {
-            return new Telling(Reason.SPARED, StepTimer.NEVER);
+            return new DeliveryDecision(Reason.SPARED, StepTimer.NEVER);
         }
-        return new Telling(Reason.AFTER_DELAY, alarm.unansweredSince() + channel.spec.delayMs());
+        return new DeliveryDecision(Reason.AFTER_DELAY, alarm.unansweredSince() + channel.spec.delayMs());
     }
 
     /**
@@ -52,13 +52,13 @@ record Telling(Reason reason, long from) {
         if (sent.isPresent()) {
             return Optional.of(new Told(name, Told.State.SENT, sent.getAsLong() + toWall));
         }
-        Telling telling = of(channel, alarm, route, isHushed, now);
-        boolean isStuck = telling.from <= now && channel.failsToSend(alarm);
-        return switch (telling.reason) {
+        DeliveryDecision decision = of(channel, alarm, route, isHushed, now);
+        boolean isStuck = decision.from <= now && channel.failsToSend(alarm);
+        return switch (decision.reason) {
             case NOT_CONCERNED -> Optional.empty();
             case SPARED -> Optional.of(new Told(name, Told.State.STOPPED, 0));
             case AT_ONCE, AFTER_DELAY, AS_STAND_IN ->
-                    Optional.of(new Told(name, isStuck ? Told.State.FAILING : Told.State.DUE, telling.from + toWall));
+                    Optional.of(new Told(name, isStuck ? Told.State.FAILING : Told.State.DUE, decision.from + toWall));
         };
     }
 
