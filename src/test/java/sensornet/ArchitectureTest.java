@@ -87,7 +87,7 @@ class ArchitectureTest {
             String layer = names.get(i);
             // The alarms know readings from the record alone, wherever they came from.
             rule = rule.whereLayer(layer).mayOnlyAccessLayers(names.stream().skip(i + 1)
-                    .filter(below -> !(layer.equals("watching") && below.equals("inputs"))).toArray(String[]::new));
+                    .filter(below -> !(layer.equals("monitoring") && below.equals("inputs"))).toArray(String[]::new));
         }
         rule.whereLayer(names.get(names.size() - 1)).mayNotAccessAnyLayer()
                 // Released signatures force these two.
