@@ -12,10 +12,8 @@ interface Probe {
   pressure_hpa: number | null;
   further: Record<string, number | null>;
   derived: Record<string, number>;
-  /** For each main column, the device's field that fills it, and the columns that its rules monitor too. */
-  sources?: Record<string, {field: string, rivals: string[]}>;
-  /** The fields that `map` directs to the main columns. A rule cannot use these names. */
-  mapped?: Record<string, string>;
+  /** For each main column: the device's field that fills it, its other name in rules, and the columns that its rules monitor too. */
+  sources?: Record<string, {field: string, alias?: string, rivals?: string[]}>;
 }
 
 /** An entry of /sensors. */

@@ -8,7 +8,7 @@ import {learnQuantities} from '../../main/resources/page/units.js';
 const CELSIUS = {unit: '°C', fahrenheit_offset: 32};
 learnQuantities({temperature_c: {...CELSIUS, temperature: true}, probe_c: {...CELSIUS, temperature: true}, dew_point_c: CELSIUS});
 const sensor = further => ({ids: ['x'], temperature_c: 20, humidity_pct: 50, pressure_hpa: null, further, derived: {dew_point_c: 9},
-  sources: {temperature_c: {field: 'room_temp', rivals: []}}});
+  sources: {temperature_c: {field: 'temp', alias: 'room_temp', rivals: []}}});
 
 test('only a second temperature or a doubt leaves a choice', () => {
   assert.deepEqual(alternativesOf(sensor({upper_c: 5})), []);

@@ -31,7 +31,7 @@ export function alternativesOf(sensor) {
 
 /** @type {(probe: Probe, column: string) => string} its label, with the device's field if the group knows that */
 export function fieldLabel(probe, column) {
-  const {label} = described(column), source = probe.mapped?.[column] ?? probe.sources?.[column]?.field ?? column;
+  const {label} = described(column), source = probe.sources?.[column]?.field ?? column;
   if (source !== column) return `${label} (device field ${source})`;
   return column !== TEMPERATURE && label === described(TEMPERATURE).label ? `${label} (extra field ${column})` : label;
 }
@@ -45,7 +45,7 @@ function currentValue(probe, column) {
 }
 
 /** @type {(probe: Probe, quantity: string) => string} a rule may name a main column by the device's field */
-const columnOf = ({sources = {}}, quantity) => Object.keys(sources).find(column => sources[column].field === quantity) ?? quantity;
+const columnOf = ({sources = {}}, quantity) => Object.keys(sources).find(column => sources[column].alias === quantity) ?? quantity;
 
 /** @type {(sensor: Sensor) => string[]} */
 const monitoredColumns = sensor => [...new Set(limitsOf(sensor).map(limit => columnOf(sensor, limit.quantity)))];
@@ -55,7 +55,7 @@ const withValues = (probe, columns) => columns.map(column => `${fieldLabel(probe
 
 /** @type {(sensor: Sensor) => [string, string][]} the lines for the sensor's view. A plain thermometer needs none beside its limits */
 export function monitoringFacts(sensor) {
-  const notable = new Set([...alternativesOf(sensor), ...Object.keys({...sensor.sources, ...sensor.mapped})]);
+  const notable = new Set([...alternativesOf(sensor), ...Object.keys(sensor.sources ?? {})]);
   const monitored = monitoredColumns(sensor);
   /** @type {[string, string][]} */
   const facts = [['Monitored', withValues(sensor, monitored)],

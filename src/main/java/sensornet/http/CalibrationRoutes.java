@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Condition;
@@ -18,7 +17,6 @@ import sensornet.catalog.Derived;
 import sensornet.catalog.LiveCatalog;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.CalibrationChange;
-import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.choice.SensorOrigins;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -87,9 +85,8 @@ final class CalibrationRoutes {
     }
 
     private String corrected(Calibration calibration) {
-        Optional<String> chosen = catalog.get().titles(List.of(calibration.id())).values().stream()
-                .filter(title -> title.column().equals(calibration.column())).map(ChosenTitle::name).findAny();
-        return calibration.column() + new SensorOrigins(logbook).mapped(calibration.id(), calibration.column()).or(() -> chosen)
+        String column = calibration.column();
+        return column + new SensorOrigins(logbook).field(calibration.id(), column).filter(field -> !field.equals(column))
                 .map(field -> " (device field " + field + ")").orElse("");
     }
 

@@ -193,11 +193,7 @@ public final class StatusJson {
             origins.flatMap(known -> known.host(l.id())).ifPresent(host -> json.member("host", host));
             origins.flatMap(known -> known.probe(l.id())).ifPresent(probe -> json.member("probe", probe));
             origins.flatMap(known -> known.model(l.id())).ifPresent(model -> json.member("model", model));
-            json.name("mapped").beginObject();
-            for (String column : ChosenTitle.COLUMNS) {
-                origins.flatMap(known -> known.mapped(l.id(), column)).ifPresent(field -> json.member(column, field));
-            }
-            sources(json.endObject().name("sources"), catalog.titles(l.id()));
+            origins.ifPresent(known -> sources(json.name("sources"), l.id(), known, catalog));
             derived(json.name("derived"), l);
             more.accept(l);
             json.endObject();
@@ -245,11 +241,15 @@ public final class StatusJson {
         json.endObject();
     }
 
-    private static void sources(JsonWriter json, List<ChosenTitle> titles) {
+    private static void sources(JsonWriter json, String id, SensorOrigins origins, Catalog catalog) {
         json.beginObject();
-        for (ChosenTitle title : titles) {
-            strings(json.name(title.column()).beginObject().member("field", title.name()), "rivals", title.rivals());
-            json.endObject();
+        for (String column : ChosenTitle.COLUMNS) {
+            origins.field(id, column).ifPresent(field -> {
+                json.name(column).beginObject().member("field", field);
+                catalog.titles(id).stream().filter(title -> title.column().equals(column)).findAny()
+                        .ifPresent(title -> strings(json.member("alias", title.name()), "rivals", title.rivals()));
+                json.endObject();
+            });
         }
         json.endObject();
     }

@@ -129,6 +129,15 @@ class FieldChoiceIT {
         browser.awaitText("#sensor-facts", "MonitoredTemperature .device field temperature_2_c.: 4.0 °C");
     }
 
+    @Test
+    void aSubstituteIsNamedUntilTheMeasuredFieldReturns() {
+        for (String field : List.of("temp_current", "temp", "temp_current")) {
+            reader.post("/in/hall", "{\"" + field + "\":1}");
+            String source = "\"temperature_c\":{\"field\":\"" + field + "\",\"alias\":\"temp_current\"";
+            Await.until(field + " is the source", () -> HttpIT.get(host, "/sensors").contains(source));
+        }
+    }
+
     /** The set point comes first, and so has the main column when the measured value arrives. */
     private void sendThermostat(String id) {
         reader.post("/in/" + id, "{\"temperature\":9,\"time\":\"" + Instant.now().minusSeconds(600) + "\"}");

@@ -24,15 +24,23 @@ public final class SensorOrigins {
 
     /** Of a Bluetooth thermometer. The logbook keeps only so many models, and the page needs one to offer a new thermometer a name. */
     public Optional<String> model(String id) {
-        return logbook.get(FirstChoices.KIND, id + ' ' + BluetoothIds.MODEL).map(event -> event.field(BluetoothIds.MODEL))
+        return choice(id, BluetoothIds.MODEL, BluetoothIds.MODEL)
                 .or(() -> BluetoothIds.isThermometer(id) ? Optional.of("Bluetooth thermometer") : Optional.empty());
     }
 
-    /** Returns the device's fields that {@code map} directs to that main column, separated by spaces. */
+    /**
+     * Returns the device's field that fills a main column, if the group knows it. A mapped field takes precedence over a substitute, and
+     * a substitute over the field that was chosen by its title. Several fields are separated by spaces.
+     */
     @Internal
-    public Optional<String> mapped(String id, String column) {
-        return logbook.get(FirstChoices.KIND, id + ' ' + SeenFields.SUBJECT).map(event -> event.field(SeenFields.MAPPED + column))
-                .filter(fields -> !fields.isEmpty());
+    public Optional<String> field(String id, String column) {
+        return choice(id, SeenFields.SUBJECT, SeenFields.MAPPED + column)
+                .or(() -> choice(id, SeenFields.SUBJECT, SeenFields.SUBSTITUTES + column))
+                .or(() -> choice(id, column, "name"));
+    }
+
+    private Optional<String> choice(String id, String subject, String member) {
+        return logbook.get(FirstChoices.KIND, id + ' ' + subject).map(event -> event.field(member)).filter(text -> !text.isEmpty());
     }
 
     /** Its serial number. */
