@@ -24,3 +24,12 @@ test('calibration warns only if the limits are on another temperature', () => {
   }
   assert.deepEqual([['probe_c'], ['probe_c', 'room_temp'], ['dew_point_c', 'humidity_pct'], []].map(warns), [true, false, false, false]);
 });
+
+test('a field that the device has stopped sending has no current value', () => {
+  const probe = {...sensor({probe_c: 5}), id: 'x'};
+  function hasValue(candidates) {
+    learnDoubts([{subject: 'x', candidates}]);
+    return !calibrationTarget(probe, probe).effect.includes('no current value');
+  }
+  assert.deepEqual([['probe_c'], ['temperature_c', 'probe_c'], ['current_humidity']].map(hasValue), [false, true, true]);
+});

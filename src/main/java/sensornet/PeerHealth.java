@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.Condition;
 import sensornet.alarm.ParsedRules;
 import sensornet.alarm.ProbeRole;
 import sensornet.alarm.Rule;
@@ -139,7 +138,7 @@ final class PeerHealth implements AutoCloseable {
         Predicate<String> isWatched = watchedBy(rules());
         return all.stream().filter(each -> !catalog.isHidden(each.subject()) || isWatched.test(each.subject())).map(each -> {
             String text = catalog.name(each.subject()) + each.text().substring(each.subject().length());
-            List<String> columns = each.candidates().stream().filter(Rule::canName).toList();
+            List<String> columns = each.candidates().stream().filter(Rule::canChoose).toList();
             String byRule = columns.isEmpty() ? "" : "; or set a limit that names " + String.join(" or ", columns);
             return Finding.trouble(each.kind(), each.subject(), text, each.remedy() + byRule).withCandidates(columns);
         }).filter(each -> !isSettledByRule(each)).toList();
@@ -148,8 +147,8 @@ final class PeerHealth implements AutoCloseable {
     /** Returns whether a limit names one of the fields in doubt. A field that was converted to °C has the suffix {@code _c}. */
     private boolean isSettledByRule(Finding doubt) {
         return !doubt.candidates().isEmpty() && rules().stream()
-                .filter(rule -> rule.condition() instanceof Condition.Limits && catalog.selects(rule.subject(), doubt.subject()))
-                .filter(Rule::namesQuantity).map(rule -> catalog.column(doubt.subject(), rule.quantity()))
+                .filter(rule -> catalog.selects(rule.subject(), doubt.subject()) && rule.choosesField())
+                .map(rule -> catalog.column(doubt.subject(), rule.quantity()))
                 .anyMatch(column -> doubt.candidates().stream().anyMatch(field -> column.equals(field) || column.equals(field + "_c")));
     }
 

@@ -20,12 +20,18 @@ const columnsOf = probe => rawValuesOf(probe).map(([name]) => name);
 /** @type {(probe: Probe) => string[]} */
 const temperaturesOf = probe => columnsOf(probe).filter(name => described(name).temperature);
 
+/** @type {(ids: string[]) => string[]} a field that was converted to °C is stored with the suffix _c */
+const candidatesOf = ids => doubts.filter(doubt => ids.includes(doubt.subject)).flatMap(doubt => doubt.candidates)
+  .flatMap(name => [name, name + '_c']);
+
+/** @type {(ids: string[]) => boolean} */
+export const isTemperatureInDoubt = ids => candidatesOf(ids).some(name => described(name).temperature);
+
 /** @type {(sensor: Sensor | undefined) => string[]} the columns among which the owner has to choose; empty if there is no choice */
 export function alternativesOf(sensor) {
   if (!sensor) return [];
   const temperatures = temperaturesOf(sensor), several = temperatures.length > 1 ? temperatures : [];
-  const inDoubt = doubts.filter(doubt => sensor.ids.includes(doubt.subject)).flatMap(doubt => doubt.candidates)
-    .flatMap(name => [name, name + '_c']); // A field that was converted to °C is stored with that suffix.
+  const inDoubt = candidatesOf(sensor.ids);
   return columnsOf(sensor).filter(name => several.includes(name) || inDoubt.includes(name));
 }
 
@@ -39,7 +45,9 @@ export function fieldLabel(probe, column) {
 /** @type {(probe: Probe, column: string) => string} */
 function currentValue(probe, column) {
   const value = rawValuesOf(probe).find(([name]) => name === column)?.[1];
-  if (value === undefined) return 'no current value';
+  // The main column keeps its last value when the device stops sending that field. It is then no candidate of the doubt.
+  const hasStopped = column === TEMPERATURE && isTemperatureInDoubt([probe.id]) && !candidatesOf([probe.id]).includes(column);
+  if (value === undefined || hasStopped) return 'no current value';
   const isBare = described(column).temperature && !described(column).unit; // Rules take such a temperature for °C.
   return amount(converted(column, value), column) + (isBare ? '\u00a0°C' : '');
 }

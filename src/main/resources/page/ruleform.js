@@ -3,7 +3,7 @@
 import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
-import {alternativesOf, fieldOption, TEMPERATURE} from './fields.js';
+import {alternativesOf, fieldOption, isTemperatureInDoubt, TEMPERATURE} from './fields.js';
 import {wordsOf} from './kinds.js';
 import {cautionFor, cautionForOne, rulesBehind} from './limits.js';
 import {knownLimits, limitsOf} from './probes.js';
@@ -258,7 +258,8 @@ export async function addRule(id = charted()[0], template, about = '') {
 export async function chooseField(id) {
   const all = await sensorsWith(id), sensor = all.find(one => one.ids.includes(id)), unit = degrees();
   if (!sensor) return;
-  const rules = rulesBehind(board.rules, limitsOf(sensor)).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
+  const limits = isTemperatureInDoubt(sensor.ids) ? limitsOf(sensor) : []; // A temperature limit must not move to a humidity.
+  const rules = rulesBehind(board.rules, limits).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
   if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !alternativesOf(sensor).length) {
     const kept = `These limits stay on the main temperature until you edit them under Alarms: ${names(rules.map(one => one.editable))}.`;
     await addRule(id, rule, rule ? kept : '');

@@ -151,10 +151,13 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         };
     }
 
-    /** Returns false for an extra column such as {@code temperature}, because that word means the main column in a rule. */
+    /**
+     * Returns whether a limit can choose that column. In a rule, a word such as {@code temperature} never means an extra column. Every
+     * ordinary limit on the humidity or pressure names the main column, so that is no choice either.
+     */
     @Internal
-    public static boolean canName(String column) {
-        return !RuleParser.COLUMNS.containsKey(column);
+    public static boolean canChoose(String column) {
+        return column.equals(TEMPERATURE) || !(RuleParser.COLUMNS.containsKey(column) || RuleParser.COLUMNS.containsValue(column));
     }
 
     /** Returns false if the rule is about the temperature only because that is the default. */
@@ -165,6 +168,12 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         } catch (RuleException e) {
             return false; // No parser has made this rule.
         }
+    }
+
+    /** Returns whether this is a limit that chooses among a device's fields. A pattern on the main temperature fits any device. */
+    @Internal
+    public boolean choosesField() {
+        return condition instanceof Condition.Limits && namesQuantity() && !(subject.isPattern() && quantity.equals(TEMPERATURE));
     }
 
     /** Whether both say the same, however they are spelled. */

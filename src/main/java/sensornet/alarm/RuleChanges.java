@@ -25,7 +25,11 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         List<Rule> all = new ArrayList<>(book.ruleList());
         Rule same = sameAs(rule);
         if (same != null) {
-            return duplicate(old, rule, same, words);
+            if (!replacesDuplicate(old, rule, same)) {
+                return new AlarmDesk.Accepted(List.of(), words + "\nThe group has this rule already.");
+            }
+            old = same;
+            words += "\nThe group has this rule already. It now names its field.";
         }
         if (old != null && old.subject().text().equals(rule.subject().text())) {
             rule = rule.withBearer(old.subject().bearer()); // its sensor may have been renamed
@@ -43,17 +47,12 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
     }
 
-    private AlarmDesk.Accepted duplicate(Rule old, Rule rule, Rule same, String words) throws RuleException {
+    /** Naming the field settles a reading in doubt, so that spelling replaces one that relies on the default. */
+    private boolean replacesDuplicate(Rule old, Rule rule, Rule same) throws RuleException {
         if (old != null && !old.means(rule) && !shown(old).means(rule)) {
             throw new RuleException("the group has the rule '" + rule.text() + "' already: remove the other one instead");
         }
-        boolean addsField = rule.namesQuantity() && !same.namesQuantity();
-        if (!addsField || (old == null && !hasSeveralTemperatures(same))) {
-            return new AlarmDesk.Accepted(List.of(), words + "\nThe group has this rule already.");
-        }
-        // Naming the field settles a reading in doubt, so the new spelling replaces the old one.
-        return new AlarmDesk.Accepted(edits(same, rule, same.subject().bearer()),
-                words + "\nThe group has this rule already. It now names its field.");
+        return rule.choosesField() && !same.choosesField() && (old != null || hasSeveralTemperatures(same));
     }
 
     /** Returns the group's rule that means the same, as it was written or as the list shows it; null if there is none. */

@@ -56,7 +56,18 @@ final class RuleEdit {
         if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {
             return false;
         }
+        if (isSameLimit(rule, old.rule()) && !result.hasLeftItsRule(source)) {
+            return true; // The value may be between the limit and its until, where a new rule would raise no alarm.
+        }
         return result.findings.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
                 .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
+    }
+
+    private static boolean isSameLimit(Rule rule, String oldText) {
+        try {
+            return rule.means(RuleParser.parse(RuleParser.parse(oldText).textFor(rule.subject().text())));
+        } catch (RuleException e) {
+            return false; // Only a later release can read the old rule.
+        }
     }
 }

@@ -108,8 +108,8 @@ class FieldChoiceIT {
     void onlyALimitThatNamesACandidateSettlesADoubtAndNeverOneAboutAUnit() {
         reader.post("/in/yard", "{\"temp_ws2902f\":70}");
         sendThermostat("hall");
-        List.of("yard temp_ws2902f above 90", "hall below 1", "hall humidity above 90", "hall current_temperature silent")
-                .forEach(rule -> run("alarm", "add", rule));
+        List.of("yard temp_ws2902f above 90", "hall below 1", "hall humidity above 90", "hall current_temperature silent",
+                "h* temperature above 40").forEach(rule -> run("alarm", "add", rule));
         assertTrue(isInDoubt("yard") && isInDoubt("hall"));
         run("alarm", "add", "hall temperature below 1");
         assertFalse(isInDoubt("hall"));
@@ -136,6 +136,42 @@ class FieldChoiceIT {
             String source = "\"temperature_c\":{\"field\":\"" + field + "\",\"alias\":\"temp_current\"";
             Await.until(field + " is the source", () -> HttpIT.get(host, "/sensors").contains(source));
         }
+    }
+
+    @Test
+    void aDoubtAboutTheHumidityOutlastsAnOrdinaryLimitAndLeavesTheTemperatureLimit() throws IOException {
+        reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"time\":\"" + Instant.now().minusSeconds(600) + "\"}");
+        reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"current_humidity\":70}");
+        Await.until("hall is in doubt", () -> isInDoubt("hall"));
+        List.of("hall above 30", "hall humidity above 90").forEach(rule -> run("alarm", "add", rule));
+        assertTrue(isInDoubt("hall"));
+        openDashboard();
+        browser.awaitText("[data-sensor=hall] .limits", "30 °C");
+        browser.press("#settle", "Choose");
+        browser.awaitText("dialog[open]", "^Add a rule.*Current humidity70");
+        choose("current_humidity");
+        browser.fill("high", "80");
+        browser.press("dialog", "Add");
+        Await.until("the doubt is settled", () -> !isInDoubt("hall"));
+        assertTrue(run("alarm", "list").contains("hall above 30"));
+    }
+
+    @Test
+    void namingTheFieldKeepsAnOpenAlarmAndFollowsALaterRename() {
+        sendThermostat("hall");
+        run("alarm", "add", "hall below 10 until 12");
+        Await.until("the alarm is open", () -> run("alarm", "list").contains("ALARM: hall"));
+        reader.post("/in/hall", "{\"temperature\":11,\"current_temperature\":2.5}");
+        Peers.awaitSameRows(3, List.of(reader.peer(), host));
+        run("name", "hall", "Lobby");
+        run("alarm", "add", "Lobby temperature_c below 10 until 12");
+        Await.until("the alarm has moved to the new rule",
+                () -> HttpIT.get(host, "/alarms").matches("(?s).*\"alarms\":\\[[^\\]]*Lobby temperature_c below.*"));
+        run("name", "hall", "Foyer");
+        String list = run("alarm", "list");
+        assertTrue(list.contains("Foyer temperature_c below") && list.contains("ALARM: "), list);
+        reader.post("/in/hall", "{\"temperature\":13,\"current_temperature\":2.5}");
+        Await.until("the alarm clears", () -> run("alarm", "list").contains("No alarm is open"));
     }
 
     /** The set point comes first, and so has the main column when the measured value arrives. */
