@@ -14,6 +14,7 @@ import sensornet.catalog.CatalogDesk.Decision;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
 import sensornet.notify.Notifier;
 import sensornet.notify.Phone;
 import sensornet.notify.delivery.Drill;
@@ -41,9 +42,16 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     public Optional<Plan> plan() {
+        return planEvent().flatMap(DrillBook::parse);
+    }
+
+    Optional<LogbookEvent> planEvent() {
+        return logbook.get(KIND, KEY);
+    }
+
+    static Optional<Plan> parse(LogbookEvent event) {
         try {
-            return logbook.get(KIND, KEY)
-                    .map(event -> new Plan(DrillSchedule.parse(event.field("schedule")), Long.parseLong(event.field("since"))));
+            return Optional.of(new Plan(DrillSchedule.parse(event.field("schedule")), Long.parseLong(event.field("since"))));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // of a later release, or with a zone that is newer than this Java: the hosts that know it serve it
         }
@@ -70,7 +78,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     public Decision off() {
-        if (logbook.get(KIND, KEY).isEmpty()) {
+        if (planEvent().isEmpty()) {
             return new Decision("No drill is scheduled.", List.of());
         }
         String summary = "Switched the drill off";

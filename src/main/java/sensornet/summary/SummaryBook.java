@@ -45,8 +45,12 @@ public record SummaryBook(Logbook logbook) {
 
     /** In the order in which they are numbered. */
     public List<Scheduled> schedules() {
+        return parse(logbook.all(SCHEDULE));
+    }
+
+    static List<Scheduled> parse(List<LogbookEvent> events) {
         List<Scheduled> all = new ArrayList<>();
-        for (LogbookEvent event : logbook.all(SCHEDULE)) {
+        for (LogbookEvent event : events) {
             try {
                 all.add(new Scheduled(SummarySchedule.parse(event.key()), event.author(), LocalDate.parse(event.field("after"))));
             } catch (IllegalArgumentException | DateTimeException e) {

@@ -71,7 +71,8 @@ final class SummaryTimer {
     private Map<SummarySchedule, Long> owedSince = Map.of();
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
-    private List<List<LogbookEvent>> parsedEvents = List.of();
+    private Optional<LogbookEvent> drillEvent = Optional.empty();
+    private List<LogbookEvent> summaryEvents = List.of();
     private Optional<DrillBook.Plan> drillPlan = Optional.empty();
     private List<Scheduled> schedules = List.of();
 
@@ -129,11 +130,13 @@ final class SummaryTimer {
 
     /** Parses the schedules only after a change, because even an idle host checks them every ten seconds. */
     private void readSchedules() {
-        List<List<LogbookEvent>> events = List.of(logbook.all(DrillBook.KIND), logbook.all(SummaryBook.SCHEDULE));
-        if (!events.equals(parsedEvents)) {
-            drillPlan = drills.plan();
-            schedules = book.schedules();
-            parsedEvents = events;
+        Optional<LogbookEvent> drill = drills.planEvent();
+        List<LogbookEvent> summaries = logbook.all(SummaryBook.SCHEDULE);
+        if (!drill.equals(drillEvent) || !summaries.equals(summaryEvents)) {
+            drillPlan = drill.flatMap(DrillBook::parse);
+            schedules = SummaryBook.parse(summaries);
+            drillEvent = drill;
+            summaryEvents = summaries;
         }
     }
 

@@ -122,6 +122,24 @@ class DrillTest {
     }
 
     @Test
+    void aChangedScheduleReplacesTheOldOne() {
+        set(MONTHLY);
+        g.run(MINUTE);
+        set("monthly Mon 05:00 UTC");
+        fastForward(3 * HOUR);
+        assertBothRangOnlyAt("02T05:00");
+    }
+
+    @Test
+    void noPhoneRingsAfterTheDrillIsSwitchedOff() {
+        set(MONTHLY);
+        g.run(MINUTE);
+        append(book().off().edits());
+        fastForward(2 * HOUR);
+        assertEquals(List.of(), rung);
+    }
+
+    @Test
     void oneThatWasDueBeforeItWasSetIsNotMadeUpFor() {
         set("monthly Mon 02:00 UTC");
         fastForward(DAY);

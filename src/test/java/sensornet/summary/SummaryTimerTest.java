@@ -2,6 +2,7 @@ package sensornet.summary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -169,6 +170,41 @@ class SummaryTimerTest {
             run(3 * TICK);
         }
         assertEquals(days, memos("d").stream().distinct().map(Memo::title).toList());
+    }
+
+    @Test
+    @Tag("long")
+    void aScheduleThatIsReplacedBetweenTwoStepsTakesEffect() {
+        start("a");
+        add(DAILY);
+        run(HOUR);
+        append(book().remove("1").edits());
+        add("daily 09:00 UTC");
+        run(DAY);
+        assertEquals(List.of("03-27 at 03-27T09:00"), written);
+    }
+
+    @Test
+    @Tag("long")
+    void aDrillThatIsSetDuringAStepAndSwitchedOffBeforeTheNextIsForgotten() {
+        start("a");
+        logbooks.settle();
+        Logbook logbook = book().logbook();
+        DrillBook drills = new DrillBook(logbook, List::of, () -> false);
+        List<Edit> arriving = new ArrayList<>(drills.set(DAILY, now).edits());
+        Logbook changesAfterFirstRead = (Logbook) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Logbook.class},
+                (proxy, method, args) -> {
+                    Object result = method.invoke(logbook, args);
+                    if (!arriving.isEmpty()) {
+                        logbook.append("anna", arriving.remove(0));
+                    }
+                    return result;
+                });
+        SummaryTimer timer = new SummaryTimer(changesAfterFirstRead, new DrillBook(changesAfterFirstRead, List::of, () -> false),
+                (schedule, day) -> new SummaryText("Summary", "text"));
+        timer.step(new Now(now, now));
+        append(drills.off().edits());
+        assertEquals(Long.MAX_VALUE, timer.step(new Now(now, now)));
     }
 
     @Test
