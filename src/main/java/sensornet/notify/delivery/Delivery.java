@@ -34,10 +34,6 @@ public final class Delivery {
     /** Before another try to write to a full logbook. */
     static final long FULL_MS = 1_000;
     private static final long RECORDING_CHECK_MS = 1_000;
-    /** With fewer alarms than this, reading the logbook at each step costs nothing worth saving. */
-    private static final int MANY_ALARMS = 100;
-    /** With more, what was read is reused: for 50 ms with 500 alarms. Else a burst would cost the square of its size. */
-    private static final int ALARMS_PER_MS = 10;
 
     /** After a start, taps that waited on the server get this time to stop an escalation. */
     private static final long REPLAY_MS = 5_000;
@@ -56,6 +52,7 @@ public final class Delivery {
     private final DeliveryCleanup cleanup = new DeliveryCleanup();
     private final SharedPause sharedPause = new SharedPause();
     private final Reachability reachability = new Reachability();
+    private final StateExpiry expiry = new StateExpiry();
     private final DegradedHosts degraded;
     private final LostChannels lost;
     private final OfferPublisher offer;
@@ -64,8 +61,6 @@ public final class Delivery {
     private BooleanSupplier maySend = () -> true;
     private DeliveryState state = DeliveryState.empty();
     private long sendsSince = Long.MAX_VALUE;
-    /** Until then {@link #state} is good enough, while the view stays and this host does not change a turn. */
-    private long nextReadAt = Long.MIN_VALUE;
 
     /**
      * One request to begin now. Answer it with {@link #finished}.
@@ -133,13 +128,14 @@ public final class Delivery {
         StepTimer timer = new StepTimer(now);
         flush(timer);
         List<Send> sends = new ArrayList<>();
+        long nextReadAt = expiry.expiresAt(isInUnchangedBurst());
         if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
             localChannels.forEach(local -> local.proceed(hushed).ifPresent(sends::add));
             localChannels.begun(sends);
             return new Step(sends, nextReadAt, state);
         }
         read(now, wallMs);
-        nextReadAt = state.alarms.size() < MANY_ALARMS ? Long.MIN_VALUE : now + state.alarms.size() / ALARMS_PER_MS;
+        expiry.renew(state.alarms.size(), timer);
         // A peer that is behind would send what the others have long sent.
         if (state.roster.caughtUp()) {
             boolean hasWritten = offer.write(state, timer);
@@ -161,6 +157,12 @@ public final class Delivery {
         }
         localChannels.begun(sends);
         return new Step(sends, timer.next(), state);
+    }
+
+    /** Returns whether a channel has a queue of messages, and no message, recipient or sender has changed since it was filled. */
+    private boolean isInUnchangedBurst() {
+        return localChannels.options().values().stream().anyMatch(local -> !local.following.isEmpty())
+                && Stream.of(messages, offers, people, turns).allMatch(reader -> reader.isUpToDate(logbook));
     }
 
     private void read(long now, long wallMs) {
@@ -311,14 +313,14 @@ public final class Delivery {
     private void record(Send send, SendResult result, long now) {
         errands.finished(send, result, now);
         if (send.errand() != null) {
-            nextReadAt = Long.MIN_VALUE;
+            expiry.expire();
             return;
         }
         LocalChannel local = localChannels.get(send.channel().id());
         local.sending = null;
         local.reconnectDelay.messageEnded(result, now);
         if (!result.isSent() || local.following.isEmpty()) {
-            nextReadAt = Long.MIN_VALUE;
+            expiry.expire();
         }
         StepTimer timer = new StepTimer(now);
         String self = state.roster.self();
@@ -368,7 +370,7 @@ public final class Delivery {
 
     /** The next host would repeat what is not recorded, so the turn stays here until it is. */
     private void pass(LocalChannel local, Turn turn, StepTimer timer) {
-        nextReadAt = Long.MIN_VALUE;
+        expiry.expire();
         if (unrecorded.isEmpty()) {
             append(List.of(turn.edit(Turn.KIND, local.spec.id())), timer);
         }

@@ -19,6 +19,7 @@ final class KindReader<T> {
     private final String kind;
     private final Function<LogbookEvent, Optional<T>> parser;
     private Map<String, Seen<T>> seen = Map.of();
+    private List<LogbookEvent> lastRead = List.of();
 
     KindReader(String kind, Function<LogbookEvent, Optional<T>> parser) {
         this.kind = kind;
@@ -33,7 +34,8 @@ final class KindReader<T> {
     List<Seen<T>> read(Logbook logbook, long now, long wallMs, boolean catchingUp) {
         List<Seen<T>> values = new ArrayList<>();
         Map<String, Seen<T>> next = new HashMap<>();
-        for (LogbookEvent event : logbook.all(kind)) {
+        lastRead = logbook.all(kind);
+        for (LogbookEvent event : lastRead) {
             Seen<T> value = seen.get(event.key());
             if (value == null || value.clock() != event.clock() || !value.host().equals(event.host())) {
                 long since = now - (catchingUp ? Math.max(0, Math.min(MAX_AGE_MS, wallMs - event.timeMs())) : 0);
@@ -46,6 +48,10 @@ final class KindReader<T> {
         }
         seen = next;
         return values;
+    }
+
+    boolean isUpToDate(Logbook logbook) {
+        return logbook.all(kind).equals(lastRead);
     }
 
     private Optional<T> parse(LogbookEvent event) {

@@ -9,12 +9,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 
 /** Hundreds of messages wait for one webhook. */
 class BurstTest {
     private static final int MESSAGES = 400;
+    private static final int SLOW_MS = 60;
 
     private final SendingGroup group = SendingGroup.ofThree(ChannelSpec.of("hook", ChannelSpec.Kind.WEBHOOK, 0));
 
@@ -25,16 +28,18 @@ class BurstTest {
         return texts;
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {1, SLOW_MS})
     @Tag("long")
-    void theLogbookIsNotReadAgainForEachMessage() {
+    void theLogbookIsNotReadAgainForEachMessage(int requestMs) {
         Set<DeliveryState> reads = new HashSet<>();
         group.service = (host, send) -> {
             reads.add(group.nodes.get(host).state);
             return SendResult.SENT;
         };
         List<String> texts = hand(State.RAISED);
-        group.run(MESSAGES);
+        group.requestMs = requestMs;
+        group.run((long) MESSAGES * requestMs);
         assertEquals(texts, group.received("hook"));
         assertTrue(reads.size() <= MESSAGES / 10, reads.size() + " reads");
     }
@@ -47,6 +52,24 @@ class BurstTest {
         group.run(2_000);
         assertEquals(texts, group.received("hook"));
         assertEquals(1, group.tries.stream().filter(t -> !t.result().isSent()).count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300})
+    @Tag("long")
+    void aSlowBurstDelaysNeitherANewAlarmNorAnEscalationOnAnotherChannel(int delayMs) {
+        SendingGroup lone = new SendingGroup();
+        lone.start("a", ChannelSpec.of("hook", ChannelSpec.Kind.WEBHOOK, 0), ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, delayMs));
+        lone.requestMs = SLOW_MS;
+        lone.hand(IntStream.range(0, MESSAGES).mapToObj(i -> alarmTo("hook", "s" + i)).toArray(Notice[]::new));
+        lone.run(2L * SLOW_MS);
+        lone.hand(alarmTo("siren", "new"));
+        lone.run(delayMs);
+        assertEquals(List.of("new"), lone.received("siren"));
+    }
+
+    private static Notice alarmTo(String channel, String id) {
+        return new Notice(id, State.RAISED, 0, "s* above 1", id, "", null, 0, id, channel);
     }
 
     @Test
