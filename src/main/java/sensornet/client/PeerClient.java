@@ -115,6 +115,7 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
     /** Reads the answer of {@link FindingList#PATH}. */
     public static FindingList findings(Answer answer) {
         return new FindingList(answer.require("findings").each("findings", each -> new Finding(each.text("kind"),
-                Finding.Severity.of(each.text("severity")), each.text("subject"), each.text("text"), each.text("remedy"))));
+                Finding.Severity.of(each.text("severity")), each.text("subject"), each.text("text"), each.text("remedy"))
+                .withCandidates(each.texts("candidates"))));
     }
 }
