@@ -20,6 +20,7 @@ final class Failover {
     /** Each takes seconds, most of them a fixed timeout. */
     private static final int JGROUPS_KILLS = 3;
     private static final int MAX_GROUPS = 4;
+    private static final int FIRST_KILLS_PER_ROUND = 5;
     /** When the thread that watches did not run for that long, the machine stood still: that kill is done again. */
     private static final double BLIND_MS = 50;
     private static final int MAX_DISCARDED = 20;
@@ -39,8 +40,36 @@ final class Failover {
     }
 
     static void run(Results results, Scale scale) throws Exception {
-        for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP))) {
+        List<Contender> contenders = Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP));
+        for (Contender c : contenders) {
             results.speed.around("failover", 0, c.name, () -> measure(results, scale, c));
+        }
+        measureFirstKills(results, scale, contenders.stream().filter(c -> c != Contender.JGROUPS_TCP).toList());
+    }
+
+    /** A group has only one first kill, and its pause varies widely, so this starts a new group for each sample. */
+    private static void measureFirstKills(Results results, Scale scale, List<Contender> contenders) throws Exception {
+        Map<Contender, List<Double>> pauses = new HashMap<>();
+        for (int round = 0; round < FIRST_KILLS_PER_ROUND * scale.rounds(); round++) {
+            for (Contender c : contenders) {
+                List<Double> own = pauses.computeIfAbsent(c, first -> new ArrayList<>());
+                results.speed.around("first kill", round, c.name, () -> killInNewGroup(c, own));
+            }
+        }
+        pauses.forEach((c, own) -> results.put("failover", c.name, "first", "ms",
+                Stats.median(own.stream().mapToDouble(Double::doubleValue).toArray())));
+    }
+
+    private static void killInNewGroup(Contender c, List<Double> pauses) throws Exception {
+        try (Group group = Group.started(c, PEERS, Bench.HEAP)) {
+            Failover failover = new Failover(group);
+            for (int i = 0; i < PEERS; i++) {
+                failover.feed(i);
+            }
+            failover.kill(group.leader(group.nodes.get(0)), pauses);
+            for (Paced feed : failover.feeds) {
+                feed.finish();
+            }
         }
     }
 
@@ -72,7 +101,6 @@ final class Failover {
         double[] ms = still.stream().mapToDouble(Double::doubleValue).toArray();
         results.put("failover", c.name, "median", "ms", Stats.median(ms));
         results.put("failover", c.name, "worst", "ms", Stats.max(ms));
-        results.put("failover", c.name, "first", "ms", ms.length == 0 ? Double.NaN : ms[0]);
         results.put("failover", c.name, "connection ended, median", "ms",
                 Stats.median(kernel.stream().mapToDouble(Double::doubleValue).toArray()));
         results.put("failover", c.name, "kills", "", ms.length);
