@@ -68,6 +68,49 @@ class BurstTest {
         assertEquals(List.of("new"), lone.received("siren"));
     }
 
+    @Test
+    @Tag("long")
+    void aHostThatLosesItsTurnInASlowBurstSendsNoMore() {
+        beginSlowBurst();
+        long offerOfB = group.any().logbook.get(ChannelOffer.KIND, "b").orElseThrow().clock();
+        group.nodes.get("b").logbook.append("", Turn.working("b", offerOfB).edit(Turn.KIND, "hook"));
+        group.tries.clear();
+        group.run(2L * SLOW_MS);
+        assertEquals(Set.of("b"), Set.copyOf(group.senders()));
+    }
+
+    @Test
+    @Tag("long")
+    void aNewPersonIsKnownImmediatelyInASlowBurst() {
+        beginSlowBurst();
+        group.any().logbook.append("maria", new Person("Anna", 0, "salt", "owner").edit(""));
+        group.run(0);
+        assertEquals(Set.of("Anna"), group.any().state.people().keySet());
+    }
+
+    @Test
+    @Tag("long")
+    void aNewChannelOfAnotherHostIsKnownImmediatelyInASlowBurst() {
+        beginSlowBurst();
+        group.start("c", ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, 0));
+        assertEquals(Set.of("hook", "siren"), group.any().state.channelNames());
+    }
+
+    @Test
+    @Tag("long")
+    void aHostThatStandsByFollowsEachDeliveryOfASlowBurst() {
+        beginSlowBurst();
+        SendingGroup.Node standby = group.nodes.get("b");
+        assertEquals(standby.logbook.all(SendRecord.KIND).size(), standby.state.records.size());
+    }
+
+    /** Runs until host a reuses its state only because nothing has changed. */
+    private void beginSlowBurst() {
+        hand(State.RAISED);
+        group.requestMs = SLOW_MS;
+        group.run(2L * SLOW_MS);
+    }
+
     private static Notice alarmTo(String channel, String id) {
         return new Notice(id, State.RAISED, 0, "s* above 1", id, "", null, 0, id, channel);
     }
