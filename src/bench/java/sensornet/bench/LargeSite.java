@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class LargeSite {
 
     private final AlarmPeers peers;
     private final int pairs;
+    private final Set<String> rules = new HashSet<>();
     private final Set<Object> alarmsAtWebhook = ConcurrentHashMap.newKeySet();
     private final Set<String> notifiedTopics = ConcurrentHashMap.newKeySet();
     private long reportedAt;
@@ -129,7 +131,9 @@ final class LargeSite {
             for (String probe : probes(pair)) {
                 post("/name", "{\"sensor\":\"" + probe + "\",\"name\":\"Freezer-" + pair + "\"}");
             }
-            peers.addRule("Freezer-" + pair + " above -15");
+            String rule = "Freezer-" + pair + " above -15";
+            peers.addRule(rule);
+            rules.add(rule);
             reportIfDue(COLD);
         }
     }
@@ -139,7 +143,7 @@ final class LargeSite {
         report(WARM);
         WaitUntil.until("alarm of each freezer at the webhook, and message on each phone", THAW_TIMEOUT_SECONDS, () -> {
             reportIfDue(WARM);
-            return alarmsAtWebhook.size() == pairs && notifiedTopics.size() == phones;
+            return alarmsAtWebhook.containsAll(rules) && notifiedTopics.size() == phones;
         });
     }
 
