@@ -21,7 +21,7 @@ final class Failover {
     private static final int JGROUPS_KILLS = 3;
     private static final int MAX_GROUPS = 4;
     private static final int FIRST_KILLS_PER_ROUND = 5;
-    /** When the thread that watches did not run for that long, the machine stood still: that kill is done again. */
+    /** When the thread that watches did not run for that long, the machine stood still: that kill does not count. */
     private static final double BLIND_MS = 50;
     private static final int MAX_DISCARDED = 20;
 
@@ -50,14 +50,16 @@ final class Failover {
     /** A group has only one first kill, and its pause varies widely, so this starts a new group for each sample. */
     private static void measureFirstKills(Results results, Scale scale, List<Contender> contenders) throws Exception {
         Map<Contender, List<Double>> pauses = new HashMap<>();
-        for (int round = 0; round < FIRST_KILLS_PER_ROUND * scale.rounds(); round++) {
+        for (int kill = 0; kill < FIRST_KILLS_PER_ROUND * scale.rounds(); kill++) {
             for (Contender c : contenders) {
                 List<Double> own = pauses.computeIfAbsent(c, first -> new ArrayList<>());
-                results.speed.around("first kill", round, c.name, () -> killInNewGroup(c, own));
+                results.speed.around("first kills", kill / FIRST_KILLS_PER_ROUND, c.name, () -> killInNewGroup(c, own));
             }
         }
-        pauses.forEach((c, own) -> results.put("failover", c.name, "first", "ms",
-                Stats.median(own.stream().mapToDouble(Double::doubleValue).toArray())));
+        pauses.forEach((c, own) -> {
+            results.put("failover", c.name, "first", "ms", Stats.median(own.stream().mapToDouble(Double::doubleValue).toArray()));
+            results.put("failover", c.name, "first kills", "", own.size());
+        });
     }
 
     private static void killInNewGroup(Contender c, List<Double> pauses) throws Exception {
@@ -69,6 +71,9 @@ final class Failover {
             failover.kill(group.leader(group.nodes.get(0)), pauses);
             for (Paced feed : failover.feeds) {
                 feed.finish();
+            }
+            if (failover.misplaced > 0) {
+                throw new IllegalStateException(c.name + " misplaced " + failover.misplaced + " rows after its first kill");
             }
         }
     }
