@@ -64,6 +64,7 @@ final class AlarmDelays {
     }
 
     private void prepare() throws Exception {
+        peers.webhook.warmUp(peers.http);
         peers.start();
         report(1);
         peers.awaitRow(sensor(SENSORS - 1));

@@ -5,7 +5,12 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +33,13 @@ final class WebhookReceiver implements AutoCloseable {
 
     String url() {
         return "http://127.0.0.1:" + port + "/";
+    }
+
+    /** Loads the server's classes. Otherwise that time would count toward the first alarm of whichever contender runs first. */
+    void warmUp(HttpClient http) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url())).timeout(Duration.ofSeconds(AlarmPeers.PATIENCE_SECONDS))
+                .POST(HttpRequest.BodyPublishers.ofString("{}")).build();
+        http.send(request, HttpResponse.BodyHandlers.discarding());
     }
 
     /** Also ends an outage. */
