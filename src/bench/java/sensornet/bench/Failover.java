@@ -106,6 +106,9 @@ final class Failover {
         double[] ms = still.stream().mapToDouble(Double::doubleValue).toArray();
         results.put("failover", c.name, "median", "ms", Stats.median(ms));
         results.put("failover", c.name, "worst", "ms", Stats.max(ms));
+        if (c == Contender.JGROUPS_TCP) { // Its pause is mostly a fixed timeout, so one sample is enough.
+            results.put("failover", c.name, "first", "ms", ms.length == 0 ? Double.NaN : ms[0]);
+        }
         results.put("failover", c.name, "connection ended, median", "ms",
                 Stats.median(kernel.stream().mapToDouble(Double::doubleValue).toArray()));
         results.put("failover", c.name, "kills", "", ms.length);
