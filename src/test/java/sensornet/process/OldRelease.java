@@ -26,7 +26,8 @@ enum OldRelease {
     V0_6_0("bf5c5d77"),
     V0_7_0("8174245d"),
     V0_8_0("e2e67221"),
-    V0_9_0("d4ffa579");
+    V0_9_0("d4ffa579"),
+    V0_10_0("20a222d4");
 
     private static final String LIBRARIES = "libraries.jar";
 
