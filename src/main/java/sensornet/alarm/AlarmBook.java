@@ -54,6 +54,8 @@ final class AlarmBook {
     final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
     /** By host. */
     final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
+    /** The outages whose message a host is holding back, by that host and the alarm's id. */
+    final LogbookTable<Outage> outages = new LogbookTable<>("alarm.outage", Outage::of);
     /** One for each time that a sensor has lately got a {@link RestartWait}. */
     final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length, by the text of a selector or the id of an alarm. */
@@ -87,7 +89,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, metadata, starts, restartWaits, losses, recorded, held)) {
+                lasting, metadata, starts, restartWaits, losses, recorded, held, outages)) {
             table.read(logbook, now, isWitness);
         }
     }

@@ -139,9 +139,8 @@ public final class AlarmWatcher {
         boolean decides = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
-            List<Assessment.Late> gaps = channels.get().isEmpty() ? List.of()
-                    : outage.run(result, allClear, roster).stream().toList();
-            edits.addAll(gaps.isEmpty() && decides ? decide(checked, allClear) : new Decisions(result, allClear).make(gaps));
+            List<Edit> outageEdits = channels.get().isEmpty() ? List.of() : outage.run(result, allClear, roster);
+            edits.addAll(outageEdits.isEmpty() && decides ? decide(checked, allClear) : outageEdits);
         }
         if (!decides && roster.caughtUp()) {
             watched.series().forEach(series -> series.spans.expire(now.steady()));

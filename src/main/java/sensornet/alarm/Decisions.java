@@ -270,6 +270,9 @@ final class Decisions {
             editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
             surplus--;
         }
+        for (LogbookEntry<Outage> outage : book.outages.all()) { // Its host may never return.
+            editAt(outage.at(now) + SPENT_MS, () -> book.outages.forget(outage.event().key()));
+        }
         for (LogbookEntry<String> wait : book.restartWaits.all()) {
             editAt(wait.at(now) + RestartWait.REMEMBERED_MS, () -> book.restartWaits.forget(wait.value()));
         }

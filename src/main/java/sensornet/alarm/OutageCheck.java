@@ -36,7 +36,12 @@ final class OutageCheck {
     private HostStart lastRow;
     private boolean isUnwritten;
     private long judgedWall;
-    private Assessment.Late untold;
+    /** The members whose starts the verdict includes. */
+    private List<String> judgedMembers = List.of();
+    /** The steady time at which the longest running of the other such members started. */
+    private long othersStarted;
+    /** The verdict of this start, or null if there is nothing to report. */
+    private Outage unreported;
     private long tellBy;
 
     OutageCheck(WatchList watched, HostPresence presence, AlarmBook book) {
@@ -53,6 +58,7 @@ final class OutageCheck {
             lastRow = interruptsStart ? lastRow : lastRow(now);
             started = presence.started();
             judgedWall = Now.LONG_AGO;
+            judgedMembers = List.of();
             isUnwritten = true;
         }
     }
@@ -83,61 +89,111 @@ final class OutageCheck {
                 "up", Long.toString(now.steady() - started))));
     }
 
-    /** Every member that has just started looks, and they find the same alarm. The watcher tells it first. */
-    Optional<Assessment.Late> run(Assessment result, AllClear allClear, Roster roster) {
+    /**
+     * Returns the edits that report an outage, or that update its {@link OutageHold}. Every member that has just started runs this check,
+     * and they find the same alarm. The watcher reports it first.
+     */
+    List<Edit> run(Assessment result, AllClear allClear, Roster roster) {
+        judgeWhenInformed(result, roster);
+        if (unreported != null && book.spent.has(unreported.id())) {
+            unreported = null;
+        }
+        if (!presence.isRecording() || !judgedMembers.containsAll(roster.members())) {
+            return List.of();
+        }
+        OutageHold hold = new OutageHold(presence, result, roster.self(), started, othersStarted);
+        Outage next = hold.interrupted().orElse(unreported);
+        if (next != null) {
+            Assessment.Late message = next.message(result);
+            long due = Math.max(hold.endsAt(next), sensorsAwaitedUntil(message.raised(), allClear, roster));
+            if (result.isDue(due)) {
+                return new Decisions(result, allClear).make(List.of(message));
+            }
+            result.lookAgainAt(due);
+        }
+        return hold.edits(unreported);
+    }
+
+    private long sensorsAwaitedUntil(Alarm outage, AllClear allClear, Roster roster) {
+        if (roster.isWatcher()) {
+            if (allClear.hasHeardAllSensors(outage.source())) {
+                return Now.LONG_AGO;
+            }
+            allClear.awaitSensors(outage.source());
+        }
+        return tellBy;
+    }
+
+    private void judgeWhenInformed(Assessment result, Roster roster) {
         Now now = result.now;
         boolean isJudged = Math.abs(now.toWall(started) - judgedWall) < Spans.MINUTE
                 || (judgedWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS);
-        boolean hasMetAll = book.permanent.keys().stream().allMatch(host -> presence.hasSeen(host) || book.retired.has(host));
+        long caughtUp = presence.viewChanged() + CATCH_UP_MS;
         if (!isJudged) {
-            long informed = Math.max(presence.viewChanged() + CATCH_UP_MS, hasMetAll ? started : started + MEETING_MS);
-            result.whenDue(informed, () -> judge(result, roster));
+            boolean hasMetAll = expectedHosts().allMatch(presence::hasSeen);
+            result.whenDue(Math.max(caughtUp, hasMetAll ? started : started + MEETING_MS), () -> judge(result, roster));
+        } else if (!judgedMembers.containsAll(roster.members())) {
+            result.whenDue(caughtUp, () -> judgeAgain(result, roster));
         }
-        if (untold != null && book.spent.has(untold.raised().id())) {
-            untold = null;
-        }
-        if (untold == null || !presence.isRecording()) {
-            return Optional.empty();
-        }
-        if (roster.isWatcher()) {
-            if (allClear.hasHeardAllSensors(untold.raised().source())) {
-                return Optional.of(untold);
-            }
-            allClear.awaitSensors(untold.raised().source());
-        }
-        result.lookAgainAt(tellBy);
-        return result.isDue(tellBy) ? Optional.of(untold) : Optional.empty();
+    }
+
+    private Stream<String> expectedHosts() {
+        return book.permanent.keys().stream().filter(host -> !book.retired.has(host));
     }
 
     private void judge(Assessment result, Roster roster) {
         judgedWall = result.now.toWall(started);
-        untold = find(result, roster.members()).orElse(untold);
-        tellBy = result.now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
+        Optional<Outage> found = find(result, roster.members());
+        found.ifPresent(outage -> presence.hadOutage(outage.lengthMs()));
+        unreported = found.orElse(unreported);
+        noteMembers(roster, result.now);
+        awaitSensors(roster, result.now);
     }
 
-    private Optional<Assessment.Late> find(Assessment result, List<String> members) {
+    /** A host that has arrived confirms, shortens or refutes the outage. */
+    private void judgeAgain(Assessment result, Roster roster) {
+        if (unreported != null) {
+            unreported = find(result, roster.members()).orElse(null);
+        }
+        noteMembers(roster, result.now);
+        if (result.isDue(tellBy)) {
+            awaitSensors(roster, result.now);
+        }
+    }
+
+    private void noteMembers(Roster roster, Now now) {
+        judgedMembers = roster.members();
+        othersStarted = judgedMembers.stream().filter(host -> !host.equals(roster.self()) && !presence.isOnlooker(host))
+                .filter(book.starts::has).mapToLong(host -> startOf(host, now)).min().orElse(Now.NEVER);
+    }
+
+    private void awaitSensors(Roster roster, Now now) {
+        tellBy = now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
+    }
+
+    private long startOf(String host, Now now) {
+        LogbookEntry<HostStart> start = book.starts.get(host);
+        return start.at(now) - start.value().upMs();
+    }
+
+    private Optional<Outage> find(Assessment result, List<String> members) {
         Now now = result.now;
         if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
             return Optional.empty(); // an absent host, or one of an older release, may have run all the time
         }
         // An onlooker that ran on has told nothing.
         boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
-        List<LogbookEntry<HostStart>> starts = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
-                .map(book.starts::get).toList();
         HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
         long from = now.toSteady(watched.arrivals(last.sensor()).toWall(last.time()));
-        long to = starts.stream().mapToLong(start -> start.at(now) - start.value().upMs()).min().orElseThrow();
+        long to = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
+                .mapToLong(host -> startOf(host, now)).min().orElseThrow();
         if (to - from <= RecordingCheck.LEAST_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)
                 || !hasCostReadings(witnesses(from, to, result), last.time(), to - from, now)) {
             return Optional.empty();
         }
-        presence.hadOutage(to - from);
-        String length = Spans.words((to - from) / 1000 * 1000);
-        Alarm alarm = new Alarm(Notice.digest("outage " + last.time()), Alarm.Source.builtIn(Alarm.Kind.IDLE, RecordingCheck.RULE, ""),
-                now.toWall(from), to - from, Alarm.Evidence.NONE, "The group recorded nothing from " + result.clock(from) + " to "
-                        + result.clock(to) + " (" + length + "): no host was running, as in a power cut");
-        return Optional.of(new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false));
+        List<String> unheard = expectedHosts().filter(host -> !members.contains(host)).sorted().toList();
+        return Optional.of(new Outage(Notice.digest("outage " + last.time()), now.toWall(from), to - from, unheard));
     }
 
     private boolean endedAnAlarmJustBefore(long time, Now now) {

@@ -38,6 +38,8 @@ final class AlarmGroup {
     final Set<String> offline = new HashSet<>();
     /** The channels whose requests get no answer. */
     final Set<String> unreachable = new HashSet<>();
+    /** Whether a host that is off gets the readings at once. Otherwise it gets them at the next {@link #merge}. */
+    boolean recordsWhileOff = true;
     /** As a relay might that passes on only messages. */
     boolean failsChecks;
     /** Whether the ntfy channels of the hosts that start from now on have buttons. */
@@ -159,7 +161,7 @@ final class AlarmGroup {
                         member(id).take(reading);
                     }
                 };
-                if (view.contains(id) || !running.containsKey(id)) {
+                if (view.contains(id) || (recordsWhileOff && !running.containsKey(id))) {
                     deliver.run();
                 } else {
                     missed.add(deliver);

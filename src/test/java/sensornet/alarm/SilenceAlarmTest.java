@@ -183,8 +183,9 @@ class SilenceAlarmTest {
         g.freeze("a", "b", "c");
         g.pause(HOUR);
         g.start("a", "b");
-        after(45 * SECOND, OUTAGE, "cleared: The group records again after 1 h; but s0 has given no value since 03:05, and more is wrong");
-        after(75 * SECOND, "raised: Host c has been missing since 04:05" + TEN_UNWATCHED);
+        after(2 * MINUTE, "raised: Host c has been missing since 04:05" + TEN_UNWATCHED);
+        after(3 * MINUTE, OUTAGE + ". Host c was not heard, and may have kept running",
+                "cleared: The group records again after 1 h; but s0 has given no value since 03:05, and more is wrong");
         g.freeze("a", "b");
         g.start("a", "b");
         after(30 * MINUTE);

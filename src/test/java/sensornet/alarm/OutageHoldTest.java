@@ -1,0 +1,173 @@
+package sensornet.alarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.alarm.AlarmGroup.HOUR;
+import static sensornet.alarm.AlarmGroup.MINUTE;
+import static sensornet.alarm.AlarmGroup.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.FullTier;
+
+/** The message that no host was running waits for the hosts that could refute it. Host a has the freezer, and b has no sensor. */
+@FullTier
+class OutageHoldTest {
+    private static final String OUTAGE = "The group recorded nothing from 03:05 to 04:05 (1 h): no host was running, as in a power cut";
+    private static final String B_UNHEARD = ". Host b was not heard, and may have kept running";
+
+    private final AlarmGroup g = new AlarmGroup();
+
+    @BeforeEach
+    void monitorTheFreezer() throws RuleException {
+        g.recordsWhileOff = false;
+        g.start("a", "b");
+        g.reports("a", "freezer", Rule.TEMPERATURE, -20);
+        g.add("freezer above -15");
+        g.run(5 * MINUTE);
+    }
+
+    private List<String> outages() {
+        return g.received.stream().map(Notice::text).filter(text -> text.contains("no host was running")).toList();
+    }
+
+    private void cutPower(long ms) {
+        g.freeze("a", "b");
+        g.pause(ms);
+    }
+
+    private void bootWithoutNetwork() {
+        g.offline.add("a");
+        g.restartAlone("a");
+    }
+
+    private void reconnect() {
+        g.offline.clear();
+        g.merge("b", "a");
+    }
+
+    private void assertNothingIsSaved() {
+        assertEquals(List.of(), g.member("a").logbook.all("alarm.outage"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {35, 120, 297})
+    void aHostThatBootsBeforeItsNetworkReportsNoOutage(int seconds) {
+        g.kill("a");
+        g.run(HOUR);
+        bootWithoutNetwork();
+        g.run(seconds * SECOND);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aRebootDuringTheHoldDoesNotTurnItIntoAnOutage() {
+        g.kill("a");
+        g.run(HOUR);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20, 35, 200})
+    void anOutageIsReportedAsSoonAsTheLastHostConfirmsIt(int seconds) {
+        cutPower(HOUR);
+        g.start("a");
+        g.run(seconds * SECOND);
+        g.start("b").merge("a", "b");
+        assertEquals(List.of(), outages());
+        g.run(10 * SECOND);
+        assertEquals(List.of(OUTAGE), outages());
+        g.run(20 * MINUTE);
+        assertEquals(List.of(OUTAGE), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aHostThatNeverReturnsIsNamedAfterFiveMinutes() {
+        cutPower(HOUR);
+        g.start("a");
+        g.run(5 * MINUTE - SECOND);
+        assertEquals(List.of(), outages());
+        g.run(SECOND);
+        assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+        g.run(20 * MINUTE);
+        assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aRetiredHostIsNotAwaited() throws RuleException {
+        g.ask((desk, now) -> desk.retire("b", false, now));
+        cutPower(HOUR);
+        g.start("a");
+        g.run(10 * SECOND);
+        assertEquals(List.of(OUTAGE), outages());
+    }
+
+    @Test
+    void aHostThatRanLongerShortensTheOutage() {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.kill("a");
+        g.stops("freezer");
+        g.run(MINUTE);
+        cutPower(59 * MINUTE);
+        g.restartAlone("a");
+        g.run(MINUTE);
+        g.start("b").merge("a", "b");
+        g.run(20 * MINUTE);
+        assertEquals(List.of(OUTAGE.replace("03:05 to 04:05 (1 h)", "03:06 to 04:05 (59 min)")), outages());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSecondPowerCutDuringTheHoldHidesNeitherOutage(boolean doesOtherHostReturn) {
+        cutPower(HOUR);
+        g.start("a");
+        g.run(MINUTE);
+        cutPower(10 * MINUTE);
+        g.start(doesOtherHostReturn ? new String[] {"a", "b"} : new String[] {"a"});
+        g.run(20 * MINUTE);
+        String second = OUTAGE.replace("03:05 to 04:05 (1 h)", "04:06 to 04:16 (10 min)");
+        assertEquals(List.of(OUTAGE + B_UNHEARD, doesOtherHostReturn ? second : second + B_UNHEARD), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void restartsDoNotProlongTheHold() {
+        cutPower(HOUR);
+        for (int minute = 0; minute < 5; minute++) {
+            g.restartAlone("a");
+            assertEquals(List.of(), outages());
+            g.run(MINUTE);
+        }
+        assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+    }
+
+    @Test
+    void aTenMinuteSensorGetsItsTimeWhileTheMessageIsHeld() throws RuleException {
+        for (int i = 0; i < 6; i++) {
+            g.record("a", "slow", g.wall("a"), Rule.TEMPERATURE, 4);
+            g.run(10 * MINUTE);
+        }
+        g.add("slow above 8");
+        cutPower(HOUR);
+        g.start("a");
+        g.run(9 * MINUTE);
+        g.record("a", "slow", g.wall("a"), Rule.TEMPERATURE, 4);
+        g.run(MINUTE);
+        assertEquals(1, outages().size());
+        assertEquals(List.of(), g.received.stream().filter(notice -> notice.sensor().equals("slow")).toList());
+    }
+}
