@@ -128,7 +128,7 @@ final class AlarmHosts {
 
         @Override
         public void history(Predicate<LogbookEvent> reader) {
-            real.history(reader);
+            g.sim.logbooks.history(g.sim.logbooks.of(peer.host())).map(this::dated).allMatch(reader);
         }
     }
 

@@ -1,30 +1,61 @@
 package sensornet.sim;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
-/** Runs {@link AlarmRun}. {@code -Dalarm.first=N -Dalarm.seeds=M} chooses other seeds. */
+/** Runs seeds of {@link AlarmRun} and {@link HostFaultRun}. {@code -Dalarm.first=N -Dalarm.seeds=M} chooses other seeds. */
+@Tag("long")
 class AlarmPromisesTest {
     @Test
-    @Tag("long")
     void alarmsKeepTheirPromisesThroughKillsCutsAndOutages() {
+        runSeeds(6, List.of("raised", "reminder", "cleared", "acknowledged", "copy", "outage", "sender killed", "restart of all", "cut",
+                "whole"), seed -> {
+                    AlarmRun run = new AlarmRun(seed);
+                    run.run();
+                    return run.seen;
+                });
+    }
+
+    @Test
+    void messagesAreTrueAndTimelyThroughHostFaults() {
+        List<String> cases = new ArrayList<>(List.of("THAW raised", "SILENCE raised", "MISSING_HOST raised", "GROUP raised"));
+        List.of(HostFaultRun.HostFault.values()).forEach(fault -> cases.add(fault.name()));
+        runSeeds(10, cases, seed -> {
+            HostFaultRun run = new HostFaultRun(seed);
+            run.run();
+            return run.lab.seen;
+        });
+    }
+
+    /** Reports every seed that fails. The default seeds must also reach all those cases. */
+    private static void runSeeds(int defaultSeeds, List<String> cases, LongFunction<Map<String, Integer>> run) {
         Map<String, Integer> seen = new TreeMap<>();
+        List<Executable> seeds = new ArrayList<>();
         long first = Long.getLong("alarm.first", 1);
-        for (long seed = first; seed < first + Long.getLong("alarm.seeds", 6); seed++) {
-            AlarmRun run = new AlarmRun(seed);
-            try {
-                run.run();
-            } catch (AssertionError e) {
-                throw new AssertionError("-Dalarm.first=" + seed + " -Dalarm.seeds=1: " + e.getMessage(), e);
-            }
-            run.seen.forEach((what, times) -> seen.merge(what, times, Integer::sum));
+        for (long next = first; next < first + Long.getLong("alarm.seeds", defaultSeeds); next++) {
+            long seed = next;
+            seeds.add(() -> {
+                try {
+                    run.apply(seed).forEach((what, times) -> seen.merge(what, times, Integer::sum));
+                } catch (AssertionError e) {
+                    throw new AssertionError("-Dalarm.first=" + seed + " -Dalarm.seeds=1: " + e.getMessage(), e);
+                }
+            });
         }
-        assertTrue(Long.getLong("alarm.seeds") != null || seen.keySet().containsAll(List.of("raised", "reminder", "cleared", "acknowledged",
-                "copy", "outage", "sender killed", "restart of all", "cut", "whole")), seen.toString());
+        try {
+            assertAll(seeds);
+        } finally {
+            System.out.println(seen);
+        }
+        assertTrue(Long.getLong("alarm.seeds") != null || seen.keySet().containsAll(cases), seen.toString());
     }
 }

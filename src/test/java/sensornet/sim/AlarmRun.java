@@ -1,7 +1,6 @@
 package sensornet.sim;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,11 +39,6 @@ final class AlarmRun {
     private static final long THAWED_UNTIL_MS = 130_000;
     /** What a watcher may take after a change of the view, including the wait for the end of a backlog. */
     private static final long SLACK_MS = 5_000;
-    /** By then the record of a send is on the other members' disks. */
-    private static final long RECORDED_MS = 1_500;
-
-    private record Copy(Host sender, List<String> view, long at, boolean isAnswered) {
-    }
 
     private record Request(Host sender, Delivery.Send send, long endsAt, SendResult result) {
     }
@@ -62,13 +56,12 @@ final class AlarmRun {
     private final Map<String, Long> thaws = new HashMap<>();
     private final Map<String, Long> firstBad = new HashMap<>();
     private final Map<String, Notice> due = new LinkedHashMap<>();
-    private final Map<String, List<Copy>> copies = new HashMap<>();
+    private final DuplicateJudge duplicates = new DuplicateJudge();
     private final List<Notice> received = new ArrayList<>();
     private final List<Request> requests = new ArrayList<>();
     private final Map<String, Promise> acks = new HashMap<>();
     private final Set<String> acknowledged = new HashSet<>();
     private final Map<String, Promise> snoozes = new HashMap<>();
-    private final Map<Host, Long> deaths = new HashMap<>();
     private final List<String> story = new ArrayList<>();
     private final long wallAtZero;
     private long begin = Long.MAX_VALUE / 2;
@@ -182,7 +175,7 @@ final class AlarmRun {
 
     private void kill(Host host) {
         note(host.name + " dies");
-        deaths.put(host, g.nowMs());
+        duplicates.failed(host, g.nowMs());
         disturbed = g.nowMs();
         if (random.nextBoolean()) {
             g.crash(host.name);
@@ -203,6 +196,7 @@ final class AlarmRun {
                     request.sender().peer.call(() -> request.sender().member.finished(request.send(), request.result()));
                 }
             }
+            duplicates.observe(running(), isCut, g.nowMs());
             for (Host host : running()) {
                 int before = requests.size();
                 hosts.run(host, this::send);
@@ -230,7 +224,7 @@ final class AlarmRun {
             note(host.name + " sends " + notice.key() + (isDown ? " in vain" : isAnswered ? "" : " and times out"));
             count(isDown ? "outage" : notice.state().word());
             if (!isDown) {
-                arrives(notice, new Copy(host, host.member.logbook.roster().keepers(), g.nowMs(), isAnswered));
+                arrives(notice, host, isAnswered);
             }
         }
     }
@@ -239,18 +233,11 @@ final class AlarmRun {
         return promise != null && promise.keepers().contains(host.peer.identity().id());
     }
 
-    private void arrives(Notice notice, Copy copy) {
-        List<Copy> earlier = copies.computeIfAbsent(notice.key(), key -> new ArrayList<>());
-        for (Copy first : earlier) {
-            // A send is recorded when the other members have it too. One that died before that repeats it only in the sender's absence.
-            boolean hasDied = deaths.entrySet().stream().anyMatch(death -> Math.abs(death.getValue() - first.at()) <= RECORDED_MS
-                    && (death.getKey() == first.sender() || !copy.view().contains(first.sender().peer.identity().id())));
-            // Views without a common member are as good as cut, also if they run by turns.
-            check("A3: " + notice + " comes again only after a death, a timeout or a cut",
-                    !first.isAnswered() || hasDied || Collections.disjoint(first.view(), copy.view()) || wasCut);
+    private void arrives(Notice notice, Host sender, boolean isAnswered) {
+        for (DuplicateJudge.Cause cause : duplicates.arrives("ops", notice, sender, isAnswered, g.nowMs())) {
+            check("A3: " + notice + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
             count("copy");
         }
-        earlier.add(copy);
         received.add(notice);
     }
 
@@ -261,6 +248,7 @@ final class AlarmRun {
         }
         Notice notice = Notice.of(event).orElseThrow();
         due.put(notice.key(), notice);
+        duplicates.fellDue(notice, g.nowMs());
         if (notice.rule().equals(RULE) && notice.state() != Notice.State.CLEARED) {
             check("A1: " + notice + " waits for its timer", g.nowMs() >= firstBad.get(notice.sensor()) + FOR_MS - TICK_MS);
             Promise snooze = snoozes.get(notice.sensor());
@@ -296,15 +284,17 @@ final class AlarmRun {
         }
         for (String sensor : firstBad.keySet()) {
             List<Notice> told = received.stream().filter(notice -> notice.sensor().equals(sensor) && notice.rule().equals(RULE)).toList();
-            Set<String> alarms = new TreeSet<>(told.stream().map(Notice::alarm).toList());
+            Set<String> alarms = new TreeSet<>(told.stream().filter(notice -> notice.state() == Notice.State.RAISED)
+                    .filter(duplicates::fellDueAfterLastMerge).map(Notice::alarm).toList());
             check("A2: " + sensor + " rang", told.stream().anyMatch(notice -> notice.state() == Notice.State.RAISED));
-            check("A3: one alarm for " + sensor + ", not " + alarms, wasCut || alarms.size() <= 1 + alarms.stream()
+            check("A3: one alarm for " + sensor + ", not " + alarms, alarms.size() <= 1 + alarms.stream()
                     .filter(acknowledged::contains).count()); // a snooze after an acknowledgement ends with a new alarm
             check("the last message of " + sensor + " is the all-clear", told.get(told.size() - 1).state() == Notice.State.CLEARED);
         }
         for (LogbookEvent event : hosts.of("A").member.logbook.all(Notice.KIND)) {
             Notice notice = due.get(event.key());
-            check("A2: " + notice + " was sent", notice.state() == Notice.State.REMINDER || copies.containsKey(notice.key()));
+            boolean wasSent = received.stream().anyMatch(one -> one.key().equals(notice.key()));
+            check("A2: " + notice + " was sent", notice.state() == Notice.State.REMINDER || wasSent);
         }
         count(wasCut ? "cut" : "whole");
     }

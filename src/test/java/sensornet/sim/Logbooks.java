@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sensornet.logbook.Edit;
@@ -184,6 +185,11 @@ final class Logbooks {
         Integer number = numbers.get(event.id());
         check(number != null && events.get(number).equals(event), "logbook-unchanged", "an event that nobody wrote");
         return number;
+    }
+
+    /** Returns the events that the process holds, each after its causes. */
+    Stream<LogbookEvent> history(SimLogbook book) {
+        return book.held.stream().mapToObj(events::get);
     }
 
     int onAdded(SimLogbook book, LogbookEvent event) {

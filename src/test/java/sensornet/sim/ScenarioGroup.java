@@ -34,9 +34,13 @@ final class ScenarioGroup {
     }
 
     private ScenarioGroup(Plan plan, List<String> names, PrintStream live, Environment environment) {
+        this(plan, names, environment, new Trace(true, live));
+    }
+
+    private ScenarioGroup(Plan plan, List<String> names, Environment environment, Trace trace) {
         this.names = names;
         SimulationMain.quiet();
-        sim = new Simulation(Long.getLong("scenario.seed", 1), plan, environment, new Trace(true, live));
+        sim = new Simulation(Long.getLong("scenario.seed", 1), plan, environment, trace);
         messages = new ScenarioMessages(sim, this::name);
         sim.hooks = messages;
         sim.stopFeeding();
@@ -94,14 +98,25 @@ final class ScenarioGroup {
         return group;
     }
 
+    /** Has the product's times and a logbook, and keeps no trace, so that an hour takes about a second. */
+    static ScenarioGroup forLongRuns(String... names) {
+        Settings settings = new Settings("sim", new GroupOptions(1, "id", 5_000, 20_000), Priority.ID, 5_000, 2_000, List.of());
+        Plan plan = plan(settings, 100 * SimClock.MS, 500, 300, names);
+        return new ScenarioGroup(plan, List.of(names), Environment.WITH_LOGBOOK, new Trace(false, null));
+    }
+
     /** Default mode on a network and disks that take no time, so that little depends on what is drawn. */
     static ScenarioGroup told(PrintStream live, String... names) {
         return new ScenarioGroup(plan(Plan.calm(1, 1, true).settings(), 0, 0, names), List.of(names), live);
     }
 
     private static Plan plan(Settings settings, long delay, long diskDelay, String[] names) {
+        return plan(settings, Plan.calm(1, 1, true).tick(), delay, diskDelay, names);
+    }
+
+    private static Plan plan(Settings settings, long tick, long delay, long diskDelay, String[] names) {
         Plan calm = Plan.calm(names.length, 1, true);
-        return new Plan(calm.peers(), settings.options().quorum(), true, true, settings, calm.tick(), false, true, delay, 0,
+        return new Plan(calm.peers(), settings.options().quorum(), true, true, settings, tick, false, true, delay, 0,
                 diskDelay, calm.linkQueue(), calm.feedGap(), calm.feedBatch(), calm.maxReadings(), 0, calm.faultGap(),
                 calm.faults(), calm.steering(), calm.healTime(), false);
     }

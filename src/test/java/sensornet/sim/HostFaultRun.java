@@ -1,0 +1,170 @@
+package sensornet.sim;
+
+import static sensornet.sim.Lab.MINUTE;
+import static sensornet.sim.Lab.SECOND;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Random;
+import sensornet.sim.LabWorld.Fact;
+
+/** One seed of an hour in the life of a {@link Lab} with two or three hosts. Freezers thaw and probes break while the hosts have faults. */
+final class HostFaultRun {
+    private static final long FAULTS_MS = 60 * MINUTE;
+    /** The longest fault ends in this time, and so do the messages that are held back after it. */
+    private static final long CALM_MS = 28 * MINUTE;
+    private static final String SPARE = "D";
+
+    enum HostFault {
+        REBOOTS, IS_OFF, LOSES_NETWORK, BOOTS_BEFORE_NETWORK, LOSES_DISK, IS_RETIRED, IS_REPLACED_UNDER_OLD_NAME,
+        IS_REPLACED_UNDER_NEW_NAME, ALL_LOSE_NETWORK, ALL_LOSE_POWER, ALL_LOSE_POWER_AND_ONE_STAYS_OFF
+    }
+
+    private record Event(long at, int order, Runnable action) {
+    }
+
+    final Lab lab;
+    private final Random random;
+    private final PriorityQueue<Event> agenda = new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingInt(Event::order));
+    /** The hosts that run, or will run again. */
+    private final List<String> inService;
+    /** Until this time a host is busy with a fault, and gets no other. */
+    private final Map<String, Long> busyUntil = new HashMap<>();
+    private int events;
+
+    HostFaultRun(long seed) {
+        random = new Random(new Rng(seed).fork("host faults").nextLong());
+        inService = new ArrayList<>(Lab.NAMES.subList(0, 2 + random.nextInt(2)));
+        lab = new Lab(inService, random.nextBoolean());
+    }
+
+    void run() {
+        long end = lab.now() + FAULTS_MS;
+        for (long at = draw(0, 5 * MINUTE); at < FAULTS_MS; at += draw(10 * SECOND, 12 * MINUTE)) {
+            after(at, this::beginHostFault);
+        }
+        for (String host : Lab.NAMES) {
+            planSpells(host, Fact.WARM, 40 * MINUTE);
+            planSpells(host, Fact.PROBE_BROKEN, 120 * MINUTE);
+        }
+        while (!agenda.isEmpty()) {
+            Event next = agenda.remove();
+            lab.pass(next.at() - lab.now());
+            next.action().run();
+        }
+        lab.pass(end + CALM_MS - lab.now());
+    }
+
+    private void planSpells(String host, Fact fact, long longestPauseMs) {
+        for (long at = draw(0, longestPauseMs); at < FAULTS_MS; at += draw(MINUTE, longestPauseMs)) {
+            after(at, () -> lab.set(host, fact, lab.is(host, Fact.INSTALLED)));
+            at += draw(MINUTE, 14 * MINUTE);
+            after(at, () -> lab.set(host, fact, false));
+        }
+    }
+
+    private void beginHostFault() {
+        List<String> free = inService.stream().filter(host -> busyUntil.getOrDefault(host, 0L) <= lab.now()).toList();
+        HostFault fault = HostFault.values()[random.nextInt(HostFault.values().length)];
+        if (free.isEmpty() || !isPossible(fault, free)) {
+            return;
+        }
+        lab.count(fault.name());
+        String host = free.get(random.nextInt(free.size()));
+        long length = draw(2 * MINUTE, 10 * MINUTE);
+        switch (fault) {
+            case REBOOTS -> switchOff(host, draw(10 * SECOND, 90 * SECOND), 0);
+            case IS_OFF -> switchOff(host, length, 0);
+            case LOSES_NETWORK -> disconnect(host, length);
+            case BOOTS_BEFORE_NETWORK -> switchOff(host, length, draw(5 * SECOND, 2 * MINUTE));
+            case LOSES_DISK -> replace(host, host, length, false);
+            case IS_RETIRED -> retire(host, length);
+            case IS_REPLACED_UNDER_OLD_NAME -> replace(host, host, length, true);
+            case IS_REPLACED_UNDER_NEW_NAME -> replace(host, SPARE, length, true);
+            case ALL_LOSE_NETWORK -> free.forEach(each -> disconnect(each, length + draw(0, 20 * SECOND)));
+            case ALL_LOSE_POWER -> cutPower(free, length);
+            case ALL_LOSE_POWER_AND_ONE_STAYS_OFF -> {
+                lab.powerOff(host);
+                inService.remove(host);
+                cutPower(free.stream().filter(inService::contains).toList(), length);
+            }
+        }
+    }
+
+    /** Another host always keeps the rules, and is there to take the owner's commands. */
+    private boolean isPossible(HostFault fault, List<String> free) {
+        return switch (fault) {
+            case LOSES_DISK, IS_REPLACED_UNDER_OLD_NAME, IS_RETIRED, ALL_LOSE_POWER_AND_ONE_STAYS_OFF -> free.size() > 1;
+            case IS_REPLACED_UNDER_NEW_NAME -> free.size() > 1 && !lab.is(SPARE, Fact.INSTALLED);
+            default -> true;
+        };
+    }
+
+    /** The host boots after that time, and gets its network a little later. */
+    private void switchOff(String host, long lengthMs, long networkLagMs) {
+        lab.powerOff(host);
+        after(lengthMs, () -> {
+            lab.connect(host, networkLagMs == 0);
+            lab.start(host);
+        });
+        after(lengthMs + networkLagMs, () -> lab.connect(host, true));
+        occupy(host, lengthMs + networkLagMs);
+    }
+
+    private void disconnect(String host, long lengthMs) {
+        lab.connect(host, false);
+        after(lengthMs, () -> lab.connect(host, true));
+        occupy(host, lengthMs);
+    }
+
+    /** The hosts return in any order. In half of the power failures, the network returns after most of them. */
+    private void cutPower(List<String> hosts, long lengthMs) {
+        long networkAt = random.nextBoolean() ? 0 : draw(30 * SECOND, 2 * MINUTE);
+        for (String host : hosts) {
+            long bootMs = draw(0, MINUTE);
+            switchOff(host, lengthMs + bootMs, Math.max(0, networkAt - bootMs));
+        }
+    }
+
+    private void retire(String host, long afterMs) {
+        lab.powerOff(host);
+        inService.remove(host);
+        after(afterMs, () -> lab.retire(host, true));
+        inService.forEach(other -> occupy(other, afterMs));
+    }
+
+    /** As setup does, the owner undoes the retirement of a name that is used again. */
+    private void replace(String host, String successor, long afterMs, boolean retiresFirst) {
+        lab.powerOff(host);
+        inService.set(inService.indexOf(host), successor);
+        if (retiresFirst) {
+            after(draw(MINUTE, afterMs), () -> lab.retire(host, true));
+        }
+        after(afterMs, () -> {
+            lab.eraseDisk(successor);
+            lab.start(successor);
+        });
+        if (retiresFirst && successor.equals(host)) {
+            after(afterMs + 20 * SECOND, () -> lab.retire(host, false));
+        }
+        inService.forEach(each -> occupy(each, afterMs));
+    }
+
+    /** A host needs some more time to merge with the others. */
+    private void occupy(String host, long lengthMs) {
+        busyUntil.merge(host, lab.now() + lengthMs + 30 * SECOND, Math::max);
+    }
+
+    private void after(long ms, Runnable action) {
+        agenda.add(new Event(lab.now() + ms, events++, action));
+    }
+
+    /** Returns whole seconds, since the world changes only at those. */
+    private long draw(long leastMs, long mostMs) {
+        return leastMs + random.nextInt((int) ((mostMs - leastMs) / SECOND) + 1) * SECOND;
+    }
+}

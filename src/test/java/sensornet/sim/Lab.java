@@ -1,0 +1,220 @@
+package sensornet.sim;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import sensornet.alarm.AlarmDesk;
+import sensornet.alarm.Notice;
+import sensornet.alarm.RuleException;
+import sensornet.http.AlarmService;
+import sensornet.internal.message.Errand;
+import sensornet.internal.message.ServiceAnswer;
+import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
+import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.SendResult;
+import sensornet.sim.AlarmHosts.Host;
+import sensornet.sim.LabWorld.Fact;
+
+/**
+ * A simulated lab with the real protocol, logbook, alarm engine and delivery, on the product's timers. Each host reads one freezer every
+ * 15 s, and has a webhook and a phone as channels. {@link LabJudge} checks every message.
+ */
+final class Lab {
+    static final List<String> NAMES = List.of("A", "B", "C", "D");
+    static final long SECOND = 1_000;
+    static final long MINUTE = 60 * SECOND;
+    private static final long READING_MS = 15 * SECOND;
+    private static final long TICK_MS = 250;
+    /** A request without a network ends with this timeout. */
+    private static final long TIMEOUT_MS = 10 * SECOND;
+    private static final int STORY_LINES = Integer.getInteger("alarm.story", 80);
+
+    private record Request(Host sender, Delivery.Send send, long endsAt, SendResult result) {
+    }
+
+    /** Counts what has happened, so that a test can see that its seeds reach the cases. */
+    final Map<String, Integer> seen = new TreeMap<>();
+    private final ScenarioGroup g = ScenarioGroup.forLongRuns(NAMES.toArray(String[]::new));
+    private final long wallAtZero = g.sim.time.of(g.host("A")) - g.nowMs();
+    private final LabWorld world = new LabWorld();
+    private final AlarmHosts hosts = new AlarmHosts(g, this::temperature, this::appended);
+    private final DuplicateJudge duplicates = new DuplicateJudge();
+    private final LabJudge judge;
+    private final List<Request> requests = new ArrayList<>();
+    private final Map<String, Long> nextReadings = new HashMap<>();
+    private final List<String> story = new ArrayList<>();
+
+    /** Starts the hosts, and adds the rules once their group has formed. */
+    Lab(List<String> names, boolean hasSilentRule) {
+        hosts.channels.add(ChannelSpec.of(LabJudge.PHONE, ChannelSpec.Kind.NTFY, 0));
+        judge = new LabJudge(world, hosts.channels.stream().map(ChannelSpec::id).toList(), wallAtZero, this::check);
+        names.forEach(this::start);
+        pass(MINUTE);
+        ask((desk, now) -> desk.add("freezer-* above -15 for " + LabJudge.DELAY_MS / MINUTE + "m", now));
+        if (hasSilentRule) {
+            ask((desk, now) -> desk.add("freezer-* silent for " + LabJudge.DELAY_MS / MINUTE + "m", now));
+        }
+        pass(4 * MINUTE);
+    }
+
+    long now() {
+        return g.nowMs();
+    }
+
+    boolean is(String name, Fact fact) {
+        return world.now().is(id(name), fact);
+    }
+
+    void set(String name, Fact fact, boolean holds) {
+        if (is(name, fact) != holds) {
+            note("== " + name + (holds ? " is " : " is not ") + fact);
+            world.set(id(name), fact, holds);
+        }
+    }
+
+    void start(String name) {
+        set(name, Fact.INSTALLED, true);
+        set(name, Fact.RUNNING, true);
+        g.start(name);
+        nextReadings.put(name, now() + SECOND);
+    }
+
+    void powerOff(String name) {
+        if (is(name, Fact.RUNNING)) {
+            duplicates.failed(hosts.of(name), now());
+            set(name, Fact.RUNNING, false);
+            g.powerCut(name);
+        }
+    }
+
+    /** The host must be off. */
+    void eraseDisk(String name) {
+        note("== " + name + " gets an empty disk");
+        g.crashLosingData(name);
+        judge.lostDisk(id(name));
+    }
+
+    void connect(String name, boolean hasNetwork) {
+        set(name, Fact.OFFLINE, !hasNetwork);
+        if (hasNetwork) {
+            g.heal(name, NAMES.stream().filter(other -> !is(other, Fact.OFFLINE)).toArray(String[]::new));
+        } else {
+            g.isolate(name);
+        }
+    }
+
+    void retire(String name, boolean isRetired) {
+        set(name, Fact.RETIRED, isRetired);
+        ask((desk, now) -> desk.retire(id(name), !isRetired, now));
+    }
+
+    /** Runs a command on the connected host that has run longest. */
+    private void ask(AlarmService.Request request) {
+        Host host = running().stream().filter(one -> world.now().isConnected(id(one.name)))
+                .max((one, other) -> Long.compare(one.member.now().steady(), other.member.now().steady())).orElseThrow();
+        try {
+            List<Edit> edits = request.put(new AlarmDesk(host.member.watcher), host.member.now()).edits();
+            host.peer.call(() -> host.member.logbook.append("anna", edits, outcome -> { }));
+        } catch (RuleException e) {
+            check(e.getMessage(), false);
+        }
+    }
+
+    void pass(long ms) {
+        for (long end = now() + ms; now() < end; ) {
+            g.run(TICK_MS);
+            g.forgetSent();
+            world.advanceTo(now());
+            endRequests();
+            duplicates.observe(running(), !world.now().hostsWith(Fact.OFFLINE).isEmpty(), now());
+            for (Host host : running()) {
+                readProbe(host.name);
+                hosts.run(host, this::send);
+            }
+            if (now() % SECOND == 0) {
+                judge.checkLastMessages(now());
+            }
+        }
+    }
+
+    private void readProbe(String name) {
+        if (now() >= nextReadings.get(name)) {
+            nextReadings.put(name, now() + READING_MS);
+            if (!is(name, Fact.PROBE_BROKEN)) {
+                g.feed(name, 1);
+            }
+        }
+    }
+
+    private double temperature(String host, long wall) {
+        return world.at(wall - wallAtZero).is(host, Fact.WARM) ? -5 : -20;
+    }
+
+    private void endRequests() {
+        for (Request request : List.copyOf(requests)) {
+            if (request.endsAt() <= now() && requests.remove(request) && request.sender().isAlive()) {
+                request.sender().peer.call(() -> request.sender().member.finished(request.send(), request.result()));
+            }
+        }
+    }
+
+    private void send(Host host, Delivery.Send send) {
+        if (is(host.name, Fact.OFFLINE)) {
+            requests.add(new Request(host, send, now() + TIMEOUT_MS, SendResult.failed("the server cannot be reached")));
+            send.notices().forEach(notice -> note(host.name + " fails to send " + notice.key() + " to " + send.channel().id()));
+            return;
+        }
+        SendResult result = send.errand() instanceof Errand.AskQuota ? new SendResult(new ServiceAnswer.Quota(1)) : SendResult.SENT;
+        requests.add(new Request(host, send, now() + TICK_MS, result));
+        send.notices().forEach(notice -> arrives(send.channel().id(), notice, host));
+        send.stillOpen().forEach(notice -> judge.arrives(send.channel().id(), notice, id(host.name), now()));
+    }
+
+    private void arrives(String channel, Notice notice, Host sender) {
+        note(sender.name + " sends " + notice.key() + " to " + channel + ", " + notice.state().word() + ": " + notice.text());
+        count(LabJudge.Topic.of(notice) + " " + notice.state().word());
+        for (DuplicateJudge.Cause cause : duplicates.arrives(channel, notice, sender, true, now())) {
+            check("A3: " + notice.key() + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
+            count("duplicate after " + cause);
+        }
+        judge.arrives(channel, notice, id(sender.name), now());
+    }
+
+    private void appended(LogbookEvent event) {
+        if (event.kind().equals(Notice.KIND) && event.action() == Edit.Action.PUT) {
+            Notice notice = Notice.of(event).orElseThrow();
+            note(event.host() + " writes " + notice.key() + ", " + notice.state().word() + ": " + notice.text());
+            duplicates.fellDue(notice, now());
+            judge.checkTruth(event.host(), notice, now());
+        }
+    }
+
+    private List<Host> running() {
+        return NAMES.stream().map(hosts::of).filter(Objects::nonNull).toList();
+    }
+
+    private String id(String name) {
+        return g.host(name).toString();
+    }
+
+    void count(String what) {
+        seen.merge(what, 1, Integer::sum);
+    }
+
+    private void note(String what) {
+        story.add(now() / MINUTE + ":" + now() % MINUTE / 1000.0 + " " + what);
+    }
+
+    private void check(String what, boolean holds) {
+        if (!holds) {
+            note("not so: " + what);
+            List<String> last = story.subList(Math.max(0, story.size() - STORY_LINES), story.size());
+            throw new AssertionError(g.named("not so: " + what + "\n" + String.join("\n", last)));
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package sensornet.sim;
+
+import static sensornet.sim.Lab.MINUTE;
+import static sensornet.sim.Lab.SECOND;
+
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import sensornet.alarm.Notice;
+import sensornet.sim.LabWorld.Fact;
+import sensornet.sim.LabWorld.Moment;
+
+/**
+ * Checks a {@link Lab}'s messages against its {@link LabWorld} and the manual. It reads only what a webhook gets, and shares no logic with
+ * the alarm engine. Times are in milliseconds since the simulation began, which was at midnight.
+ */
+final class LabJudge {
+    /** The delay of the limit, the silence limit, and the delay of a missing host. */
+    static final long DELAY_MS = 2 * MINUTE;
+    static final String PHONE = "phone";
+    /** This covers the heartbeat timeout, an election, the next reading, and the seconds in which messages are gathered. */
+    private static final long SLACK_MS = 50 * SECOND;
+    /** A host whose network has returned may be in the longest pause between two attempts to send. */
+    private static final long RETRY_MS = 2 * MINUTE;
+    /** A problem gets at most one alarm and one all-clear in this time. */
+    private static final long FLAPPING_MS = 10 * MINUTE;
+    /** People get the silences of several sensors in one message, which may take this much longer. */
+    private static final long GATHERING_MS = 10 * MINUTE;
+    private static final Pattern OUTAGE = Pattern.compile("recorded nothing from \\S+ to (\\d\\d:\\d\\d) .*no host was running(.*)");
+
+    enum Topic {
+        THAW, SILENCE, MISSING_HOST, GROUP;
+
+        static Topic of(Notice notice) {
+            if (notice.sensor().isEmpty()) {
+                return notice.host().isEmpty() ? GROUP : MISSING_HOST;
+            }
+            return notice.rule().contains("above") ? THAW : SILENCE;
+        }
+    }
+
+    /** A problem is unknown while no host that can notify people can observe it. */
+    private enum State { PRESENT, ABSENT, UNKNOWN }
+
+    private record Problem(Topic topic, String host) {
+        static Problem of(Notice notice) {
+            return new Problem(Topic.of(notice), notice.host() + notice.sensor().replace(AlarmHosts.sensorOf(""), ""));
+        }
+    }
+
+    private record Phase(State state, long since) {
+    }
+
+    /** What one channel has received about one problem. */
+    private static final class Inbox {
+        /** The hosts that can know of the last message: its sender, and those that have been connected with such a host since. */
+        private final Set<String> informedHosts = new HashSet<>();
+        private boolean isInAlarm;
+        private long lastMessageAt;
+        private long lastAlarmAt = -FLAPPING_MS;
+        private long lastAllClearAt = -FLAPPING_MS;
+    }
+
+    private final LabWorld world;
+    private final List<String> channels;
+    private final long wallAtZero;
+    private final BiConsumer<String, Boolean> check;
+    private final Map<Problem, Phase> phases = new HashMap<>();
+    private final Map<String, Map<Problem, Inbox>> inboxes = new HashMap<>();
+    private Moment previous;
+    /** From this time on, the hosts have had time to react to the last change of their power or network. */
+    private long settledAt;
+
+    LabJudge(LabWorld world, List<String> channels, long wallAtZero, BiConsumer<String, Boolean> check) {
+        this.world = world;
+        this.channels = channels;
+        this.wallAtZero = wallAtZero;
+        this.check = check;
+        previous = world.now();
+    }
+
+    /** Checks a message when its author writes it. A queued message may be out of date when it arrives, but must have been true. */
+    void checkTruth(String author, Notice notice, long now) {
+        Problem problem = Problem.of(notice);
+        String host = problem.host();
+        long since = notice.since() - wallAtZero;
+        boolean isTrue;
+        if (notice.state() == Notice.State.CLEARED) {
+            isTrue = notice.unresolved() || world.wasEver(since, now, moment -> allowsAllClear(problem, moment));
+        } else {
+            isTrue = switch (problem.topic()) {
+                case THAW -> world.at(since).is(host, Fact.WARM);
+                case SILENCE -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host) || !measures(host, moment));
+                case MISSING_HOST -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host));
+                case GROUP -> isTrueOfGroup(notice, since);
+            };
+        }
+        check.accept("this is true: " + notice.text(), isTrue);
+    }
+
+    private static boolean allowsAllClear(Problem problem, Moment moment) {
+        return switch (problem.topic()) {
+            case THAW -> measures(problem.host(), moment) && !moment.is(problem.host(), Fact.WARM);
+            case SILENCE -> measures(problem.host(), moment);
+            case MISSING_HOST -> moment.is(problem.host(), Fact.RUNNING);
+            case GROUP -> true;
+        };
+    }
+
+    private static boolean measures(String host, Moment moment) {
+        return moment.is(host, Fact.RUNNING) && !moment.is(host, Fact.PROBE_BROKEN);
+    }
+
+    /**
+     * A reported outage begins at the last reading, so no host may have measured during it, and all must have been off at some time. The
+     * hosts that the message names as not heard do not count.
+     */
+    private boolean isTrueOfGroup(Notice notice, long since) {
+        Matcher outage = OUTAGE.matcher(notice.text());
+        if (!outage.find()) {
+            return true;
+        }
+        long until = Duration.between(LocalTime.MIDNIGHT, LocalTime.parse(outage.group(1))).toMillis();
+        Predicate<String> isClaimedOff = host -> !outage.group(2).contains(host);
+        boolean hasMeasured = world.wasEver(since + SLACK_MS, until - SECOND,
+                moment -> moment.hostsWith(Fact.RUNNING).stream().filter(isClaimedOff).anyMatch(host -> measures(host, moment)));
+        boolean wereAllOff = world.wasEver(since, until + MINUTE,
+                moment -> moment.hostsWith(Fact.RUNNING).stream().noneMatch(isClaimedOff));
+        return wereAllOff && !hasMeasured;
+    }
+
+    void lostDisk(String host) {
+        inboxes.values().forEach(ofChannel -> ofChannel.values().forEach(inbox -> inbox.informedHosts.remove(host)));
+    }
+
+    void arrives(String channel, Notice notice, String sender, long now) {
+        Inbox inbox = inbox(channel, Problem.of(notice));
+        inbox.informedHosts.clear();
+        inbox.informedHosts.add(sender);
+        inbox.lastMessageAt = now;
+        inbox.isInAlarm = notice.state() != Notice.State.CLEARED;
+        if (inbox.isInAlarm) {
+            inbox.lastAlarmAt = now;
+        } else {
+            inbox.lastAllClearAt = now;
+        }
+    }
+
+    /** Checks that each lasting problem has been reported, and that the last message about each other one is its all-clear. */
+    void checkLastMessages(long now) {
+        Moment moment = world.now();
+        noteHostChanges(moment, now);
+        for (String host : moment.hostsWith(Fact.INSTALLED)) {
+            for (Topic topic : List.of(Topic.THAW, Topic.SILENCE, Topic.MISSING_HOST)) {
+                Problem problem = new Problem(topic, host);
+                State state = stateOf(problem, moment);
+                Phase phase = phases.merge(problem, new Phase(state, now), (old, next) -> old.state() == state ? old : next);
+                channels.forEach(channel -> checkLastMessage(channel, problem, phase, now));
+            }
+        }
+    }
+
+    private void noteHostChanges(Moment moment, long now) {
+        if (!moment.hostsWith(Fact.OFFLINE).containsAll(previous.hostsWith(Fact.OFFLINE))) {
+            settledAt = now + RETRY_MS;
+        } else if (List.of(Fact.RUNNING, Fact.OFFLINE).stream().anyMatch(f -> !moment.hostsWith(f).equals(previous.hostsWith(f)))) {
+            settledAt = Math.max(settledAt, now);
+        }
+        previous = moment;
+    }
+
+    private static State stateOf(Problem problem, Moment moment) {
+        String host = problem.host();
+        if (moment.connectedHosts().isEmpty()) {
+            return State.UNKNOWN;
+        }
+        if (problem.topic() == Topic.MISSING_HOST) {
+            return presentIf(!moment.isConnected(host) && !moment.is(host, Fact.RETIRED));
+        }
+        if (!moment.isConnected(host)) {
+            return State.UNKNOWN;
+        }
+        if (problem.topic() == Topic.SILENCE) {
+            return presentIf(moment.is(host, Fact.PROBE_BROKEN));
+        }
+        return moment.is(host, Fact.PROBE_BROKEN) ? State.UNKNOWN : presentIf(moment.is(host, Fact.WARM));
+    }
+
+    private static State presentIf(boolean isPresent) {
+        return isPresent ? State.PRESENT : State.ABSENT;
+    }
+
+    private void checkLastMessage(String channel, Problem problem, Phase phase, long now) {
+        Inbox inbox = inbox(channel, problem);
+        List<String> connected = world.now().connectedHosts();
+        if (connected.stream().anyMatch(inbox.informedHosts::contains)) {
+            inbox.informedHosts.addAll(connected);
+        } else if (!inbox.informedHosts.isEmpty()) {
+            return; // No host can correct a message that it does not know of.
+        }
+        boolean isPresent = phase.state() == State.PRESENT;
+        if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent) {
+            return;
+        }
+        boolean hasDelay = isPresent || problem.topic() == Topic.THAW;
+        long dueAt = phase.since() + (hasDelay ? DELAY_MS : 0);
+        long allowedAt = (isPresent ? inbox.lastAlarmAt : inbox.lastAllClearAt) + FLAPPING_MS;
+        long deadline = LongStream.of(dueAt, allowedAt, settledAt, inbox.lastMessageAt).max().orElseThrow() + SLACK_MS;
+        if (now > deadline && (now > deadline + GATHERING_MS || !mayBeGathered(channel, problem, phase))) {
+            check.accept(channel + " has got the " + (isPresent ? "alarm" : "all-clear") + " for " + problem, false);
+        }
+    }
+
+    private boolean mayBeGathered(String channel, Problem problem, Phase phase) {
+        return channel.equals(PHONE) && problem.topic() == Topic.SILENCE
+                && world.wasEver(phase.since() - DELAY_MS, phase.since() + DELAY_MS, moment -> moment.hostsWith(Fact.INSTALLED).stream()
+                        .anyMatch(other -> !other.equals(problem.host()) && !(measures(other, moment) && moment.isConnected(other))));
+    }
+
+    private Inbox inbox(String channel, Problem problem) {
+        return inboxes.computeIfAbsent(channel, any -> new HashMap<>()).computeIfAbsent(problem, any -> new Inbox());
+    }
+}

@@ -1,0 +1,80 @@
+package sensornet.sim;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** What was true in a simulated lab, second by second. Each host has one freezer. The product never sees this class. */
+final class LabWorld {
+    /** What can be true of a host and its freezer. */
+    enum Fact { INSTALLED, RUNNING, OFFLINE, RETIRED, PROBE_BROKEN, WARM }
+
+    /** The facts of each host, by its id. */
+    record Moment(Map<String, Set<Fact>> facts) {
+        boolean is(String host, Fact fact) {
+            return facts.getOrDefault(host, Set.of()).contains(fact);
+        }
+
+        /** Returns whether the host runs and has a network, which leads to the other hosts and the notification service. */
+        boolean isConnected(String host) {
+            return is(host, Fact.RUNNING) && !is(host, Fact.OFFLINE);
+        }
+
+        List<String> connectedHosts() {
+            return facts.keySet().stream().filter(this::isConnected).toList();
+        }
+
+        boolean canReach(String host, String other) {
+            return host.equals(other) || (isConnected(host) && isConnected(other));
+        }
+
+        List<String> hostsWith(Fact fact) {
+            return facts.keySet().stream().filter(host -> is(host, fact)).toList();
+        }
+    }
+
+    private final List<Moment> seconds = new ArrayList<>();
+    private Moment current = new Moment(Map.of());
+
+    Moment now() {
+        return current;
+    }
+
+    void set(String host, Fact fact, boolean holds) {
+        Set<Fact> own = EnumSet.noneOf(Fact.class);
+        own.addAll(current.facts().getOrDefault(host, Set.of()));
+        if (holds) {
+            own.add(fact);
+        } else {
+            own.remove(fact);
+        }
+        Map<String, Set<Fact>> facts = new TreeMap<>(current.facts());
+        facts.put(host, own);
+        current = new Moment(facts);
+    }
+
+    /** Stores the current facts for each second that has begun before that time. */
+    void advanceTo(long ms) {
+        while (seconds.size() * 1_000L < ms) {
+            seconds.add(current);
+        }
+    }
+
+    Moment at(long ms) {
+        int second = (int) Math.max(0, ms / 1_000);
+        return second < seconds.size() ? seconds.get(second) : current;
+    }
+
+    boolean wasEver(long fromMs, long toMs, Predicate<Moment> condition) {
+        for (long ms = fromMs; ms <= toMs; ms += 1_000) {
+            if (condition.test(at(ms))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
