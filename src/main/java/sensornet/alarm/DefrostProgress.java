@@ -47,13 +47,20 @@ record DefrostProgress(List<Run> runs, long began) {
         return settles <= liveUntil ? settles : Now.NEVER;
     }
 
-    /** Returns whether a value has passed both limits. A silent fridge may have been switched off, so it counts as having been warm. */
+    /**
+     * Returns whether a value has passed both limits. A silent fridge may have been switched off, so it counts as having been warm.
+     * Overcooling before the warm phase does not count, since it comes from the running compressor or is the reason for the defrost.
+     */
     boolean hasPassedOppositeLimit() {
         Map<String, Side> firstSides = new HashMap<>();
         boolean wasSilent = false;
         for (Run run : runs) {
             Level level = run.worst();
             wasSilent |= endsSilence(run);
+            boolean wasWarm = wasSilent || firstSides.containsValue(Side.ABOVE);
+            if (level.isOvercooled() && !wasWarm) {
+                continue;
+            }
             if (level.side() != Side.WITHIN) {
                 Side first = firstSides.computeIfAbsent(level.rule().quantity(), quantity -> level.side());
                 if (level.side() != first || (wasSilent && level.isOvercooled())) {
