@@ -56,6 +56,8 @@ export function defrost({name, id}) {
     fields: [field('Why', why, 'The report says this, with your name.'),
       field('For how long at most', longest,
         'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End now” on its tile.'),
-      make('p', {class: 'caution'}, 'Begin just before the work. After a brief excursion or a silence, two hours in range end the '
-        + 'maintenance, so even an open door starts the two hours. Leave the host running: switching it off raises an alarm.')]});
+      make('p', {class: 'caution'}, 'Tap “End now” on the tile when you have finished. After a short job, monitoring otherwise resumes '
+        + 'only after two hours in range, and each door opening restarts the two hours. That can hide a thaw at night.'),
+      make('p', {}, 'Begin just before the work, and leave the host running: switching it off raises an alarm. '
+        + 'For an incubator’s heat cycle, use “Snooze its alarms” instead.')]});
 }

@@ -65,6 +65,9 @@ class DefrostIT {
             reads(first, 15);
             all.forEach(peer -> Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
             assertTrue(ask(first, "alarm", "list").out().contains("and has recovered (yearly defrost)"));
+            Jar.Ended status = ask(first, "status");
+            assertTrue(status.out().lines().anyMatch(line -> line.matches("! ALARM: freezer is at 15 .* .in maintenance.")), status::out);
+            assertEquals(3, status.code());
 
             all.forEach(PeerProcess::terminate);
             all.forEach(peer -> assertEquals(0, peer.exitCode()));
@@ -202,6 +205,8 @@ class DefrostIT {
         browser.fill("comment", "yearly defrost");
         browser.fill("author", "Anna");
         browser.await("no length is preselected", "document.querySelector('dialog [name=length]').validity.valueMissing");
+        browser.awaitText("dialog .caution", "Tap “End now” on the tile when you have finished.* each door opening");
+        browser.awaitText("dialog", "heat cycle, use “Snooze its alarms”");
         look(browser, "dialog");
         browser.fill("length", "8h");
         browser.press("dialog", "Begin");

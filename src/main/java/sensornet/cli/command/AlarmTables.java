@@ -108,10 +108,11 @@ final class AlarmTables {
                 .sorted(Comparator.comparing(alarm -> alarm.get("acknowledgement") != null)).toList();
         for (Map<?, ?> alarm : alarms.subList(0, Math.min(most, alarms.size()))) {
             String held = whyHeldBack(alarm);
+            String maintenance = Boolean.TRUE.equals(alarm.get("maintenance")) ? " (in maintenance)" : "";
             if (alarm.get("acknowledgement") instanceof Map<?, ?> ack) {
-                line(text, "alarm: " + alarm.get("text") + " (acknowledged by " + acknowledgement(ack) + ")", false);
+                line(text, "alarm: " + alarm.get("text") + " (acknowledged by " + acknowledgement(ack) + ")" + maintenance, false);
             } else {
-                line(text, "ALARM: " + alarm.get("text") + held, true);
+                line(text, "ALARM: " + alarm.get("text") + held + maintenance, true);
             }
             text.append(below.apply(alarm));
         }

@@ -24,6 +24,17 @@ class AlarmTablesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, ' (in maintenance)'", "false, ''"})
+    void anAlarmSaysWhetherMaintenanceExplainsIt(boolean isMaintenance, String remark) {
+        Map<String, Object> raised = Map.of("text", "f is at 2", "maintenance", isMaintenance);
+        Map<String, Object> acknowledged = Map.of("text", "g is at 3", "maintenance", isMaintenance,
+                "acknowledgement", Map.of("by", "anna", "comment", ""));
+        String status = AlarmTables.status(Map.of("alarms", List.of(raised, acknowledged)));
+        assertHas(status, "ALARM: f is at 2" + remark + "\n");
+        assertHas(status, "alarm: g is at 3 (acknowledged by anna)" + remark + "\n");
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, not have rung", "1, have rung 1 time", "2, have rung 2 times"})
     void aTrialCountsInWords(int count, String outcome) {
         assertHas(AlarmTables.trial(Map.of("text", "", "count", count, "readings", 9, "from", TIME)), "It would " + outcome + " in 9");
