@@ -30,6 +30,7 @@ test('only the worst cause stays open, and what says that a sensor is unwatched 
 
 test('a remedy names the button in place of the command', () => {
   assert.equal(causeOf(finding('trouble', 'host_missing', 'start it, or run peer retire x')).text, 'Start it, or retire it under Hosts.');
+  assert.match(causeOf(finding('advice', 'host_retired', 'run peer retire x --undo')).text, /^Press “Undo retiring” under Hosts/);
   assert.equal(causeOf(finding('trouble', 'channel_failing', 'mend it, and then run peer alarm test')).text,
     'Mend it, and then press “Send a test” under Alarms.');
   assert.equal(causeOf(finding('trouble', 'probe_unwatched', 'run sudo peer setup --sensor-option a:map=b:c')).text,

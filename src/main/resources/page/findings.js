@@ -13,6 +13,7 @@ const UNWATCHED = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_wi
 /** The peer's remedies name commands. These are for the kinds that the page has a button for. */
 const WITH_BUTTONS = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
+  ['host_retired', 'press “Undo retiring” under Hosts, unless you are about to switch it off'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
   ['no_limit', 'press ⋯ on its tile, and then “Set a limit”'],
   ['no_rule', 'press “Set a limit” on a tile, or hide under ⋯ and “More” what does not matter'],

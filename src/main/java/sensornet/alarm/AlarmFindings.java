@@ -23,7 +23,7 @@ import sensornet.internal.series.SilenceLimit;
  * Makes findings of the open alarms, and of rules that protect less than they seem to, such as a limit that has lost its minus. Every
  * member computes the same list.
  */
-record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
+record AlarmFindings(WatchList watched, HostPresence presence, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
     /** Anything warmer may be a garage in winter, with a limit for the summer. */
     private static final double FREEZER_CELSIUS = -10;
@@ -48,6 +48,7 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
             sensor.series().forEach(series -> farLimit(sensor.name, series).ifPresent(found::add));
             longSilenceLimit(sensor).ifPresent(found::add);
         });
+        board.retired().stream().filter(this::isInService).forEach(host -> found.add(retiredInService(host)));
         // After the faults that nobody has chosen, since a view may show only the first few.
         board.snoozes().forEach(snooze -> found.add(snoozed(snooze)));
         List<String> unwatched = board.unwatched().stream().map(result.names::name)
@@ -63,6 +64,22 @@ record AlarmFindings(WatchList watched, Assessment result, AlarmBoard board) {
                     "on the page, press 'Name it' for your own, and 'Not mine' for the others"));
         }
         return found;
+    }
+
+    /** Returns whether a retired host is running and has a channel or a monitored sensor, unlike a laptop that only keeps a copy. */
+    private boolean isInService(String host) {
+        if (!presence.isMember(host)) {
+            return false;
+        }
+        boolean hasMonitoredSensor = watched.counting().stream().filter(WatchedSeries::isExpected)
+                .anyMatch(series -> series.owner.host().equals(host));
+        return hasMonitoredSensor || !presence.isOnlooker(host);
+    }
+
+    private static Finding retiredInService(String host) {
+        return Finding.advice("host_retired", host, "host " + host + " is running but retired, so you get no alarm if it fails",
+                "run peer retire " + host + " --undo, unless you are about to switch it off;"
+                        + " a host that comes and goes should have no channel and no monitored sensor");
     }
 
     private Finding withoutSensor(Rule rule) {

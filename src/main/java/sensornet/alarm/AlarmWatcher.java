@@ -330,7 +330,8 @@ public final class AlarmWatcher {
         BoardBuilder builder = new BoardBuilder(watched, checked.result());
         List<Finding> found = builder.troubles(channels.get());
         checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
-        found.addAll(new AlarmFindings(watched, checked.result(), builder.build(roster.self(), channels.get())).all(isThermometer));
+        AlarmBoard board = builder.build(roster.self(), channels.get());
+        found.addAll(new AlarmFindings(watched, presence, checked.result(), board).all(isThermometer));
         return found;
     }
 

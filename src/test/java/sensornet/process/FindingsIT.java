@@ -96,6 +96,10 @@ class FindingsIT {
                     lab.change("alarm", "add", "fz1 silent for 1s");
                     Await.until("it is acknowledged", () -> lab.peers.ask(lab.hosts.get(0), "alarm", "ack", "fz1").code() == 0);
                 }),
+                new Row("host_retired", "host b is running but retired", true, 0, lab -> {
+                    lab.start(-20, RULE);
+                    lab.change("retire", "b");
+                }),
                 new Row("old_release", "alarms may not ring, since z runs an old release", false, 0, lab -> {
                     lab.peers.startAt(lab.peers.dir().resolve("data"), "z", OldRelease.V0_3_0.launch(),
                             lab.options("--sensor", "none")).awaitLogged("leader=z");
