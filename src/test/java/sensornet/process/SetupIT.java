@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,6 +205,67 @@ class SetupIT {
         Jar.Ended retired = Jar.run("retire", "sms", "--data-dir", etc.resolve("data").toString());
         assertTrue(retired.out().contains("Channel sms is no longer missed"), retired::toString);
         assertFalse(doctor().contains("has channel sms"));
+    }
+
+    @Test
+    void aNewHostUnderARetiredNameIsMonitoredAgain() throws IOException {
+        Path sent = Files.createFile(etc.resolve("sent"));
+        String first;
+        try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor mock --notify 'run:cat >>" + sent + "'")) {
+            first = finish("a", setup);
+        }
+        install("b");
+        String probe = "--sensor 'exec:echo temp=-20'";
+        assertFalse(join("b", first, probe).contains("retire"));
+        onFirstHost("alarm", "add", "b above -15");
+        onFirstHost("alarm", "add", "host b missing for 1s");
+        running.remove("b").kill9();
+        Await.until("the failure is reported", () -> missingHostAlarms(sent) == 1);
+        onFirstHost("retire", "b");
+
+        Files.move(etc, etc.resolveSibling("old-card"));
+        install("b");
+        String replacement = join("b", first, probe);
+        assertTrue(replacement.contains("No longer retired: b") && replacement.contains("  sudo peer retire b"), replacement);
+        assertFalse(doctor().contains("but retired"));
+        running.remove("b").kill9();
+        Await.until("the replacement's failure is reported", () -> missingHostAlarms(sent) == 2);
+
+        onFirstHost("retire", "b");
+        assertFalse(join("b", first, probe + " --fsync").contains("No longer retired"), "an existing host stays retired");
+        Await.until("doctor gives the advice", () -> doctor().contains("advice: host b is running but retired"));
+    }
+
+    /** Setup gives the first sensor its host's id, and {@code retire --undo} falls back to a sensor if no host is retired. */
+    @Test
+    void aNewHostLeavesItsRetiredSensorAlone() throws IOException {
+        String first;
+        try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor mock")) {
+            first = finish("a", setup);
+        }
+        install("b");
+        join("b", first, "--sensor mock");
+        onFirstHost("name", "b", "Freezer 2");
+        onFirstHost("alarm", "add", "Freezer 2 above 99");
+        onFirstHost("retire", "Freezer 2");
+        running.remove("b").kill9();
+        Files.move(etc, etc.resolveSibling("old-card"));
+        install("b");
+        join("b", first, "--sensor none");
+        assertTrue(onFirstHost("alarm", "list").contains("The group has no rules"));
+    }
+
+    private String onFirstHost(String... command) {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(List.of("--data-dir", etc.resolveSibling("etc-a").resolve("data").toString()));
+        Jar.Ended ended = Jar.run(words.toArray(String[]::new));
+        assertEquals(0, ended.code(), ended::toString);
+        return ended.out();
+    }
+
+    private static long missingHostAlarms(Path sent) {
+        return Commands.output("cat", sent.toString()).lines().filter(line -> line.contains("\"state\":\"raised\""))
+                .filter(line -> line.contains("Host b has been missing")).count();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package sensornet.cli.setup;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,21 @@ import sensornet.sensor.source.RecordedIds;
 /** What setup checks when a host without a record has joined. It may be a further one, or a known one with a new card. */
 record NewHost(ServicePeer peer, Prompter prompter) {
     private static final Duration CATCH_UP = Duration.ofSeconds(15);
+
+    /** Monitors this host again if it replaces a retired host of the same name. Returns false if that has failed. */
+    boolean undoRetirement(PrintStream out) throws IOException {
+        String host = peer.options().peerId();
+        ServicePeer.await(CATCH_UP, this::hasCaughtUp);
+        if (!peer.client().alarms().retired().contains(host)) {
+            return true; // The command would otherwise restore a retired sensor that has this host's id.
+        }
+        if (!peer.run(List.of("retire", host, "--undo"), out)) {
+            return false;
+        }
+        prompter.say("An earlier host named " + host + " was retired. The new host is monitored, so you get an alarm if it fails."
+                + "\nIf it may come and go, as a laptop does, retire it again:\n  sudo peer retire " + host);
+        return true;
+    }
 
     /** Returns whether this host could send. The first host has rung the phones, so this sends no message. */
     boolean checkChannels() {

@@ -193,6 +193,9 @@ public final class SetupStart {
         if (joins) {
             awaitOtherHosts();
         }
+        if (joins && isNewCard) { // This precedes the questions, since a rerun after Ctrl-C would find an existing host.
+            hasFailed |= !new NewHost(peer, prompter).undoRetirement(out);
+        }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer.client().status().view().ids()));
         valuesDueAt = System.nanoTime() + NEWS_LIMIT.toNanos();
         for (SensorSettings wish : answers.wishes()) {
