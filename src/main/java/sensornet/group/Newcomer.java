@@ -27,6 +27,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     private final GroupView group;
     private final SelfDescription self;
     private final CatchUp catchUp;
+    private final JoinFailures failures;
 
     private long askAt;
     private long askSeedsAt;
@@ -53,7 +54,9 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         this.group = group;
         this.self = self;
         this.catchUp = catchUp;
+        failures = new JoinFailures(group);
         group.addListener(this);
+        group.addListener(failures);
     }
 
     /** Gives up whatever view or offer there was and looks for a group. */
@@ -217,6 +220,11 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         group.count("unsuitable_offer");
         conflict = differs + "; start it with the group's options (group " + group.settings().group()
                 + ", led by " + offer.leader().id() + " at " + offer.leader().address() + ")";
+        if (offer.options().keepForMs() != group.settings().options().keepForMs()) {
+            String leader = offer.leader().id();
+            conflict += ", or, if " + leader + " is a spare host with the wrong options, switch " + leader + " off and start this peer"
+                    + " again. Adopting a shorter --keep-for permanently deletes all older readings, which may be years of history";
+        }
         hintsCountUntil = Math.min(hintsCountUntil, aloneAt); // the beacons of that leader do not put off the end
     }
 
@@ -280,6 +288,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         answered = false;
         toldToWait = false;
         request++;
+        failures.onAttempt(offer.leader());
         group.enter(Phase.JOINING, new PhaseReason(PhaseReason.Kind.OFFER, offer.leader().id(), "offer of " + offer.leader()));
         joinDeadline = group.now() + group.settings().electionTimeoutMs();
         sayJoin();

@@ -10,9 +10,14 @@ import static sensornet.group.GroupFixture.ELECTION_TIMEOUT_MS;
 import static sensornet.group.GroupFixture.HEARTBEAT_TIMEOUT_MS;
 import static sensornet.group.GroupFixture.JOIN_TIMEOUT_MS;
 
+import ch.qos.logback.classic.Level;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.base.LogLines;
 import sensornet.model.GroupOptions;
 import sensornet.model.History;
 import sensornet.model.Member;
@@ -196,6 +201,78 @@ class NewcomerTest {
         a.passes(JOIN_TIMEOUT_MS * 9 / 8 + 50);
         assertEquals("1 the group runs with --quorum 2, this peer with --quorum 1; start it with the group's options "
                 + "(group test, led by c at 127.0.0.1:5003)", a.outside.stopped());
+    }
+
+    /** A peer's error names only the first difference, but its advice covers all options. */
+    @ParameterizedTest
+    @CsvSource({"1, 'with --keep-for 7d, this peer without --keep-for'", "2, 'with --quorum 2, this peer with --quorum 1'"})
+    void anotherRetentionPeriodAddsTheOtherRemedyAndTheRisk(int quorum, String difference) {
+        GroupOptions ofSpare = new GroupOptions(quorum, "id", 5_000, HEARTBEAT_TIMEOUT_MS, Duration.ofDays(7).toMillis());
+        a.hears(C, new Message.AddedToNetwork(offer(C, NOTHING, ofSpare, 0)));
+        a.passes(JOIN_TIMEOUT_MS * 9 / 8 + 50);
+        assertEquals("1 the group runs " + difference + "; start it with the group's options (group test, led by c at 127.0.0.1:5003)"
+                + ", or, if c is a spare host with the wrong options, switch c off and start this peer again."
+                + " Adopting a shorter --keep-for permanently deletes all older readings, which may be years of history",
+                a.outside.stopped());
+    }
+
+    /** The offered view is later than any that the peer has installed. */
+    private void offersLaterView(long answers) {
+        ViewId view = new ViewId(9, C.identity());
+        a.hears(C, new Message.AddedToNetwork(new Offer(C, view, true, new Standing(view, 100), List.of(), view.epoch(),
+                a.group.settings().options(), answers, 1)));
+    }
+
+    /** The leader's short messages arrive, and its readings do not. */
+    private void failsToFetch(int attempts) {
+        for (int i = 0; i < attempts; i++) {
+            offersLaterView(0);
+            List<Message.Join> joins = a.sent(C, Message.Join.class);
+            offersLaterView(joins.get(joins.size() - 1).request());
+            a.cutIsDone();
+            a.passes(ELECTION_TIMEOUT_MS);
+            assertEquals(Phase.SEARCHING, a.group.phase());
+        }
+    }
+
+    @Test
+    void theThirdFailedAttemptIsLoggedAndThenOneEveryFiveMinutes() {
+        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+            failsToFetch(2);
+            assertEquals(List.of(), log.all());
+            failsToFetch(1);
+            assertEquals(1, log.all().size());
+            String warning = log.all().get(0);
+            assertTrue(warning.startsWith("Cannot finish joining the group led by c at 127.0.0.1:5003: 3 attempts have failed"), warning);
+            List.of("no progress", "MTU", "firewall", "disk").forEach(cause -> assertTrue(warning.contains(cause), warning));
+            failsToFetch((int) (Duration.ofMinutes(5).toMillis() / ELECTION_TIMEOUT_MS) - 1);
+            assertEquals(1, log.all().size());
+            failsToFetch(1);
+            assertEquals(2, log.all().size());
+        }
+    }
+
+    @Test
+    void joiningAGroupResetsTheFailedAttemptsAndLeavingItIsNoFailure() {
+        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+            failsToFetch(2);
+            offers(C, 0);
+            a.in(C, A, C);
+            a.membership.start();
+            failsToFetch(2);
+            assertEquals(List.of(), log.all());
+        }
+    }
+
+    @Test
+    void leadingAloneDoesNotResetTheFailedAttempts() {
+        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+            failsToFetch(2);
+            a.in(A, A);
+            a.membership.start();
+            failsToFetch(1);
+            assertEquals(1, log.all().size());
+        }
     }
 
     @Test

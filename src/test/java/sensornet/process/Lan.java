@@ -120,6 +120,14 @@ final class Lan implements AutoCloseable {
         }
     }
 
+    /** Silently drops larger packets to and from that host, as a VPN with a wrong MTU does. An Ethernet link carries 1,500 bytes. */
+    void limitPackets(int host, int bytes) {
+        for (int each = 1; each < namespaces.size(); each++) {
+            ip(each, "link set $ gso_max_segs 1"); // A virtual link does not check the size of segments that TCP has bundled.
+        }
+        inBridges("link", "set", PORT + host, "mtu", Integer.toString(bytes));
+    }
+
     /** Ends what was done to the host's link. */
     void heal(int host) {
         inBridges("link", "set", PORT + host, "master", "main", "up");
