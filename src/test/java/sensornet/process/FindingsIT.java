@@ -96,7 +96,7 @@ class FindingsIT {
                     lab.change("alarm", "add", "fz1 silent for 1s");
                     Await.until("it is acknowledged", () -> lab.peers.ask(lab.hosts.get(0), "alarm", "ack", "fz1").code() == 0);
                 }),
-                new Row("host_retired", "host b is running but retired", true, 0, lab -> {
+                new Row("host_retired", "b is running but retired", true, 0, lab -> {
                     lab.start(-20, RULE);
                     lab.change("retire", "b");
                 }),
