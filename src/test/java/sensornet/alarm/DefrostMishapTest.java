@@ -30,24 +30,11 @@ class DefrostMishapTest extends DefrostScenario {
         g.reports("b", "second", Rule.TEMPERATURE, value);
     }
 
-    private void useRules(double value, String... rules) throws RuleException {
-        g.ask((desk, now) -> desk.remove(RULE, now));
-        reads(value, HOUR);
-        for (String rule : rules) {
-            g.add(rule);
-        }
-    }
-
     private void humidity(double value, int minutes) {
         for (int i = 0; i < minutes; i++) {
             g.record("c", "freezer", g.wall("c"), "humidity_pct", value);
             g.run(MINUTE);
         }
-    }
-
-    private void pauses(long ms) {
-        g.stops("freezer");
-        g.run(ms);
     }
 
     private void disturb(String fault) throws RuleException {
@@ -158,102 +145,6 @@ class DefrostMishapTest extends DefrostScenario {
         snoozed();
         hears("phone: freezer is watched again: its snooze has ended; but freezer is below 2 °C. At worst it was at 15 °C.");
         g.run(9 * MINUTE);
-        hears("phone: raised", "siren: raised");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"freezer outside 2..8 for 10m", "freezer above 8 for 10m;freezer below 2 for 10m"})
-    void aCompressorDipBeforeTheWarmPhaseDoesNotEndIt(String rules) throws RuleException {
-        useRules(5, rules.split(";"));
-        defrost("freezer", "24h");
-        for (int cycle = 0; cycle < 2; cycle++) {
-            reads(1.8, 2 * MINUTE);
-            reads(5, 20 * MINUTE);
-        }
-        reads(15, HOUR);
-        disturb("restart");
-        reads(15, HOUR);
-        reads(5, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"freezer outside 2..8 for 10m, 5", "freezer outside 2..8 for 10m, 15",
-        "freezer above 8 for 10m;freezer below 2 for 10m, 5", "freezer above 8 for 10m;freezer below 2 for 10m, 15"})
-    void anIcedFridgeMayWarmUp(String rules, int icedMinutes) throws RuleException {
-        useRules(5, rules.split(";"));
-        reads(-1, icedMinutes * MINUTE);
-        defrost("freezer", "24h");
-        reads(-1, MINUTE);
-        told.clear();
-        reads(5, 3 * MINUTE);
-        reads(15, 2 * HOUR);
-        snoozed("freezer");
-        assertEquals(List.of(), told.stream().filter(message -> !message.endsWith("cleared")).toList());
-        reads(5, 6 * MINUTE);
-        snoozed();
-    }
-
-    @Test
-    void anIcedFridgeWhoseAlarmClearsOnTheWayUpHasRecovered() throws RuleException {
-        useRules(5, "freezer outside 2..8 for 10m");
-        reads(-1, 15 * MINUTE);
-        defrost("freezer", "24h");
-        reads(5, 6 * MINUTE);
-        snoozed();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFrostAfterTheWarmPhaseRaisesItsAlarmDespiteAnEarlierDip(boolean isSwitchedOff) throws RuleException {
-        useRules(5, "freezer outside 2..8 for 10m");
-        defrost("freezer", "24h");
-        reads(1.8, 2 * MINUTE);
-        reads(5, 10 * MINUTE);
-        if (isSwitchedOff) {
-            pauses(HOUR);
-        } else {
-            reads(15, 5 * MINUTE);
-        }
-        reads(5, 20 * MINUTE);
-        snoozed("freezer");
-        reads(-4, MINUTE);
-        snoozed();
-        told.clear();
-        g.run(9 * MINUTE);
-        hears("phone: raised", "siren: raised");
-    }
-
-    @Test
-    void anIncubatorThatCoolsAndThenOverheatsEndsIt() throws RuleException {
-        useRules(37, "freezer outside 36..38 for 10m");
-        defrost("freezer", "24h");
-        reads(30, MINUTE);
-        reads(90, MINUTE);
-        snoozed();
-    }
-
-    @Test
-    void aPlainSnoozeOutlastsAnIncubatorsHeatCycle() throws RuleException {
-        useRules(37, "freezer outside 36..38 for 10m");
-        g.ask((desk, now) -> desk.snooze("freezer", "8h", now));
-        reads(30, 15 * MINUTE);
-        reads(90, 4 * HOUR);
-        reads(30, HOUR);
-        reads(37, 4 * HOUR);
-        hears();
-    }
-
-    @Test
-    void endingItAfterAShortJobUncoversAThawBetweenDoorOpenings() throws RuleException {
-        defrost("freezer", "24h");
-        for (int opening = 0; opening < 8; opening++) {
-            reads(-10, MINUTE);
-            reads(-20, HOUR);
-        }
-        snoozed("freezer");
-        g.ask((desk, now) -> desk.snooze("freezer", "0", now));
-        reads(-5, 10 * MINUTE);
         hears("phone: raised", "siren: raised");
     }
 

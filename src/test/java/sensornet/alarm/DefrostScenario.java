@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
 import static sensornet.alarm.AlarmGroup.SECOND;
 
@@ -43,6 +44,19 @@ abstract class DefrostScenario {
 
     void reads(double value, long ms) {
         g.reports("freezer", value);
+        g.run(ms);
+    }
+
+    void useRules(double value, String... rules) throws RuleException {
+        g.ask((desk, now) -> desk.remove(RULE, now));
+        reads(value, HOUR);
+        for (String rule : rules) {
+            g.add(rule);
+        }
+    }
+
+    void pauses(long ms) {
+        g.stops("freezer");
         g.run(ms);
     }
 
