@@ -30,24 +30,11 @@ class DefrostMishapTest extends DefrostScenario {
         g.reports("b", "second", Rule.TEMPERATURE, value);
     }
 
-    private void useRules(double value, String... rules) throws RuleException {
-        g.ask((desk, now) -> desk.remove(RULE, now));
-        reads(value, HOUR);
-        for (String rule : rules) {
-            g.add(rule);
-        }
-    }
-
     private void humidity(double value, int minutes) {
         for (int i = 0; i < minutes; i++) {
             g.record("c", "freezer", g.wall("c"), "humidity_pct", value);
             g.run(MINUTE);
         }
-    }
-
-    private void pauses(long ms) {
-        g.stops("freezer");
-        g.run(ms);
     }
 
     private void disturb(String fault) throws RuleException {
