@@ -182,8 +182,13 @@ final class Decisions {
         }
         // The end of an older excursion, whose rows came late, has just switched a siren off.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
-                .anyMatch(other -> !other.event().field("late").isEmpty() && other.event().clock() > told.event().clock());
+                .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, told));
         return wasSirenStopped ? told.at(now) : told.at(now) + Reminders.EVERY_MS;
+    }
+
+    /** Logical clocks do not order the events of the two sides of a network partition, so the time counts too. */
+    private boolean mayFollow(LogbookEntry<?> entry, LogbookEntry<?> earlier) {
+        return entry.event().clock() > earlier.event().clock() || entry.at(now) > earlier.at(now);
     }
 
     private void remind(LogbookEntry<Alarm> open) {

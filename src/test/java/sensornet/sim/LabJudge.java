@@ -62,12 +62,19 @@ final class LabJudge {
 
     /** What one channel has received about one problem. */
     private static final class Inbox {
-        /** The hosts that can know of the last message: its sender, and those that have been connected with such a host since. */
+        /**
+         * The hosts that can know of the last message: its sender, and those that have since been connected with such a host. Before the
+         * first message, this holds the hosts that can know of the problem's host.
+         */
         private final Set<String> informedHosts = new HashSet<>();
         private boolean isInAlarm;
         private long lastMessageAt;
         private long lastAlarmAt = -FLAPPING_MS;
         private long lastAllClearAt = -FLAPPING_MS;
+
+        Inbox(Problem problem) {
+            informedHosts.add(problem.host());
+        }
     }
 
     private final LabWorld world;
@@ -205,7 +212,7 @@ final class LabJudge {
         if (connected.stream().anyMatch(inbox.informedHosts::contains)) {
             inbox.informedHosts.addAll(connected);
         } else if (!inbox.informedHosts.isEmpty()) {
-            return; // No host can correct a message that it does not know of.
+            return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
         if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent) {
@@ -227,6 +234,6 @@ final class LabJudge {
     }
 
     private Inbox inbox(String channel, Problem problem) {
-        return inboxes.computeIfAbsent(channel, any -> new HashMap<>()).computeIfAbsent(problem, any -> new Inbox());
+        return inboxes.computeIfAbsent(channel, any -> new HashMap<>()).computeIfAbsent(problem, Inbox::new);
     }
 }

@@ -1,0 +1,46 @@
+package sensornet.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.sim.Lab.MINUTE;
+import static sensornet.sim.Lab.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import sensornet.sim.LabWorld.Fact;
+
+/** Sequences of faults that seeds of {@link HostFaultRun} have found. {@link LabJudge} checks every message here too. */
+@Tag("long")
+class LabScenarioTest {
+    private final Lab lab = new Lab(List.of("A", "B"), false);
+
+    @Test
+    void anAllClearFromTheOtherSideOfAPartitionDoesNotHideTheNextThaw() {
+        lab.set("B", Fact.WARM, true);
+        lab.pass(5 * MINUTE);
+        lab.set("B", Fact.WARM, false);
+        lab.pass(150 * SECOND);
+        lab.seen.clear();
+        lab.set("B", Fact.WARM, true);
+        lab.pass(30 * SECOND);
+        lab.powerOff("B");
+        lab.set("A", Fact.PROBE_BROKEN, true); // The events of this silence put A's logical clock well ahead of B's.
+        lab.pass(150 * SECOND);
+        lab.set("A", Fact.PROBE_BROKEN, false);
+        lab.pass(150 * SECOND);
+        assertEquals(2, lab.seen.get("THAW raised"), "A raises the second alarm ten minutes after the first, on both channels");
+
+        lab.connect("A", false);
+        lab.set("B", Fact.WARM, false);
+        lab.pass(4 * MINUTE);
+        lab.start("B");
+        lab.pass(90 * SECOND);
+        assertEquals(2, lab.seen.get("THAW cleared"), "B finds the same excursion in its readings, and reports that it is over");
+
+        lab.connect("A", true);
+        lab.pass(6 * MINUTE);
+        lab.set("B", Fact.WARM, true);
+        lab.pass(3 * MINUTE);
+        assertEquals(2, lab.seen.get("THAW reminder"), "A's alarm is still open, so the next thaw raises no new one");
+    }
+}
