@@ -29,6 +29,8 @@ final class LabJudge {
     static final String PHONE = "phone";
     /** This covers the heartbeat timeout, an election, the next reading, and the seconds in which messages are gathered. */
     private static final long SLACK_MS = 50 * SECOND;
+    /** Hosts that have been connected for this long have found each other, and have exchanged their logbooks. */
+    private static final long MERGE_MS = 10 * SECOND;
     /** A host whose network has returned may be in the longest pause between two attempts to send. */
     private static final long RETRY_MS = 2 * MINUTE;
     /** A problem gets at most one alarm and one all-clear in this time. */
@@ -209,9 +211,11 @@ final class LabJudge {
     private void checkLastMessage(String channel, Problem problem, Phase phase, long now) {
         Inbox inbox = inbox(channel, problem);
         List<String> connected = world.now().connectedHosts();
-        if (connected.stream().anyMatch(inbox.informedHosts::contains)) {
-            inbox.informedHosts.addAll(connected);
-        } else if (!inbox.informedHosts.isEmpty()) {
+        List<String> merged = connected.stream().filter(world.at(now - MERGE_MS)::isConnected).toList();
+        if (merged.stream().anyMatch(inbox.informedHosts::contains)) {
+            inbox.informedHosts.addAll(merged);
+        }
+        if (connected.stream().noneMatch(inbox.informedHosts::contains)) {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
