@@ -89,7 +89,7 @@ final class NamedFields {
     private final MappedColumns mapped;
     private final NumberedProbes probes;
     private final Repeats repeats = new Repeats();
-    private final Map<String, Meaning> meanings = new HashMap<>();
+    private final FieldMeanings meanings = new FieldMeanings();
     private final Map<String, FieldRules> rules = new HashMap<>();
 
     /**
@@ -157,7 +157,7 @@ final class NamedFields {
     }
 
     private List<List<NamedField>> linesOf(String id) {
-        return firstLines.get().stream().map(line -> named(line, rules(id))).filter(line -> sender(line).equals(id)).toList();
+        return firstLines.get().stream().map(line -> named(line, rules(id), id)).filter(line -> sender(line).equals(id)).toList();
     }
 
     /** Whether the user has said what the field of that name is. */
@@ -214,12 +214,12 @@ final class NamedFields {
     /** Takes a field with an unknown name for the time if it holds one. It would be wrong to give an old reading the present time. */
     private boolean findTime(List<NamedField> fields, FieldRules wanted) {
         for (NamedField each : fields) {
-            Meaning known = meanings.get(each.field().path());
-            if (known != null && known.kind() == Meaning.Kind.QUANTITY && wanted.takes(known.name()) && isTime(known.name(), each.text())) {
+            Meaning known = meanings.of(forced, each.field());
+            if (each.field().path().length() <= LONG_NAME && known.kind() == Meaning.Kind.QUANTITY && wanted.takes(known.name()) && isTime(known.name(), each.text())) {
                 NamedField clock = each.text().indexOf(':') < 0 && DAY.matcher(each.text()).lookingAt() ? timeOfDay(fields) : null;
-                meanings.put(each.field().path(), clock == null ? TIME : DATE);
+                meanings.learn(forced, each.field(), clock == null ? TIME : DATE);
                 if (clock != null) {
-                    meanings.put(clock.field().path(), TIME);
+                    meanings.learn(forced, clock.field(), TIME);
                 }
                 omissions.say(each.shown() + (clock == null ? " is" : " and " + clock.shown() + " are") + " taken for the time of the readings; map= can name another field");
                 return true;
@@ -355,7 +355,11 @@ final class NamedFields {
         // A device may number its messages too, but only a peer lists a column that it has no value for.
         wasCopy = isOfPeer && fields.stream().map(Field::path).toList().containsAll(QuantityNames.COLUMNS);
         List<Field> former = asFormerly(id, fields);
-        List<NamedField> values = former != null ? named(former, wanted) : !hasRules || wanted.equals(rules(own)) ? named : named(fields, wanted);
+        if (forced == null && meanings.hasLearned()) {
+            meanings.inherit(id, fields, !NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID).isEmpty());
+        }
+        boolean isNamed = former == null && !meanings.hasLearned() && (!hasRules || wanted.equals(rules(own)));
+        List<NamedField> values = isNamed ? named : named(former == null ? fields : former, wanted, id);
         mapped.note(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
         omissions.endLine();
@@ -363,40 +367,35 @@ final class NamedFields {
     }
 
     private List<NamedField> named(List<Field> fields, FieldRules wanted) {
+        return named(fields, wanted, forced);
+    }
+
+    /** @param sensor null if the fields have yet to show it */
+    private List<NamedField> named(List<Field> fields, FieldRules wanted, String sensor) {
         List<NamedField> named = new ArrayList<>(fields.size());
         for (Field field : SingleValue.named(fields, wanted.names())) {
-            named.add(named(field, wanted));
+            named.add(named(field, wanted, sensor));
         }
         return named;
     }
 
-    private NamedField named(Field field, FieldRules wanted) {
-        Meaning own = meaning(field.path(), field.name());
+    private NamedField named(Field field, FieldRules wanted, String sensor) {
+        Meaning own = meanings.of(sensor, field);
         if (NamedIds.isMeasured(own, field)) {
             own = own.called(own.name());
-            meanings.replace(field.path(), own); // from now on also if it has no fraction; a full map stays as it is
+            meanings.learn(sensor, field, own); // from now on also if it has no fraction
+            meanings.learn(null, field, own);
         }
         String other = wanted.names().get(own.name());
-        Meaning meaning = other == null ? own : meaning(other, other);
+        Meaning meaning = other == null ? own : meanings.of(other, other);
         boolean isFurther = meaning.kind() == Meaning.Kind.QUANTITY && meaning.unit() == null;
         Field number = isFurther ? WrittenUnit.moved(field, other == null) : field;
         if (other == null && number != field) { // the unit has moved into the name, and map= may use that name too
-            meaning = meaning(number.path(), number.name());
+            meaning = meanings.of(sensor, number);
             other = wanted.names().get(meaning.name());
-            meaning = other == null ? meaning : meaning(other, other);
+            meaning = other == null ? meaning : meanings.of(other, other);
         }
         return new NamedField(number, meaning);
-    }
-
-    private Meaning meaning(String path, String name) {
-        Meaning known = meanings.get(path);
-        if (known == null) {
-            known = Meaning.of(path, name);
-            if (meanings.size() < MOST_NAMES && path.length() <= LONG_NAME) {
-                meanings.put(path, known);
-            }
-        }
-        return known;
     }
 
     private FieldRules rules(String sensor) {

@@ -46,7 +46,7 @@ final class Quantities {
     private static final Set<String> NO_NUMBERS = Set.of("null", "nan", "-nan", "none", "unavailable", "unknown", "n/a", "na", "-", "--");
 
     private final Omissions omissions;
-    private final Map<String, Meaning> meanings;
+    private final FieldMeanings meanings;
     private final KeptColumns kept;
     private final MappedColumns mapped;
     private final MainColumns columns;
@@ -54,11 +54,8 @@ final class Quantities {
     private NamedField unread;
     private long withoutValues;
 
-    /**
-     * @param meanings the meanings of fields by their paths. If a quantity's name is already taken, its new name is put
-     *        there
-     */
-    Quantities(Omissions omissions, Map<String, Meaning> meanings, KeptColumns kept, MappedColumns mapped, MainColumns columns) {
+    /** @param meanings learns the new name of a quantity whose own name is already taken */
+    Quantities(Omissions omissions, FieldMeanings meanings, KeptColumns kept, MappedColumns mapped, MainColumns columns) {
         this.mapped = mapped;
         this.kept = kept;
         this.columns = columns;
@@ -280,7 +277,7 @@ final class Quantities {
             String renamed = wanted.names().getOrDefault(name, name);
             name = QuantityNames.isName(renamed) && !further.containsKey(renamed) ? renamed : name;
         } else if (further.containsKey(name) || !QuantityNames.isName(name)) {
-            name = another(field, further, fields);
+            name = another(id, field, further, fields);
         }
         if (!wanted.takes(name)) {
             return;
@@ -297,13 +294,14 @@ final class Quantities {
      * A new name for a quantity whose own name is taken. It keeps the new name, so that values always go into the same
      * column. Of fields with the very same name, which only their places tell apart, each gets its name anew in each line.
      */
-    private String another(NamedField field, SortedMap<String, String> further, List<NamedField> fields) {
+    private String another(String id, NamedField field, SortedMap<String, String> further, List<NamedField> fields) {
         String base = field.meaning().name();
         String name = numbered(base, further);
         boolean isAlone = fields.stream().filter(each -> each.field().path().equals(field.field().path())).count() == 1;
-        if (isAlone && meanings.containsKey(field.field().path())) {
-            meanings.put(field.field().path(), field.meaning().called(name));
-            omissions.say(field.shown() + " is recorded as " + name + ", since " + base + " is taken; map= gives it another name");
+        if (isAlone) {
+            meanings.learn(id, field.field(), field.meaning().called(name));
+            omissions.sayOnce(field.shown() + ' ' + name,
+                    () -> field.shown() + " is recorded as " + name + ", since " + base + " is taken; map= gives it another name");
         }
         return name;
     }

@@ -1,10 +1,13 @@
 package sensornet.sensor.text;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.calibration.TemperatureOffsets;
@@ -23,6 +26,7 @@ import sensornet.sensor.source.SensorOptions;
 final class ParserHost {
     private final List<Reading> rows = new ArrayList<>();
     private final Logbook logbook;
+    private final List<String> log = new ArrayList<>();
     private FirstChoices choices;
     private StdinParser parser;
 
@@ -41,7 +45,7 @@ final class ParserHost {
                 id -> rowsOf(id).flatMap(row -> row.further().keySet().stream()).collect(Collectors.toSet()),
                 id -> rowsOf(id).anyMatch(row -> !row.temperature().isEmpty()) ? Set.of(Quantity.TEMPERATURE) : Set.of());
         parser = new StdinParser("own", false, new SensorOptions(Fed.options(options).all(), TemperatureOffsets.NONE, choices),
-                Measuring.CLOCK, new Remarks(said -> { }, said -> { }), files);
+                Measuring.CLOCK, new Remarks(log::add, log::add), files);
     }
 
     /** Restarts without a logbook entry that earlier releases did not write. */
@@ -63,6 +67,22 @@ final class ParserHost {
         List<Reading> read = Stream.iterate(parser.reading(line.replace('`', '"')), Objects::nonNull, before -> parser.next()).toList();
         rows.addAll(read);
         return read;
+    }
+
+    /** Reads a line as the body of a request to {@code /in/SENSOR}. If the sensor is null, the line decides. */
+    List<Reading> post(String sensor, String line) {
+        parser.beginText(sensor, List.of(line.replace('`', '"')));
+        return read(line);
+    }
+
+    List<String> logged(String part) {
+        return log.stream().filter(line -> line.contains(part)).toList();
+    }
+
+    /** Returns the values of {@code --sensor-option} in the remedy of the only doubt. */
+    List<String> remedies() {
+        assertEquals(1, doubts().size(), doubts()::toString);
+        return Pattern.compile("--sensor-option (\\S+)").matcher(doubts().get(0).remedy()).results().map(found -> found.group(1)).toList();
     }
 
     /** Returns the temperature that the line gives, or a dash. */
