@@ -22,11 +22,15 @@ public final class SeenFields {
     /** The prefix of the list of plain names that have filled a column since the measured field was last sent. */
     public static final String SUBSTITUTES = "substitutes_";
     public static final String SET_POINTS = "set_points";
+    /** The main columns whose substitute is still so new that it may be a set point. */
+    public static final String IN_DOUBT = "in_doubt";
+    /** The fields that have arrived beside a mapped field which takes their name. */
+    public static final String DISPLACED = "displaced";
     static final String SUBJECT = "fields";
 
     private static final int MOST_SENSORS = 3000;
     /** All lists of a sensor must fit into one logbook event. */
-    private static final int MOST_CHARACTERS = 800;
+    private static final int MOST_CHARACTERS = 750;
 
     private final FirstChoices group;
     /** This host's own changes take precedence, so that hosts with different options do not overwrite each other for ever. */
@@ -54,7 +58,8 @@ public final class SeenFields {
         }
         changes.computeIfAbsent(sensor, id -> new HashMap<>()).put(list, text);
         String label = list.replace(MAPPED + EXTRA, "renamed fields").replace(MAPPED, "fields mapped to ")
-                .replace(SUBSTITUTES, "substitute fields for ").replace(SET_POINTS, "set points");
+                .replace(SUBSTITUTES, "substitute fields for ").replace(SET_POINTS, "set points")
+                .replace(IN_DOUBT, "columns with a new substitute").replace(DISPLACED, "fields beside a mapped one");
         group.put(sensor, SUBJECT, entry(sensor), "its " + label + " are: " + (text.isEmpty() ? "none" : text));
     }
 
@@ -62,6 +67,10 @@ public final class SeenFields {
         Collection<String> names = new TreeSet<>(get(sensor, list));
         names.add(name);
         set(sensor, list, names);
+    }
+
+    public void remove(String sensor, String list, String name) {
+        set(sensor, list, get(sensor, list).stream().filter(each -> !each.equals(name)).toList());
     }
 
     private Map<String, String> entry(String sensor) {

@@ -2,8 +2,6 @@ package sensornet.sensor.text;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +21,8 @@ import sensornet.payload.Payload;
  * inherits the sender's id, time and unit from the objects around it.
  */
 final class JsonShapes {
-    /** Which object or list the user or the sender's file wants left as it is, and what the labels in its lists mean. */
-    record Exempt(BiPredicate<String, Boolean> covers, ListLabels labels) {
+    /** Which object or list the user or the sender's file wants left as it is, and what the labels and mapped fields in lists mean. */
+    record Exempt(BiPredicate<String, Boolean> covers, ListLabels labels, MappedItems mapped) {
     }
 
     private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
@@ -49,11 +47,14 @@ final class JsonShapes {
                     all.put(key, value);
                 }
             });
-            return new Scope(inner == null ? origin : below(inner), all);
+            return new Scope(below(inner), all);
         }
 
         /** A device inside this one has both names, unless it has an address, which is the same everywhere. */
         private JsonPart.Origin below(JsonPart.Origin inner) {
+            if (inner == null) {
+                return origin;
+            }
             if (origin == null || inner.isAddress()) {
                 return inner;
             }
@@ -217,10 +218,19 @@ final class JsonShapes {
     }
 
     /** The names of the members that are devices with a list of readings each. */
-    private static Set<Object> backlogs(Map<?, ?> object, String path) {
+    private Set<Object> backlogs(Map<?, ?> object, String path) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
-                && JsonNames.hasMainQuantity(list, true) && mayNameDevice((String) key)).collect(Collectors.toSet());
-        return names.size() > 1 || last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches() ? names : Set.of();
+                && mayNameDevice((String) key) && hasMainQuantity(objects(list), null)).collect(Collectors.toSet());
+        if (last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches()) {
+            return names;
+        }
+        // The only list that is readable without a map has always been the sender's, and keeps that id.
+        List<Object> unmapped = names.stream().filter(key -> JsonNames.hasMainQuantity(object.get(key), true)).toList();
+        if (unmapped.size() == 1) {
+            names.removeAll(unmapped);
+            return names;
+        }
+        return names.size() > 1 ? names : Set.of();
     }
 
     /** "fridge" may, but "temperature", "readings" and "forecast" say what a list holds. */
@@ -247,7 +257,11 @@ final class JsonShapes {
             }
         });
         taken++;
-        read(members, path, scope.with(origin, Map.of()));
+        Scope inner = scope.with(origin, Map.of());
+        if (JsonNames.hasTime(exempt().mapped.of(members, inner.origin))) {
+            inner.context.keySet().removeIf(JsonNames::isTime);
+        }
+        read(members, path, inner);
     }
 
     private boolean takeList(List<Map<?, ?>> items, String path, Scope scope, Map<Scope, Map<Object, Object>> listed) {
@@ -255,20 +269,30 @@ final class JsonShapes {
             return false;
         }
         List<ListedValue> values = SenmlPack.is(items) ? SenmlPack.values(items, Instant.parse(now.get()))
-                : values(ListedValue.withNames(items));
+                : ListedValue.allOf(ListedValue.withNames(items));
         for (ListedValue each : values) {
             taken++;
             boolean isBeside = each.origin() == null && scope.origin == null && isSaidBeside(each.title());
             put(listed.computeIfAbsent(scope.with(each.origin(), each.context()), key -> new LinkedHashMap<>()),
                     (isBeside ? Meaning.FURTHER + path + '.' : "") + each.title(), each.value());
         }
-        List<Map<?, ?>> labelled = values.isEmpty() ? items.stream().map(ListLabels::asName).toList() : items;
-        List<Map<?, ?>> named = !labelled.equals(items) && mayUseLabels(items, path, scope) ? labelled : items;
-        if (values.isEmpty() && areReadings(named, path)) {
+        List<Map<?, ?>> named = values.isEmpty() ? withLabelsAsNames(items, path, scope) : items;
+        if (values.isEmpty() && areReadings(named, path, scope)) {
             named.forEach(item -> item(item, path + '.', scope, JsonNames.origin(item)));
             return true;
         }
         return !values.isEmpty();
+    }
+
+    /** Returns the same items if their labels name no probes. The owner's {@code map} overrules every guess about that. */
+    private List<Map<?, ?>> withLabelsAsNames(List<Map<?, ?>> items, String path, Scope scope) {
+        String key = exempt.labels.mappedKey(items, path).orElse(null);
+        if (key != null) {
+            boolean keepIds = areReadings(items, path, scope) && exempt.labels.haveOtherIds(key, items, scope::below);
+            return keepIds ? items : ListLabels.namedBy(key, items);
+        }
+        List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
+        return !labelled.equals(items) && mayUseLabels(items, path, scope) ? labelled : items;
     }
 
     /** Beside the sender's own values, a list with labels may hold presets. A list without times is only readable by its labels. */
@@ -277,11 +301,22 @@ final class JsonShapes {
             boolean mayBeProbes = OF_READINGS.matcher(last(path)).matches() || last(path).matches("probe|sensor|channels?");
             return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || exempt.labels.areNames(items, path, scope::below));
         }
-        if (!areReadings(items, path)) {
+        if (!areReadings(items, path, scope)) {
             return true;
         }
-        return JsonNames.hasMainQuantity(items, true) && !exempt.labels.hasFilledSender(path)
-                && exempt.labels.areNames(items, path, scope::below);
+        if (!hasMainQuantity(items, scope.origin)) {
+            return false;
+        }
+        // Sensors that are split off would lose a map that is only for the sender, and their main column with it.
+        if (!exempt.mapped.measureAsDevices(items) || exempt.labels.hasFilledSender(path)) {
+            exempt.labels.noteUnused(items, path);
+            return false;
+        }
+        return exempt.labels.areNames(items, path, scope::below);
+    }
+
+    private boolean hasMainQuantity(List<Map<?, ?>> items, JsonPart.Origin owner) {
+        return !items.isEmpty() && JsonNames.hasMainQuantity(exempt().mapped.of(items, owner), true);
     }
 
     /** A listed value must not push the sender's own out of its column: it may be a limit. */
@@ -293,7 +328,8 @@ final class JsonShapes {
     }
 
     /** Each item has to name its device or its time. Beside the sender's own values, a list without devices may be a forecast. */
-    private boolean areReadings(List<Map<?, ?>> items, String path) {
+    private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
+        List<Map<?, ?>> items = exempt.mapped.of(sent, scope.origin);
         if (!OF_READINGS.matcher(last(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
             return false;
         }
@@ -310,31 +346,6 @@ final class JsonShapes {
     private static boolean hidesTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));
-    }
-
-    /** Empty unless it is a list of names and values. Numbers in its other items, such as a battery's, count too. */
-    private static List<ListedValue> values(List<Map<?, ?>> items) {
-        List<ListedValue> plain = items.stream().map(item -> ListedValue.of(item, false)).filter(Objects::nonNull).toList();
-        boolean repeats = plain.stream().map(each -> Arrays.asList(each.origin(), each.context(), each.title())).distinct().count()
-                < plain.size();
-        List<ListedValue> values = new ArrayList<>();
-        for (Map<?, ?> item : plain.isEmpty() ? List.<Map<?, ?>>of() : items) {
-            ListedValue listed = ListedValue.of(item, repeats);
-            if (listed != null) {
-                values.add(listed);
-                values.addAll(listed.rivalsIn(item));
-                continue;
-            }
-            Map<Object, Object> time = new HashMap<>(item);
-            time.keySet().removeIf(key -> !JsonNames.isTime(key));
-            JsonPart.Origin origin = JsonNames.origin(item);
-            item.forEach((key, value) -> {
-                if (JsonNames.meaning(key).kind() == Meaning.Kind.QUANTITY && !SingleValue.NAMES.contains(JsonNames.plain(key))) {
-                    values.add(new ListedValue(origin, time, (String) key, value));
-                }
-            });
-        }
-        return values;
     }
 
     /** A name that comes again gets a number, as far as a reading has room. */
@@ -374,7 +385,11 @@ final class JsonShapes {
     }
 
     private boolean isExempt(String path, boolean isList) {
+        return exempt().covers.test(path, isList);
+    }
+
+    private Exempt exempt() {
         exempt = exempt == null ? askExempt.get() : exempt;
-        return exempt.covers.test(path, isList);
+        return exempt;
     }
 }

@@ -108,8 +108,39 @@ final class KeptColumns {
                 .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
     }
 
-    void endDoubt(String sensor, Quantity quantity) {
-        group.endDoubt(sensor, quantity.column);
+    /** Raises a trouble, since a plain name has begun to fill the main column in place of the measured field. */
+    void doubtSubstitute(String sensor, String measured, ColumnOffers.Offer substitute) {
+        Quantity quantity = substitute.unit().quantity();
+        String map = measured + ':' + Unit.of(quantity, FieldTitles.of(measured).unit()).mapped();
+        group.doubt(SeenFields.SUBSTITUTES + quantity.column, Finding.trouble("reading_in_doubt", sensor,
+                "it records " + substitute.field().asSent() + " in place of " + measured + ", which is right only for a replaced device",
+                "if that value is a set point, run sudo peer setup --sensor-option " + sensor + ":map=" + map
+                        + " on each host that receives it")
+                .meaning(sensor + " may show a set point as its " + quantity.word));
+    }
+
+    /** Raises a trouble, since a field has the name of a mapped column, and only arrives without the mapped field. */
+    void doubtNumbered(String sensor, NamedField field, String column, String numbered) {
+        group.doubt(column, Finding.trouble("reading_in_doubt", sensor,
+                "it records " + field.asSent() + " as " + numbered + ", since map= gives " + column + " to a field that no longer arrives",
+                "if its device was replaced, run sudo peer setup --sensor-option " + sensor + ":map=" + field.sentName() + ':' + column
+                        + " on each host that receives it")
+                .meaning(sensor + " may record a value where no rule monitors it"));
+    }
+
+    /** Raises a trouble, since the labels in a list may name probes that are not recorded separately. */
+    void doubtLabel(String sensor, String key, String list) {
+        String option = "--sensor-option " + sensor;
+        group.doubt("labels in " + list, Finding.trouble("reading_in_doubt", sensor,
+                "the field " + key + " in its list " + list + " may name probes, or be a status",
+                "on each host that receives it, run sudo peer setup " + option + ":map=" + key + ":name for one sensor per " + key + ", or "
+                        + option + ":drop=" + key + " for one sensor. Split sensors get new ids, and need their own rules and options")
+                .meaning(sensor + " may have several probes that are not monitored separately"));
+    }
+
+    /** @param matter the column that the doubt is about, with the prefix {@link SeenFields#SUBSTITUTES} if it is about a substitute */
+    void endDoubt(String sensor, String matter) {
+        group.endDoubt(sensor, matter);
     }
 
     /** @param fields none to forget the choice */

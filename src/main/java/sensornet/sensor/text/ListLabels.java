@@ -16,11 +16,14 @@ import sensornet.sensor.source.Quantity;
 /**
  * Decides whether the labels in a sender's list of readings name its probes, or are a status such as "normal" and "warm".
  *
- * @param ids gives the sensor id that a probe of this sender would have
+ * @param wanted the options that apply to the sender
+ * @param ofSource those of the options that apply to every sensor of the source
+ * @param ids gives the sensor id that a part of this sender's message would have
  */
-record ListLabels(String sender, KeptColumns kept, FieldRules wanted, Function<JsonPart.Origin, String> ids) {
-    private static final Pattern LABEL = Pattern.compile(".*label|title|alias|caption|(?:display|nick|probe|channel)name");
-    private static final String NAME = "name";
+record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules ofSource, Function<JsonPart, String> ids,
+                  UnmatchedMaps unmatched) {
+    static final Pattern LABEL = Pattern.compile(".*label|title|alias|caption|(?:display|nick|probe|channel)name");
+    static final String NAME = "name";
     private static final String STATUS = "status";
 
     private record Item(JsonPart.Origin label, Set<String> time) {
@@ -28,8 +31,14 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, Function<J
 
     /** Returns the item with its label as its name, if it has no other name. */
     static Map<?, ?> asName(Map<?, ?> item) {
+        return labelKey(item).<Map<?, ?>>map(key -> asName(item, key)).orElse(item);
+    }
+
+    private static Map<?, ?> asName(Map<?, ?> item, String key) {
         Map<Object, Object> named = new LinkedHashMap<>(item);
-        labelKey(item).ifPresent(key -> named.put("name", named.remove(key)));
+        if (named.containsKey(key)) {
+            named.put(NAME, named.remove(key));
+        }
         return named;
     }
 
@@ -38,10 +47,60 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, Function<J
                 .filter(key -> LABEL.matcher(JsonNames.plain(key)).matches() && JsonNames.origin(item) == null).findFirst();
     }
 
+    /** Returns the key that the owner has mapped to {@code name}. */
+    Optional<String> mappedKey(List<Map<?, ?>> list, String path) {
+        if (!wanted.names().containsValue(NAME)) {
+            return Optional.empty();
+        }
+        Optional<String> found = list.stream().flatMap(item -> item.keySet().stream()).map(String.class::cast).distinct()
+                .filter(key -> isMapped(wanted, key, path) && !isOverruled(key, path)).findFirst();
+        found.ifPresent(key -> unmatched.noteMatched(sender, spellings(key, path)));
+        return found;
+    }
+
+    /** Of two opposite options, {@code drop} wins unless {@code map} is the more specific one. */
+    private boolean isOverruled(String key, String path) {
+        boolean isMapMoreSpecific = isDropped(ofSource, key, path) && !isMapped(ofSource, key, path);
+        return isDropped(wanted, key, path) && !isMapMoreSpecific;
+    }
+
+    static List<Map<?, ?>> namedBy(String key, List<Map<?, ?>> list) {
+        return list.stream().<Map<?, ?>>map(item -> asName(item, key)).toList();
+    }
+
+    /**
+     * Returns whether each label has its own sensor already, under an id that release 0.10.0 built from the item's fields. That id stays.
+     *
+     * @param below puts the names of the enclosing devices before a label, or returns only those for null
+     */
+    boolean haveOtherIds(String key, List<Map<?, ?>> list, UnaryOperator<JsonPart.Origin> below) {
+        List<String> former = list.stream()
+                .map(item -> new JsonPart(below.apply(JsonNames.origin(item)), List.of(Field.of(key, JsonFields.text(item.get(key))))))
+                .distinct().map(ids).toList();
+        boolean areSeparate = Set.copyOf(former).size() == former.size() && !former.contains(id(below.apply(null)));
+        List<JsonPart.Origin> labels = namedBy(key, list).stream().map(JsonNames::origin).distinct().toList();
+        return areSeparate && former.stream().anyMatch(kept.record().recorded()) && !haveSensor(labels, below);
+    }
+
+    private boolean haveSensor(List<JsonPart.Origin> labels, UnaryOperator<JsonPart.Origin> below) {
+        return labels.stream().map(below).map(this::id).anyMatch(kept.record().recorded());
+    }
+
+    private String id(JsonPart.Origin device) {
+        return ids.apply(new JsonPart(device, List.of()));
+    }
+
     /** Returns whether the list filled the sender's own file before anything was decided about its labels. It then continues there. */
     boolean hasFilledSender(String path) {
         boolean hasMain = kept.hasMain(sender, Quantity.TEMPERATURE) || kept.hasMain(sender, Quantity.HUMIDITY);
         return hasMain && kept.choice(sender, subject(path)).isEmpty();
+    }
+
+    /** Notes that a list stays one sensor whatever its labels say. If they differ, that sensor may mix several probes. */
+    void noteUnused(List<Map<?, ?>> list, String path) {
+        if (list.stream().filter(item -> labelKey(item).isPresent()).map(item -> asName(item).get(NAME)).distinct().count() > 1) {
+            openKey(list, path).ifPresent(key -> doubt(key, path));
+        }
     }
 
     /**
@@ -50,21 +109,44 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, Function<J
      * @param below puts the names of the enclosing devices before a label
      */
     boolean areNames(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
-        if (list.stream().flatMap(item -> labelKey(item).stream()).anyMatch(key -> isDropped(key) || isDropped(path + '.' + key))) {
+        Optional<String> key = openKey(list, path);
+        if (key.isEmpty()) {
             return false;
         }
         List<Item> items = list.stream().map(item -> new Item(JsonNames.origin(asName(item)), time(item)))
                 .filter(item -> item.label != null).distinct().toList();
         List<JsonPart.Origin> labels = items.stream().map(Item::label).distinct().toList();
         boolean shareTime = items.stream().map(Item::time).distinct().count() < items.size();
-        boolean areProbes = shareTime || labels.stream().map(below).map(ids).anyMatch(kept.record().recorded());
-        boolean repeats = labels.size() < items.size();
-        String first = kept.keepFirst(sender, subject(path), repeats && !areProbes ? STATUS : NAME);
+        boolean areProbes = shareTime || haveSensor(labels, below);
+        boolean mayBeStatus = labels.size() < items.size() && !JsonNames.plain(key.get()).endsWith(NAME);
+        String first = kept.keepFirst(sender, subject(path), mayBeStatus && !areProbes ? STATUS : NAME);
+        if (first.equals(STATUS)) {
+            doubt(key.get(), path);
+        }
         return areProbes || first.equals(NAME);
     }
 
-    private boolean isDropped(String path) {
-        return wanted.dropped().contains(FieldNames.of(path));
+    /** Returns the key of the list's labels, unless the owner has dropped it. */
+    private Optional<String> openKey(List<Map<?, ?>> list, String path) {
+        List<String> keys = list.stream().flatMap(item -> labelKey(item).stream()).distinct().toList();
+        return keys.stream().anyMatch(key -> isDropped(wanted, key, path)) ? Optional.empty() : keys.stream().findFirst();
+    }
+
+    private void doubt(String key, String path) {
+        kept.doubtLabel(sender, FieldNames.of(key), FieldNames.of(path));
+    }
+
+    private static boolean isMapped(FieldRules rules, String key, String path) {
+        return spellings(key, path).stream().map(rules.names()::get).anyMatch(NAME::equals);
+    }
+
+    private static boolean isDropped(FieldRules rules, String key, String path) {
+        return spellings(key, path).stream().anyMatch(rules.dropped()::contains);
+    }
+
+    /** An option may name the key with or without its list. */
+    private static List<String> spellings(String key, String path) {
+        return List.of(FieldNames.of(key), FieldNames.of(path + '.' + key));
     }
 
     private static Set<String> time(Map<?, ?> item) {

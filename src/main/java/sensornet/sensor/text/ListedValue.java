@@ -2,6 +2,7 @@ package sensornet.sensor.text;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -172,5 +173,30 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
             return "m/s";
         }
         return name.endsWith("voltage") ? "V" : "";
+    }
+
+    /** Empty unless it is a list of names and values. Numbers in its other items, such as a battery's, count too. */
+    static List<ListedValue> allOf(List<Map<?, ?>> items) {
+        List<ListedValue> plain = items.stream().map(item -> of(item, false)).filter(Objects::nonNull).toList();
+        boolean repeats = plain.stream().map(each -> Arrays.asList(each.origin(), each.context(), each.title())).distinct().count()
+                < plain.size();
+        List<ListedValue> values = new ArrayList<>();
+        for (Map<?, ?> item : plain.isEmpty() ? List.<Map<?, ?>>of() : items) {
+            ListedValue listed = of(item, repeats);
+            if (listed != null) {
+                values.add(listed);
+                values.addAll(listed.rivalsIn(item));
+                continue;
+            }
+            Map<Object, Object> time = new HashMap<>(item);
+            time.keySet().removeIf(key -> !JsonNames.isTime(key));
+            JsonPart.Origin origin = JsonNames.origin(item);
+            item.forEach((key, value) -> {
+                if (JsonNames.meaning(key).kind() == Meaning.Kind.QUANTITY && !SingleValue.NAMES.contains(JsonNames.plain(key))) {
+                    values.add(new ListedValue(origin, time, (String) key, value));
+                }
+            });
+        }
+        return values;
     }
 }

@@ -23,6 +23,8 @@ final class MappedColumns {
     /** The logbook entry at the time when a sensor last sent the same mapped fields. Another host may change it. */
     private final Map<String, Map<String, String>> noted = BoundedMap.of(MOST_NAMES);
     private final Map<String, String> columns = BoundedMap.of(MOST_NAMES);
+    /** Counts the consecutive lines in which a field was numbered while the mapped field was missing, by sensor and column. */
+    private final Map<String, Integer> numberedLines = BoundedMap.of(MOST_NAMES);
 
     MappedColumns(KeptColumns kept) {
         this.kept = kept;
@@ -34,6 +36,11 @@ final class MappedColumns {
         List<String> present = line.stream()
                 .filter(each -> each.isMapped(wanted) && !each.text().isEmpty() && each.meaning().kind() == Meaning.Kind.QUANTITY)
                 .map(NamedField::sentName).toList();
+        for (String name : present) {
+            if (!numberedLines.isEmpty() && numberedLines.remove(id + ' ' + target(name, wanted)) != null) {
+                kept.endDoubt(id, target(name, wanted));
+            }
+        }
         if ((present.isEmpty() && stored.isEmpty()) || stored.equals(noted.put(id + present, stored))) {
             return;
         }
@@ -56,8 +63,24 @@ final class MappedColumns {
         return false;
     }
 
+    /**
+     * Notes that a field is recorded under a numbered name, since its own is reserved. If it never came with the mapped field, it may be
+     * from a replacement device. A main column needs no doubt, because it raises a silence alarm.
+     */
+    void noteNumbered(String id, NamedField field, String numbered, List<NamedField> line, FieldRules wanted) {
+        String column = field.meaning().name();
+        if (ChosenTitle.COLUMNS.contains(column) || kept.seen().get(id, SeenFields.DISPLACED).contains(field.sentName())) {
+            return;
+        }
+        if (line.stream().anyMatch(each -> !each.text().isEmpty() && target(each.sentName(), wanted).equals(column))) {
+            kept.seen().add(id, SeenFields.DISPLACED, field.sentName());
+        } else if (numberedLines.merge(id + ' ' + column, 1, Integer::sum) >= SetPoints.LINES_BEFORE_DOUBT) {
+            kept.doubtNumbered(id, field, column, numbered);
+        }
+    }
+
     /** The sensor's titles and its file show what it sent before the option existed. */
-    private boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
+    boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
         return kept.seen().get(id, SeenFields.MAPPED + listOf(name, wanted)).contains(name)
                 || Stream.of(Quantity.values()).anyMatch(quantity -> kept.titleSoFar(id, quantity).equals(name))
                 || (kept.inFile(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
@@ -80,7 +103,7 @@ final class MappedColumns {
     }
 
     /** With a name such as {@code ambient_temp} or {@code temp1}, the user may mean an extra column beside the main one. */
-    private static String columnOf(String name) {
+    static String columnOf(String name) {
         Unit unit = Unit.of(name);
         return unit == null || Unit.saysWhere(name) || name.contains("1") ? name : unit.quantity().column;
     }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.MissingValues;
 import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
@@ -87,6 +88,7 @@ final class NamedFields {
     private final Quantities quantities;
     private final KeptColumns kept;
     private final MappedColumns mapped;
+    private final UnmatchedMaps unmatched;
     private final NumberedProbes probes;
     private final Repeats repeats = new Repeats();
     private final FieldMeanings meanings = new FieldMeanings();
@@ -109,6 +111,7 @@ final class NamedFields {
         this.probes = new NumberedProbes(kept, omissions);
         this.vessels = new SignalKIds(ids, kept);
         this.mapped = new MappedColumns(kept);
+        this.unmatched = new UnmatchedMaps(options, mapped, omissions);
         this.quantities = new Quantities(omissions, meanings, kept, mapped, new MainColumns(kept, omissions, mapped, this::linesOf));
     }
 
@@ -252,7 +255,7 @@ final class NamedFields {
     /** The readings of a JSON message, which may tell of several devices or times. */
     List<Reading> live(JsonMessage message, String line) {
         List<Reading> readings = new ArrayList<>(1);
-        List<JsonPart> parts = message.parts(whole -> staysWhole(sender(named(whole, rules(own)))), now);
+        List<JsonPart> parts = message.parts(this::staysWhole, now);
         boolean isOfOne = parts.stream().map(JsonPart::origin).filter(Objects::nonNull).distinct().count() == 1;
         if (parts.size() > 1 && parts.get(0).vessel() != null) { // so that two sources in one delta are known to be two instruments
             parts.forEach(part -> id(part, named(part.fields(), rules(own)), isOfOne));
@@ -267,6 +270,9 @@ final class NamedFields {
             List<Field> inner = innerTimes(id, named);
             List<NamedField> times = times(named); // those of the top level come first
             times.addAll(times(inner.stream().map(each -> new NamedField(each, JsonNames.meaning(each.name()))).toList()));
+            if (times.isEmpty() && !rules(id).equals(rules(own))) { // a map for this sensor alone may name its time
+                times.addAll(times(named(part.fields(), rules(id))));
+            }
             List<Field> values = inner.isEmpty() ? part.fields() : part.fields().stream().filter(each -> !inner.contains(each)).toList();
             Reading reading = reading(id, liveTime(id, times), values, inner.isEmpty() ? named : named(values, rules(own)), line, false);
             if (reading != null) {
@@ -303,10 +309,20 @@ final class NamedFields {
         return forced != null ? forced : ids.of(fields);
     }
 
-    private JsonShapes.Exempt staysWhole(String id) {
+    private JsonShapes.Exempt staysWhole(List<Field> whole) {
+        String id = sender(named(whole, rules(own)));
+        // Beside the sender's own measurement, a list may be a forecast.
+        boolean hasMappedMain = hasRules && named(whole, rules(id)).stream().anyMatch(each -> each.isMapped(rules(id)) && each.meaning().unit() != null);
         return new JsonShapes.Exempt(
                 (path, isList) -> isList ? rules(id).dropped().contains(FieldNames.of(path)) : kept.hasBelow(id, rules(id), path),
-                new ListLabels(id, kept, rules(id), device -> ids.ofPart(id, forced != null, device, false)));
+                new ListLabels(id, kept, rules(id), rules(own), part -> idIn(whole, id, part), unmatched),
+                hasMappedMain ? MappedItems.NONE : new MappedItems(rules(id).names(), rules(own).names()));
+    }
+
+    /** Returns the id that a part of the whole message would have. */
+    private String idIn(List<Field> whole, String sender, JsonPart part) {
+        String named = part.fields().isEmpty() ? sender : sender(named(Stream.concat(whole.stream(), part.fields().stream()).toList(), rules(own)));
+        return part.origin() == null ? named : ids.ofPart(named, forced != null, part.origin(), false);
     }
 
     /** The fields under the names that the sensor's record has for them; null if that changes none. */
@@ -362,6 +378,7 @@ final class NamedFields {
         List<NamedField> values = isNamed ? named : named(former == null ? fields : former, wanted, id);
         mapped.note(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
+        unmatched.check(id, values, reading, wanted);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;
     }

@@ -275,6 +275,9 @@ final class Quantities {
         if (mapped.excludes(id, field, name, fields, wanted)) {
             name = numbered(name, further); // This is not remembered, since other sensors of the source keep the plain name.
             String renamed = wanted.names().getOrDefault(name, name);
+            if (renamed.equals(name) && wanted.takes(name)) {
+                mapped.noteNumbered(id, field, name, fields, wanted);
+            }
             name = QuantityNames.isName(renamed) && !further.containsKey(renamed) ? renamed : name;
         } else if (further.containsKey(name) || !QuantityNames.isName(name)) {
             name = another(id, field, further, fields);

@@ -18,7 +18,7 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  */
 final class SetPoints {
     /** A thermostat sends a few set points in a row while somebody adjusts it. */
-    private static final int LINES_BEFORE_DOUBT = 5;
+    static final int LINES_BEFORE_DOUBT = 5;
     private static final int MOST_COUNTED = 3000;
 
     private final KeptColumns kept;
@@ -27,6 +27,8 @@ final class SetPoints {
     private final BiPredicate<String, Quantity> hadValue;
     /** Counts the consecutive lines that had only a set point, by sensor and quantity. */
     private final Map<String, Integer> loneLines = BoundedMap.of(MOST_COUNTED);
+    /** Counts the consecutive lines in which a new substitute filled the column, by sensor and quantity. */
+    private final Map<String, Integer> substitutedLines = BoundedMap.of(MOST_COUNTED);
 
     /** @param hadValue tells whether a main column of a sensor has had a value since startup */
     SetPoints(KeptColumns kept, MappedColumns mapped, BiPredicate<String, Quantity> hadValue) {
@@ -114,7 +116,7 @@ final class SetPoints {
     void noteFilled(String id, Offer offer, FieldRules wanted) {
         Quantity quantity = offer.unit().quantity();
         if (!loneLines.isEmpty() && loneLines.remove(id + ' ' + quantity) != null) {
-            kept.endDoubt(id, quantity);
+            kept.endDoubt(id, quantity.column);
         }
         String measured = measuredField(id, quantity, wanted);
         if (measured.isEmpty()) {
@@ -124,9 +126,33 @@ final class SetPoints {
         if (offer.name().equals(measured)) {
             seen.get(id, substitutes).forEach(name -> seen.add(id, SeenFields.SET_POINTS, name));
             seen.set(id, substitutes, List.of());
+            endSubstituteDoubt(id, quantity);
         } else {
-            seen.add(id, substitutes, offer.field().sentName());
+            noteSubstitute(id, measured, offer);
         }
+    }
+
+    /** A new substitute may be a set point that clears an alarm. The doubt is stored, so that a restart does not end it. */
+    private void noteSubstitute(String id, String measured, Offer offer) {
+        Quantity quantity = offer.unit().quantity();
+        String substitutes = SeenFields.SUBSTITUTES + quantity.column;
+        if (!seen.get(id, substitutes).contains(offer.field().sentName())) {
+            seen.add(id, SeenFields.IN_DOUBT, quantity.column);
+            seen.add(id, substitutes, offer.field().sentName());
+            substitutedLines.remove(id + ' ' + quantity);
+        }
+        boolean isInDoubt = seen.get(id, SeenFields.IN_DOUBT).contains(quantity.column);
+        if (isInDoubt && substitutedLines.merge(id + ' ' + quantity, 1, Integer::sum) < LINES_BEFORE_DOUBT) {
+            kept.doubtSubstitute(id, measured, offer);
+        } else {
+            endSubstituteDoubt(id, quantity);
+        }
+    }
+
+    private void endSubstituteDoubt(String id, Quantity quantity) {
+        substitutedLines.remove(id + ' ' + quantity);
+        seen.remove(id, SeenFields.IN_DOUBT, quantity.column);
+        kept.endDoubt(id, SeenFields.SUBSTITUTES + quantity.column);
     }
 
     /** Notes that a set point has left its main column empty. If that goes on, another device may have taken the sensor's id. */

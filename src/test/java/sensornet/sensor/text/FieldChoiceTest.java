@@ -116,7 +116,7 @@ class FieldChoiceTest {
                 temperatures.add(host.temperature(lines[i]));
             }
             assertEquals(expected, temperatures.toString(), "restarts " + Integer.toBinaryString(restarts));
-            assertEquals(List.of(), host.doubts());
+            assertEquals(host.seen(SeenFields.SUBSTITUTES + "temperature_c").size(), host.doubts().size());
         }
     }
 

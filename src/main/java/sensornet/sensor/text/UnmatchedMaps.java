@@ -1,0 +1,53 @@
+package sensornet.sensor.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import sensornet.sensor.source.FieldRules;
+import sensornet.sensor.source.OptionKey;
+import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.SensorOption;
+import sensornet.sensor.source.SensorOptions;
+
+/** Logs each {@code map} for one sensor that matches no field of the sensor's first line since startup. Not thread-safe. */
+final class UnmatchedMaps {
+    private static final int MOST_SHOWN = 30;
+
+    /** By sensor, the values of the options that have not been checked yet. */
+    private final Map<String, List<String>> unchecked;
+    private final MappedColumns mapped;
+    private final Omissions omissions;
+
+    UnmatchedMaps(SensorOptions options, MappedColumns mapped, Omissions omissions) {
+        this.unchecked = options.all().stream().filter(option -> option.key() == OptionKey.MAP && !option.sensor().isEmpty()).distinct()
+                .collect(Collectors.groupingBy(SensorOption::sensor,
+                        Collectors.mapping(SensorOption::value, Collectors.toCollection(ArrayList::new))));
+        this.mapped = mapped;
+        this.omissions = omissions;
+    }
+
+    /** Notes fields that the sensor's reading will not show, such as the key that has split its list. */
+    void noteMatched(String id, List<String> fields) {
+        unchecked.getOrDefault(id, new ArrayList<>()).removeIf(map -> fields.contains(map.split(":")[0]));
+    }
+
+    /** @param reading null if the line gave none */
+    void check(String id, List<NamedField> line, Reading reading, FieldRules wanted) {
+        if (line.isEmpty() || !unchecked.containsKey(id)) {
+            return;
+        }
+        List<String> sent = line.stream().map(NamedField::sentName).distinct().toList();
+        noteMatched(id, sent);
+        for (String map : unchecked.remove(id)) {
+            String field = map.split(":")[0];
+            String target = map.split(":")[1];
+            // An option may also name a numbered column, which no device sends.
+            boolean hasRenamed = reading != null && reading.further().containsKey(target) && !sent.contains(target);
+            if (!hasRenamed && !mapped.wasSent(id, field, line, wanted)) {
+                omissions.say(id + ":map=" + map + " has matched no field of " + id + " so far; it has sent "
+                        + sent.stream().limit(MOST_SHOWN).collect(Collectors.joining(", ")));
+            }
+        }
+    }
+}
