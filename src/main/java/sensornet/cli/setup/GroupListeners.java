@@ -72,7 +72,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
                 taken.add(id + option.substring(scope(option).length()));
             }
         }
-        options.add(Opt.SENSOR_OPTION, taken);
+        new MapCorrections(options, prompter).add(taken);
         tokens.guardListeners();
         takeTokens(line);
         if (!own.isEmpty() && !values(line, TOKENS).containsAll(tokens.all())) {

@@ -147,7 +147,7 @@ public final class SetupCommand implements Subcommand {
             group.join(pasted);
         }
         prepareRename(line, options, hasRecorded);
-        boolean hasOptions = takeOptions(line, options);
+        boolean hasOptions = takeOptions(line, options, prompter);
         group.keepOrFound(hasRecorded);
         if (isFirst && !options.has(Opt.PEER_ID)) {
             questions.hostName(joins ? pasted.host() : "");
@@ -201,7 +201,7 @@ public final class SetupCommand implements Subcommand {
     }
 
     /** Returns whether there were any. */
-    private boolean takeOptions(ParseResult line, HostOptions options) throws UsageException, IOException {
+    private boolean takeOptions(ParseResult line, HostOptions options, Prompter prompter) throws UsageException, IOException {
         List<Opt> given = Arrays.stream(Opt.values()).filter(opt -> line.hasMatchedOption(opt.flag)).toList();
         for (Opt opt : given) {
             List<String> values = HostOptions.given(line, opt);
@@ -211,7 +211,7 @@ public final class SetupCommand implements Subcommand {
                 values.forEach(new ServicePaths(options)::check);
             }
             if (opt == Opt.SENSOR_OPTION) {
-                options.add(opt, options.tokens().placed(values));
+                new MapCorrections(options, prompter).add(options.tokens().placed(values));
             } else if (opt.isRepeatable()) {
                 options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::loud).toList() : values);
             } else if (opt == Opt.PEER_ID) {

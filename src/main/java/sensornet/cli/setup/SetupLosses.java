@@ -27,6 +27,7 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.RecordedIds;
+import sensornet.sensor.text.FieldOption;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
@@ -182,6 +183,7 @@ final class SetupLosses {
         thermometers(known, kept);
         after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop|\\w+-range)=.*")
                 && !logbook.rules().isEmpty() && !before.all(Opt.SENSOR_OPTION).contains(option))
+                .filter(option -> FieldOption.parse(option).filter(FieldOption::dropsLabel).isEmpty())
                 .forEach(option -> losses.add("No rule can watch what --sensor-option " + option + " leaves out."));
     }
 

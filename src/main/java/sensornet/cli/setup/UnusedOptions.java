@@ -25,7 +25,9 @@ final class UnusedOptions {
     static List<String> optionsForNoSensor(PeerConfig config, Collection<String> recorded) {
         Set<String> known = new TreeSet<>(recorded);
         config.sensors().forEach(spec -> known.add(spec.id()));
-        return config.sensors().stream().flatMap(spec -> spec.options().all().stream()).map(SensorOption::sensor).distinct()
+        return config.sensors().stream().flatMap(spec -> spec.options().all().stream())
+                .filter(option -> !option.value().endsWith(":name")) // A gateway whose list is split may have no readings of its own.
+                .map(SensorOption::sensor).distinct()
                 .filter(id -> !id.isEmpty() && !known.contains(id) && !id.equals(config.peerId() + "-1")) // the first one's id in 0.1.0
                 .map(id -> "--sensor-option " + id + ":... has no effect, since no sensor has that id: correct or remove it"
                         + NearestWord.of(id, known).map(near -> " (the nearest is " + near + ")").orElse("")).toList();

@@ -267,6 +267,7 @@ class SetupCommandTest {
         logbook(Edit.put("rule", "* above -15", Map.of()));
         assertTrue(setup("a", "", "--force", "--keep-for=12m").contains("(a year is 365d)"));
         assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can watch"));
+        assertFalse(setup("a", "", "--yes", "--sensor-option=gw:drop=label").contains("No rule can watch"));
         assertTrue(setup("a", "8\n1\nyes\n").contains("no channel left"));
     }
 

@@ -1,0 +1,56 @@
+package sensornet.cli.setup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import sensornet.cli.Opt;
+import sensornet.sensor.text.FieldOption;
+
+/** Adds sensor options to those of a host. A new {@code map} replaces an earlier one that it corrects, since the earlier one could win. */
+record MapCorrections(HostOptions options, Prompter prompter) {
+    /** Options that are given together never replace each other. */
+    void add(List<String> given) {
+        List<String> earlier = new ArrayList<>(options.all(Opt.SENSOR_OPTION));
+        earlier.removeAll(given);
+        List<String> kept = new ArrayList<>(options.all(Opt.SENSOR_OPTION));
+        for (String old : earlier) {
+            Optional<String> successor = find(given, old, this::replaces);
+            if (successor.isPresent()) {
+                kept.remove(old);
+                prompter.say("Removing --sensor-option " + old + ", since " + successor.get() + " replaces it.");
+            } else {
+                find(given, old, this::mayCompete).ifPresent(rival -> warn(old, rival));
+            }
+        }
+        options.set(Opt.SENSOR_OPTION, kept);
+        options.add(Opt.SENSOR_OPTION, given);
+    }
+
+    private void warn(String old, String rival) {
+        prompter.say("Warning: --sensor-option " + old + " stays beside " + rival + ", since one of them may serve many devices."
+                + " If a device sends both fields, the first in its message wins. To prevent that, remove the earlier option from "
+                + options.pathOf(Opt.SENSOR_OPTION.variable()) + " and restart the peer.");
+    }
+
+    private static Optional<String> find(List<String> given, String earlier, BiPredicate<FieldOption, FieldOption> relation) {
+        return FieldOption.parse(earlier).flatMap(old -> given.stream()
+                .filter(text -> FieldOption.parse(text).filter(next -> relation.test(next, old)).isPresent()).findFirst());
+    }
+
+    private boolean replaces(FieldOption next, FieldOption old) {
+        return next.sensor().equals(old.sensor()) && (next.contradicts(old) || (next.competesWith(old) && !mayServeMany(old)));
+    }
+
+    private boolean mayCompete(FieldOption next, FieldOption old) {
+        if (!next.competesWith(old)) {
+            return false;
+        }
+        boolean isForAll = next.sensor().isEmpty() || old.sensor().isEmpty();
+        return isForAll || next.sensor().equals(old.sensor()) || mayServeMany(next) != mayServeMany(old);
+    }
+
+    private boolean mayServeMany(FieldOption option) {
+        return option.sensor().isEmpty() || options.sensors().stream().anyMatch(source -> source.id().equals(option.sensor()));
+    }
+}
