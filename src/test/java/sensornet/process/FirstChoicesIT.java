@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -187,6 +190,44 @@ class FirstChoicesIT {
         send(present, "bed", "{\"bed_temperature\":-20}");
         Await.until("the fields have returned", () -> Stream.of("hall:map", "bed:map")
                 .noneMatch(HttpIT.get(present.peer(), "/findings")::contains));
+    }
+
+    @Test
+    void anUpgradeAsksAboutLabelsAndNewFieldsAndTheAnswersRaiseTheAlarms() throws IOException {
+        long now = Instant.now().getEpochSecond();
+        String item = "{\"ts\":%d,\"label\":\"%s\",\"temp\":%d}";
+        IntFunction<String> batch = age -> "{\"readings\":[" + item.formatted(now - age, "Chest", -3) + ','
+                + item.formatted(now - age + 1, "Chest", -4) + ',' + item.formatted(now - age + 2, "Deep", -30) + "]}";
+        String contact = "--sensor-option=map=contact:door";
+        DevicePort old = start("a", "data", OldRelease.V0_10_0.launch(), contact);
+        send(old, "gw", batch.apply(9));
+        send(old, "replaced", "{\"temp_current\":-20}");
+        send(old, "replaced", "{\"temp\":-20}");
+        send(old, "stat", "{\"temp_current\":-20}");
+        send(old, "hall", "{\"contact\":0}");
+        old.peer().terminate();
+        assertEquals(0, old.peer().exitCode());
+
+        DevicePort upgraded = start("a", "data", PeerProcess.Launch.PLAIN, contact);
+        send(upgraded, "replaced", "{\"temp\":-20}");
+        send(upgraded, "gw", batch.apply(6));
+        send(upgraded, "stat", "{\"temp\":-25}");
+        IntStream.range(0, 5).forEach(i -> send(upgraded, "hall", "{\"door\":1}"));
+        List<String> answers = List.of("gw:map=label:name", "stat:map=temp_current:temperature", "hall:map=door:door");
+        Await.until("it asks about all three", () -> answers.stream().allMatch(HttpIT.get(upgraded.peer(), "/findings")::contains));
+        assertFalse(HttpIT.get(upgraded.peer(), "/findings").contains("replaced:map"));
+        upgraded.peer().terminate();
+        assertEquals(0, upgraded.peer().exitCode());
+
+        DevicePort answered = start("a", "data", PeerProcess.Launch.PLAIN,
+                Stream.concat(Stream.of(contact), answers.stream().map("--sensor-option="::concat)).toArray(String[]::new));
+        addRule(answered, "* above -15");
+        addRule(answered, "hall door above 0");
+        send(answered, "stat", "{\"temp_current\":-3}");
+        send(answered, "stat", "{\"temp\":-25}");
+        send(answered, "gw", batch.apply(3));
+        send(answered, "hall", "{\"door\":1}");
+        awaitAlarms(answered, "gw-Chest", "hall", "stat");
     }
 
     private DevicePort start(String id, String data, PeerProcess.Launch launch, String... more) throws IOException {

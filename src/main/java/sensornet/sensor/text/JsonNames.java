@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,19 @@ final class JsonNames {
             return list.stream().anyMatch(JsonNames::hasNumber);
         }
         return NUMBER.matcher(JsonFields.text(tree)).matches();
+    }
+
+    /** Returns the objects in a list, and those of its inner lists. */
+    static List<Map<?, ?>> objects(List<?> list) {
+        List<Map<?, ?>> objects = new ArrayList<>();
+        for (Object item : list) {
+            if (item instanceof List<?> inner) {
+                objects.addAll(objects(inner));
+            } else if (item instanceof Map<?, ?> object) {
+                objects.add(object);
+            }
+        }
+        return objects;
     }
 
     static boolean hasTime(Map<?, ?> object) {

@@ -1,5 +1,7 @@
 package sensornet.sensor.text;
 
+import static sensornet.sensor.text.JsonNames.objects;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -307,12 +309,17 @@ final class JsonShapes {
         if (!hasMainQuantity(items, scope.origin)) {
             return false;
         }
-        // Sensors that are split off would lose a map that is only for the sender, and their main column with it.
-        if (!exempt.mapped.measureAsDevices(items) || exempt.labels.hasFilledSender(path)) {
+        if (!maySplit(items, path, scope) || exempt.labels.hasFilledSender(path)) {
             exempt.labels.noteUnused(items, path);
             return false;
         }
         return exempt.labels.areNames(items, path, scope::below);
+    }
+
+    /** A backlog of mapped fields has always been one sensor. Only clear probes split it, and only if the map applies to them too. */
+    private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
+        return JsonNames.hasMainQuantity(items, true)
+                || (exempt.mapped.measureAsDevices(items) && exempt.labels.areProbes(items, path, scope::below));
     }
 
     private boolean hasMainQuantity(List<Map<?, ?>> items, JsonPart.Origin owner) {
@@ -369,19 +376,6 @@ final class JsonShapes {
         }
         return member instanceof List || Numbers.isNumber(JsonFields.text(member))
                 || StateWords.parse(JsonFields.text(member), "").isPresent();
-    }
-
-    /** Also those of lists in the list. */
-    private static List<Map<?, ?>> objects(List<?> list) {
-        List<Map<?, ?>> objects = new ArrayList<>();
-        for (Object item : list) {
-            if (item instanceof List<?> inner) {
-                objects.addAll(objects(inner));
-            } else if (item instanceof Map<?, ?> object) {
-                objects.add(object);
-            }
-        }
-        return objects;
     }
 
     private boolean isExempt(String path, boolean isList) {

@@ -113,17 +113,28 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         if (key.isEmpty()) {
             return false;
         }
-        List<Item> items = list.stream().map(item -> new Item(JsonNames.origin(asName(item)), time(item)))
-                .filter(item -> item.label != null).distinct().toList();
-        List<JsonPart.Origin> labels = items.stream().map(Item::label).distinct().toList();
-        boolean shareTime = items.stream().map(Item::time).distinct().count() < items.size();
-        boolean areProbes = shareTime || haveSensor(labels, below);
-        boolean mayBeStatus = labels.size() < items.size() && !JsonNames.plain(key.get()).endsWith(NAME);
+        boolean areProbes = areProbes(list, path, below);
+        List<Item> items = items(list);
+        boolean repeats = items.stream().map(Item::label).distinct().count() < items.size();
+        boolean mayBeStatus = repeats && !JsonNames.plain(key.get()).endsWith(NAME);
         String first = kept.keepFirst(sender, subject(path), mayBeStatus && !areProbes ? STATUS : NAME);
         if (first.equals(STATUS)) {
             doubt(key.get(), path);
         }
         return areProbes || first.equals(NAME);
+    }
+
+    /** Returns whether the labels cannot be a status: two share a time, one has a sensor, or earlier lists named probes. */
+    boolean areProbes(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
+        List<Item> items = items(list);
+        boolean shareTime = items.stream().map(Item::time).distinct().count() < items.size();
+        return shareTime || haveSensor(items.stream().map(Item::label).distinct().toList(), below)
+                || NAME.equals(kept.choice(sender, subject(path)).get("first"));
+    }
+
+    private static List<Item> items(List<Map<?, ?>> list) {
+        return list.stream().map(item -> new Item(JsonNames.origin(asName(item)), time(item)))
+                .filter(item -> item.label != null).distinct().toList();
     }
 
     /** Returns the key of the list's labels, unless the owner has dropped it. */

@@ -53,6 +53,13 @@ class DoctorCommandTest {
     }
 
     @Test
+    void aMapThatSplitsAGatewayIsInUseAlthoughTheGatewayHasNoReadings() throws Exception {
+        List<String> found = doctor("PEER_SENSOR=stdin\nPEER_SENSOR_OPTION=gw:map=label:name,bed:map=t2:temp\n");
+        assertEquals(List.of("bed"), found.stream().filter(line -> line.contains("has no effect"))
+                .map(line -> line.replaceFirst(".*--sensor-option (\\w+):.*", "$1")).toList(), found::toString);
+    }
+
+    @Test
     void eachFaultGetsALineAlthoughThePeerDoesNotStart() throws Exception {
         Needs.unix("file modes");
         GroupKey.random().write(dir.resolve("key"));

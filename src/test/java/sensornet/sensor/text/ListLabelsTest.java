@@ -170,6 +170,20 @@ class ListLabelsTest {
     }
 
     @Test
+    void aBacklogOfMappedFieldsIsSplitOnlyByLabelsThatAreClearlyProbes() {
+        String item = "{`ts`:1767225600,`label`:`%s`,`x`:4}";
+        ParserHost status = new ParserHost("map=x:temperature_c");
+        assertEquals("gw=4", post(status, "{`readings`:[" + item.formatted("normal") + "]}"));
+        assertEquals("gw=4", post(status, "{`readings`:[" + item.formatted("warm") + "]}"));
+        assertEquals(List.of(), status.doubts());
+
+        ParserHost probes = new ParserHost("map=x:temperature_c");
+        String both = item.formatted("Chest") + ',' + item.formatted("Dairy");
+        assertEquals("gw-Chest=4 gw-Dairy=4", post(probes, "{`readings`:[" + both + "]}"));
+        assertEquals("gw-New=4", post(probes, "{`readings`:[" + item.formatted("New") + "]}"));
+    }
+
+    @Test
     void aLabelNeverTakesABacklogAwayFromTheMapOfItsSender() {
         ParserHost host = new ParserHost("gw:map=x:temperature_c");
         assertEquals("gw=4 gw=9", post(host, "{`log`:[{`ts`:1767225600,`label`:`ok`,`x`:4},{`ts`:1767225660,`label`:`warm`,`x`:9}]}"));
