@@ -21,7 +21,11 @@ record MappedItems(Map<String, String> ofSender, Map<String, String> ofDevices) 
     }
 
     Map<?, ?> of(Map<?, ?> item, JsonPart.Origin owner) {
-        return ofSender.isEmpty() ? item : withTargets(item, owner == null && JsonNames.origin(item) == null ? ofSender : ofDevices);
+        if (ofSender.isEmpty()) {
+            return item;
+        }
+        boolean isOfSender = owner == null && JsonNames.origin(item) == null;
+        return withTargets(item, isOfSender ? ofSender : ofDevices);
     }
 
     /** Returns whether the items would have a main quantity as sensors of their own. */
