@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sensornet.internal.quantity.MissingValues;
 import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
@@ -87,9 +88,10 @@ final class NamedFields {
     private final Quantities quantities;
     private final KeptColumns kept;
     private final MappedColumns mapped;
+    private final UnmatchedMaps unmatched;
     private final NumberedProbes probes;
     private final Repeats repeats = new Repeats();
-    private final Map<String, Meaning> meanings = new HashMap<>();
+    private final FieldMeanings meanings = new FieldMeanings();
     private final Map<String, FieldRules> rules = new HashMap<>();
 
     /**
@@ -109,6 +111,7 @@ final class NamedFields {
         this.probes = new NumberedProbes(kept, omissions);
         this.vessels = new SignalKIds(ids, kept);
         this.mapped = new MappedColumns(kept);
+        this.unmatched = new UnmatchedMaps(options, mapped, omissions);
         this.quantities = new Quantities(omissions, meanings, kept, mapped, new MainColumns(kept, omissions, mapped, this::linesOf));
     }
 
@@ -157,7 +160,7 @@ final class NamedFields {
     }
 
     private List<List<NamedField>> linesOf(String id) {
-        return firstLines.get().stream().map(line -> named(line, rules(id))).filter(line -> sender(line).equals(id)).toList();
+        return firstLines.get().stream().map(line -> named(line, rules(id), id)).filter(line -> sender(line).equals(id)).toList();
     }
 
     /** Whether the user has said what the field of that name is. */
@@ -214,12 +217,12 @@ final class NamedFields {
     /** Takes a field with an unknown name for the time if it holds one. It would be wrong to give an old reading the present time. */
     private boolean findTime(List<NamedField> fields, FieldRules wanted) {
         for (NamedField each : fields) {
-            Meaning known = meanings.get(each.field().path());
-            if (known != null && known.kind() == Meaning.Kind.QUANTITY && wanted.takes(known.name()) && isTime(known.name(), each.text())) {
+            Meaning known = meanings.of(forced, each.field());
+            if (each.field().path().length() <= LONG_NAME && known.kind() == Meaning.Kind.QUANTITY && wanted.takes(known.name()) && isTime(known.name(), each.text())) {
                 NamedField clock = each.text().indexOf(':') < 0 && DAY.matcher(each.text()).lookingAt() ? timeOfDay(fields) : null;
-                meanings.put(each.field().path(), clock == null ? TIME : DATE);
+                meanings.learn(forced, each.field(), clock == null ? TIME : DATE);
                 if (clock != null) {
-                    meanings.put(clock.field().path(), TIME);
+                    meanings.learn(forced, clock.field(), TIME);
                 }
                 omissions.say(each.shown() + (clock == null ? " is" : " and " + clock.shown() + " are") + " taken for the time of the readings; map= can name another field");
                 return true;
@@ -252,7 +255,7 @@ final class NamedFields {
     /** The readings of a JSON message, which may tell of several devices or times. */
     List<Reading> live(JsonMessage message, String line) {
         List<Reading> readings = new ArrayList<>(1);
-        List<JsonPart> parts = message.parts(whole -> staysWhole(sender(named(whole, rules(own)))), now);
+        List<JsonPart> parts = message.parts(this::staysWhole, now);
         boolean isOfOne = parts.stream().map(JsonPart::origin).filter(Objects::nonNull).distinct().count() == 1;
         if (parts.size() > 1 && parts.get(0).vessel() != null) { // so that two sources in one delta are known to be two instruments
             parts.forEach(part -> id(part, named(part.fields(), rules(own)), isOfOne));
@@ -267,6 +270,9 @@ final class NamedFields {
             List<Field> inner = innerTimes(id, named);
             List<NamedField> times = times(named); // those of the top level come first
             times.addAll(times(inner.stream().map(each -> new NamedField(each, JsonNames.meaning(each.name()))).toList()));
+            if (times.isEmpty() && !rules(id).equals(rules(own))) { // a map for this sensor alone may name its time
+                times.addAll(times(named(part.fields(), rules(id))));
+            }
             List<Field> values = inner.isEmpty() ? part.fields() : part.fields().stream().filter(each -> !inner.contains(each)).toList();
             Reading reading = reading(id, liveTime(id, times), values, inner.isEmpty() ? named : named(values, rules(own)), line, false);
             if (reading != null) {
@@ -303,10 +309,20 @@ final class NamedFields {
         return forced != null ? forced : ids.of(fields);
     }
 
-    private JsonShapes.Exempt staysWhole(String id) {
+    private JsonShapes.Exempt staysWhole(List<Field> whole) {
+        String id = sender(named(whole, rules(own)));
+        // Beside the sender's own measurement, a list may be a forecast.
+        boolean hasMappedMain = hasRules && named(whole, rules(id)).stream().anyMatch(each -> each.isMapped(rules(id)) && each.meaning().unit() != null);
         return new JsonShapes.Exempt(
                 (path, isList) -> isList ? rules(id).dropped().contains(FieldNames.of(path)) : kept.hasBelow(id, rules(id), path),
-                new ListLabels(id, kept, rules(id), device -> ids.ofPart(id, forced != null, device, false)));
+                new ListLabels(id, kept, rules(id), rules(own), part -> idIn(whole, id, part), unmatched),
+                hasMappedMain ? MappedItems.NONE : new MappedItems(rules(id).names(), rules(own).names()));
+    }
+
+    /** Returns the id that a part of the whole message would have. */
+    private String idIn(List<Field> whole, String sender, JsonPart part) {
+        String named = part.fields().isEmpty() ? sender : sender(named(Stream.concat(whole.stream(), part.fields().stream()).toList(), rules(own)));
+        return part.origin() == null ? named : ids.ofPart(named, forced != null, part.origin(), false);
     }
 
     /** The fields under the names that the sensor's record has for them; null if that changes none. */
@@ -355,48 +371,48 @@ final class NamedFields {
         // A device may number its messages too, but only a peer lists a column that it has no value for.
         wasCopy = isOfPeer && fields.stream().map(Field::path).toList().containsAll(QuantityNames.COLUMNS);
         List<Field> former = asFormerly(id, fields);
-        List<NamedField> values = former != null ? named(former, wanted) : !hasRules || wanted.equals(rules(own)) ? named : named(fields, wanted);
+        if (forced == null && meanings.hasLearned()) {
+            meanings.inherit(id, fields, !NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID).isEmpty());
+        }
+        boolean isNamed = former == null && !meanings.hasLearned() && (!hasRules || wanted.equals(rules(own)));
+        List<NamedField> values = isNamed ? named : named(former == null ? fields : former, wanted, id);
         mapped.note(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
+        unmatched.check(id, values, reading, wanted);
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;
     }
 
     private List<NamedField> named(List<Field> fields, FieldRules wanted) {
+        return named(fields, wanted, forced);
+    }
+
+    /** @param sensor null if the fields have yet to show it */
+    private List<NamedField> named(List<Field> fields, FieldRules wanted, String sensor) {
         List<NamedField> named = new ArrayList<>(fields.size());
         for (Field field : SingleValue.named(fields, wanted.names())) {
-            named.add(named(field, wanted));
+            named.add(named(field, wanted, sensor));
         }
         return named;
     }
 
-    private NamedField named(Field field, FieldRules wanted) {
-        Meaning own = meaning(field.path(), field.name());
+    private NamedField named(Field field, FieldRules wanted, String sensor) {
+        Meaning own = meanings.of(sensor, field);
         if (NamedIds.isMeasured(own, field)) {
             own = own.called(own.name());
-            meanings.replace(field.path(), own); // from now on also if it has no fraction; a full map stays as it is
+            meanings.learn(sensor, field, own); // from now on also if it has no fraction
+            meanings.learn(null, field, own);
         }
         String other = wanted.names().get(own.name());
-        Meaning meaning = other == null ? own : meaning(other, other);
+        Meaning meaning = other == null ? own : meanings.of(other, other);
         boolean isFurther = meaning.kind() == Meaning.Kind.QUANTITY && meaning.unit() == null;
         Field number = isFurther ? WrittenUnit.moved(field, other == null) : field;
         if (other == null && number != field) { // the unit has moved into the name, and map= may use that name too
-            meaning = meaning(number.path(), number.name());
+            meaning = meanings.of(sensor, number);
             other = wanted.names().get(meaning.name());
-            meaning = other == null ? meaning : meaning(other, other);
+            meaning = other == null ? meaning : meanings.of(other, other);
         }
         return new NamedField(number, meaning);
-    }
-
-    private Meaning meaning(String path, String name) {
-        Meaning known = meanings.get(path);
-        if (known == null) {
-            known = Meaning.of(path, name);
-            if (meanings.size() < MOST_NAMES && path.length() <= LONG_NAME) {
-                meanings.put(path, known);
-            }
-        }
-        return known;
     }
 
     private FieldRules rules(String sensor) {
