@@ -271,10 +271,13 @@ public final class AlarmWatcher {
         }
     }
 
-    /** A rule that only a later release can read is not a removed one. */
+    /**
+     * A rule that only a later release can read is not a removed one. A rule that went during this step counts as removed only in the next
+     * step, which also knows its successor.
+     */
     private void endIfUnwatched(LogbookEntry<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
-        if (source.kind().hasRule() && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
+        if (source.kind().hasRule() && !book.rules.has(source.rule()) && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
             result.unwatched(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");
         } else if (result.hasLeftItsRule(source)) {
             result.unselected(open, "its rule does not name it any more");

@@ -32,8 +32,11 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         if (own.means(pattern.forSensor(name))) {
             return new Accepted(List.of(), name + " has this limit already.");
         }
-        Accepted added = changes.put(null, own.text(), seen);
-        return isStricter(own, pattern) ? added : split(pattern, others, added);
+        if (isStricter(own, pattern)) {
+            return changes.put(null, own.text(), seen);
+        }
+        requireNoOtherAlarm(pattern, name);
+        return split(pattern, others, replace(pattern, own, seen));
     }
 
     /** Returns an id of each sensor that the rule monitors, by the sensor's name. */
@@ -54,27 +57,46 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         return hasSameScope && own.forMs() <= pattern.forMs() && inner.liesWithin(outer);
     }
 
-    /** The pattern is removed last, so that a crash in between leaves no sensor unmonitored. */
-    private Accepted split(Rule pattern, Map<String, String> others, Accepted added) throws RuleException {
-        if (watcher.board(changes.now()).alarms().stream().anyMatch(open -> open.alarm().source().rule().equals(pattern.text()))) {
-            throw new RuleException("the rule for " + pattern.subject() + " has an open alarm, which would end if the rule were split:"
-                    + " wait for the all-clear, or change the limit for all of them");
+    /** A rule has only one successor, so only the alarm of the changed sensor can outlast the split. */
+    private void requireNoOtherAlarm(Rule pattern, String name) throws RuleException {
+        List<String> others = watcher.board(changes.now()).alarms().stream()
+                .filter(open -> open.alarm().source().rule().equals(pattern.text()))
+                .map(AlarmBoard.Open::name).filter(other -> !other.equals(name)).distinct().toList();
+        if (!others.isEmpty()) {
+            throw new RuleException("the rule for " + pattern.subject() + " has an open alarm for " + Sentences.many(others)
+                    + ", which would end if the rule were split: wait for the all-clear, or change the limit for all of them");
         }
+    }
+
+    /** The sensor's rule succeeds the pattern and inherits its open alarm. If the rule exists already, it has its own alarms. */
+    private Accepted replace(Rule pattern, Rule own, TemperatureScale seen) throws RuleException {
+        if (changes.sameAs(own) == null) {
+            return changes.put(pattern.text(), own.text(), seen);
+        }
+        Accepted kept = changes.put(null, own.text(), seen);
+        List<Edit> edits = new ArrayList<>(kept.edits());
+        edits.add(watcher.book.rules.remove(pattern.text(), "Removed the rule " + changes.quoted(pattern)));
+        return new Accepted(edits, kept.text());
+    }
+
+    /** The other sensors get their rules before the pattern is replaced, so that a crash in between leaves no sensor unmonitored. */
+    private Accepted split(Rule pattern, Map<String, String> others, Accepted replacement) throws RuleException {
         List<Rule> existing = watcher.book.ruleList();
-        List<Edit> edits = new ArrayList<>(added.edits());
+        List<Edit> edits = new ArrayList<>();
         for (Map.Entry<String, String> other : others.entrySet()) {
             Rule copy = pattern.forSensor(other.getKey());
             if (existing.stream().noneMatch(copy::means)) {
                 edits.addAll(changes.edits(null, copy, other.getValue()));
             }
         }
-        if (existing.size() - 1 + edits.size() > AlarmDesk.MAX_RULES) {
+        edits.addAll(replacement.edits());
+        int added = edits.stream().mapToInt(edit -> edit.action() == Edit.Action.PUT ? 1 : -1).sum();
+        if (existing.size() + added > AlarmDesk.MAX_RULES) {
             throw new RuleException("one rule for each sensor would exceed the limit of " + AlarmDesk.MAX_RULES
                     + " rules: rename this sensor so that " + pattern.subject() + " does not match it, and add a rule for it");
         }
-        edits.add(watcher.book.rules.remove(pattern.text(), "Removed the rule " + changes.quoted(pattern)));
         String kept = others.isEmpty() ? "" : "\nThe previous limit still applies to " + Sentences.many(others.keySet()) + ".";
-        return new Accepted(edits, added.text() + kept + "\nWarning: the rule for " + pattern.subject()
+        return new Accepted(edits, replacement.text() + kept + "\nWarning: the rule for " + pattern.subject()
                 + " is now one rule for each sensor. Sensors that you add or bring back later get no limit from it.");
     }
 }

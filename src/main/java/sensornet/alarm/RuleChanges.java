@@ -56,7 +56,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     }
 
     /** Returns the group's rule that means the same, as it was written or as the list shows it; null if there is none. */
-    private Rule sameAs(Rule rule) {
+    Rule sameAs(Rule rule) {
         return book.ruleList().stream().filter(each -> rule.means(each) || rule.means(shown(each))).findFirst().orElse(null);
     }
 

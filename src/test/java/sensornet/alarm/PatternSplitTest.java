@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -55,12 +56,119 @@ class PatternSplitTest {
     }
 
     @Test
-    void anOpenAlarmPreventsOnlyTheSplit() {
+    void anOpenAlarmOfAnotherSensorPreventsOnlyTheSplit() {
+        lab.reads("lab1", 0);
         lab.reads("lab2", 0);
         lab.raised();
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> change("outside -30..-10")).getMessage().contains("open alarm"));
+        String refusal = assertThrows(IllegalArgumentException.class, () -> change("outside -30..-10")).getMessage();
+        assertTrue(refusal.contains("open alarm for Freezer 2, which"), refusal);
         change("outside -30..-18");
         assertEquals(3, lab.rules().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outside -30..-10", "outside -30..-15 for 1h", "temperature_c above -10"})
+    void anOwnAlarmThatStillHoldsKeepsItsIdAndAcknowledgement(String condition) {
+        String id = raiseAndAcknowledge();
+        change(condition);
+        lab.group.kill("lab1");
+        lab.group.start("lab1");
+        assertEquals(List.of("lab1"), lab.raised());
+        assertEquals(id, onlyAlarm().alarm().id());
+        assertEquals("\"Freezer 1\" " + condition, onlyAlarm().alarm().source().rule());
+        assertEquals("anna", onlyAlarm().acknowledgement().author());
+        assertEquals(List.of(), lab.group.news());
+    }
+
+    @Test
+    void theAlarmOfAPairSurvivesAChangeThroughItsOtherProbe() {
+        lab.name("lab1-3", "Freezer 1");
+        lab.raised();
+        String id = raiseAndAcknowledge();
+        lab.editForOne(PATTERN, "Freezer* above -10", "lab1-3");
+        assertEquals(List.of("lab1"), lab.raised());
+        assertEquals(id, onlyAlarm().alarm().id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outside -30..5", "probe_c outside -30..-15"})
+    void anOwnFalseAlarmEndsAndTheOtherSensorsStayMonitored(String condition) {
+        raiseAndAcknowledge();
+        lab.group.record("lab1", "lab1", lab.group.wall("lab1"), "probe_c", CommandLab.COLD);
+        change(condition);
+        List<String> news = lab.group.news();
+        assertTrue(news.size() == 1 && news.get(0).contains("without an all-clear: its rule was changed"), news::toString);
+        lab.reads("lab2", 0);
+        assertTrue(lab.raised().contains("lab2"));
+    }
+
+    @Test
+    void aCrashAfterAnyEditLeavesTheOtherSensorsMonitored() {
+        for (int written = 1; written <= 3; written++) {
+            CommandLab crashed = new CommandLab();
+            int count = written;
+            crashed.alarm((desk, now) -> new AlarmDesk.Accepted(
+                    desk.putForOne(PATTERN, "Freezer* above -10", "lab1", null, now).edits().subList(0, count), ""));
+            List.of("lab2", "lab2-2").forEach(probe -> crashed.reads(probe, -12));
+            assertEquals(List.of("lab2", "lab2-2"), crashed.raised().stream().distinct().toList());
+        }
+    }
+
+    @Test
+    void aChangeThatArrivesInTheMiddleOfAStepKeepsTheAlarm() throws RuleException {
+        AlarmGroup group = new AlarmGroup();
+        List<Edit> arriving = new ArrayList<>();
+        group.names = new SensorNames() {
+            /** A step asks for this right after it has read the rules. */
+            @Override
+            public long version() {
+                if (!arriving.isEmpty()) {
+                    group.member("lab1").logbook.append("anna", List.copyOf(arriving), outcome -> { });
+                    arriving.clear();
+                }
+                return 0;
+            }
+        };
+        group.start("lab1").reports("lab1", "lab1", Rule.TEMPERATURE, 0);
+        group.add("lab* above -15");
+        group.run(3 * AlarmGroup.MINUTE);
+        assertEquals(1, group.news().size());
+        AlarmMember host = group.member("lab1");
+        arriving.addAll(new AlarmDesk(host.watcher).putForOne("1", "lab* above -10", "lab1", null, host.now()).edits());
+        host.wake();
+        group.run(AlarmGroup.MINUTE);
+        assertEquals(List.of(), group.news());
+        assertEquals("lab1 above -10", group.board("lab1").alarms().get(0).alarm().source().rule());
+    }
+
+    @Test
+    void aRuleThatTheSensorHasAlreadyIsKept() {
+        lab.add("Freezer 1 outside -30..-10");
+        assertTrue(change("outside -30..-10").contains("later get no limit"));
+        assertEquals(List.of("Vaccines outside -30..-15", "Freezer 1 outside -30..-10", "\"Freezer 2\" outside -30..-15",
+                "\"Freezer 3\" outside -30..-15"), lab.rules());
+    }
+
+    @Test
+    void thePatternCanBeAddedAgain() {
+        change("outside -30..-10");
+        lab.add(PATTERN);
+        lab.raised();
+        assertTrue(lab.rules().contains(PATTERN));
+    }
+
+    private String raiseAndAcknowledge() {
+        lab.reads("lab1", 0);
+        lab.raised();
+        lab.alarm((desk, now) -> desk.acknowledge("Freezer 1", "", now));
+        lab.group.news();
+        return onlyAlarm().alarm().id();
+    }
+
+    private AlarmBoard.Open onlyAlarm() {
+        List<AlarmBoard.Open> alarms = lab.group.board(lab.terminal).alarms();
+        assertEquals(1, alarms.size(), alarms::toString);
+        return alarms.get(0);
     }
 
     @Test
