@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sensornet.base.Internal;
+import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.LogbookEvent;
 
 /** A snapshot of which sensors and hosts are monitored, and for what. Two snapshots show what a change has turned off (guarantee A10). */
@@ -32,6 +33,11 @@ public final class Coverage {
                 return column.equals(other.column) || other.column.equals(Rule.ANY);
             }
             return column.equals(other.column) && aspect == other.aspect;
+        }
+
+        boolean isTemperatureLimit() {
+            ColumnMeaning meaning = ColumnMeaning.of(column);
+            return rule.kind() == Alarm.Kind.LIMIT && (meaning.isTemperature() || meaning.isCelsius());
         }
     }
 

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +25,7 @@ final class CoverageWarnings {
     private enum Effect {
         UNMONITORED("Warning: no longer monitored: %s."),
         SNOOZED("Warning: snoozed, and so not monitored %2$s: %1$s."),
+        LIMIT_MOVED("Warning: the limit of %s moved to %s."),
         CHECK_LOST("Warning: now without %2$s: %1$s."),
         RULE_LOST("Warning: the rule '%2$s' no longer watches %1$s."),
         STILL_SNOOZED("Warning: another snooze (%2$s) still applies to %1$s."),
@@ -84,6 +86,9 @@ final class CoverageWarnings {
     }
 
     private void compare(Sensor was, Sensor is) {
+        List<String> newlyLimited = is.checks().stream().filter(Check::isTemperatureLimit)
+                .filter(check -> !before.rules.contains(check.rule().text())).map(Check::column).toList();
+        List<String> abandoned = new ArrayList<>();
         for (Check check : was.checks()) {
             String rule = check.rule().text();
             if (after.rules.contains(rule) && !is.rules().contains(rule)) {
@@ -94,10 +99,27 @@ final class CoverageWarnings {
                 add(Effect.STOPPED, rule, is);
             } else if (is.isHidden() && !was.isHidden()) {
                 add(Effect.HIDDEN, rule, is);
+            } else if (hasMoved(check, is, newlyLimited)) {
+                abandoned.add(check.column());
+                // The limit may have lost a direction or some hours on its way.
+                warnUnlessCovered(new Check(check.rule(), newlyLimited.get(0), check.aspect()), is);
             } else {
                 warnUnlessCovered(check, is);
             }
         }
+        if (!abandoned.isEmpty()) {
+            add(Effect.LIMIT_MOVED, labels(newlyLimited) + ", and no longer monitors " + labels(abandoned), is);
+        }
+    }
+
+    /** Returns whether a temperature has lost this limit, while a new rule limits other temperatures of the sensor. */
+    private static boolean hasMoved(Check check, Sensor is, List<String> newlyLimited) {
+        boolean isLost = check.isTemperatureLimit() && is.checks().stream().noneMatch(other -> other.covers(check));
+        return isLost && !newlyLimited.isEmpty() && !newlyLimited.contains(check.column());
+    }
+
+    private static String labels(List<String> columns) {
+        return listed(columns.stream().map(column -> "'" + ColumnMeaning.of(column).label() + "'").toList());
     }
 
     private void warnUnlessCovered(Check check, Sensor is) {

@@ -52,6 +52,47 @@ class CoverageTest {
     }
 
     @Test
+    void aLimitThatMovesToAnotherTemperatureGetsOneLine() {
+        sendProbe("lab1-2");
+        assertWarns(lab.edit("2", "Vaccines probe_c outside -30..-15"),
+                "the limit of Vaccines moved to 'probe', and no longer monitors 'temperature'.");
+        assertWarns(lab.edit("2", "Vaccines outside -30..-15"),
+                "the limit of Vaccines moved to 'temperature', and no longer monitors 'probe'.");
+    }
+
+    @Test
+    void aLimitThatMovesForOneSensorOfAPatternGetsTheSameLine() {
+        sendProbe("lab1");
+        String response = lab.editForOne("1", "Freezer* probe_c outside -30..-15", "lab1");
+        assertTrue(response.endsWith("from it.\nWarning: the limit of Freezer 1 moved to 'probe', and no longer monitors 'temperature'."),
+                response);
+    }
+
+    @Test
+    void aMovedLimitStillNamesALostDirectionAndLostHours() {
+        sendProbe("lab1-2");
+        String response = lab.edit("2", "Vaccines probe_c above -15 during 08:00-09:00 UTC");
+        assertWarns(response.substring(response.indexOf("Warning: the limit")),
+                "the limit of Vaccines moved to 'probe', and no longer monitors 'temperature'.",
+                "now without a lower limit (probe): Vaccines.",
+                "now without an upper limit (probe) except during 08:00-09:00 UTC: Vaccines.");
+    }
+
+    @Test
+    void neitherARemovalNorALimitOnTheHumidityIsAMove() {
+        sendProbe("lab1-3");
+        lab.group.record("lab1", "lab1-3", lab.group.wall("lab1"), "humidity_pct", 40);
+        lab.add("lab1-3 above -15");
+        lab.add("lab1-3 probe_c above -15");
+        assertWarns(lab.remove("3"), "now without an upper limit (temperature): lab1-3.");
+        assertWarns(lab.edit("3", "lab1-3 humidity above 80"), "now without an upper limit (probe): lab1-3.");
+    }
+
+    private void sendProbe(String id) {
+        lab.group.record("lab1", id, lab.group.wall("lab1"), "probe_c", CommandLab.COLD);
+    }
+
+    @Test
     void widerHoursAndALongerSnoozeLoseNothing() {
         lab.add("lab1-3 above -15 during 08:00-09:00 UTC");
         assertFalse(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC").contains("now without"));
