@@ -6,18 +6,22 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.PresentState;
 import sensornet.alarm.ProbeRole;
+import sensornet.alarm.Rule;
 import sensornet.alarm.Sentences;
 import sensornet.base.Counters;
 import sensornet.base.text.DurationText;
 import sensornet.catalog.Catalog;
+import sensornet.catalog.LiveCatalog;
 import sensornet.catalog.SensorProbes;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.health.Finding;
@@ -38,11 +42,11 @@ final class PeerSite implements WatchedSite {
     private final Logbook logbook;
     private final Supplier<PeerAlarms> alarms;
     private final Supplier<FindingList> findings;
-    private final Supplier<Catalog> catalog;
+    private final LiveCatalog catalog;
     private final SensorTable values;
     private volatile Counters counters = new Counters();
 
-    PeerSite(String group, Logbook logbook, Supplier<PeerAlarms> alarms, Supplier<FindingList> findings, Supplier<Catalog> catalog,
+    PeerSite(String group, Logbook logbook, Supplier<PeerAlarms> alarms, Supplier<FindingList> findings, LiveCatalog catalog,
             SensorTable values) {
         this.group = group;
         this.logbook = logbook;
@@ -114,6 +118,7 @@ final class PeerSite implements WatchedSite {
         Map<String, PresentState> states = alarms.get().states();
         List<SensorTable.Last> all = values.sensors();
         SensorProbes probes = new SensorProbes(names, all, alarms.get().roles());
+        List<Rule> rules = AlarmRecords.rules(logbook);
         Instant now = Instant.now();
         List<String> lines = new ArrayList<>();
         for (SensorTable.Last sensor : names.listed(all, false).stream()
@@ -126,21 +131,28 @@ final class PeerSite implements WatchedSite {
                 String age = DurationText.words(now.toEpochMilli() - probe.pace().heard()) + " " + ago;
                 PresentState ofProbe = hasStopped ? PresentState.SILENT : state;
                 String remark = inMaintenance.contains(name) ? "in maintenance" : remark(ofProbe, own.size());
-                lines.add(SensorProbes.label(name, probe.id(), own.size()) + ": " + present(probe, scale)
+                lines.add(SensorProbes.label(name, probe.id(), own.size()) + ": " + present(probe, rules, scale)
                         + (remark.isEmpty() ? "" : " (" + remark + ", " + age + ")"));
             }
         }
         return lines;
     }
 
-    private static String present(SensorTable.Last sensor, TemperatureScale scale) {
+    /** Monitored values come first. As on a tile, the state of the device is shown only if nothing is measured. */
+    private String present(SensorTable.Last sensor, List<Rule> rules, TemperatureScale scale) {
+        Map<String, String> given = new LinkedHashMap<>();
+        sensor.forEach(given::put);
+        given.values().removeIf(String::isEmpty);
+        List<String> monitored = AlarmRecords.limitedColumns(rules, sensor.id(), given.keySet(), catalog);
+        List<ColumnMeaning> ordered = given.keySet().stream().map(ColumnMeaning::of)
+                .sorted(Comparator.comparing(ColumnMeaning::isHousekeeping).thenComparing(each -> !monitored.contains(each.column())))
+                .toList();
         List<String> amounts = new ArrayList<>();
-        sensor.forEach((column, value) -> {
-            ColumnMeaning meaning = ColumnMeaning.of(column);
-            if (!value.isEmpty() && amounts.size() < MOST_QUANTITIES && (amounts.isEmpty() || !meaning.isHousekeeping())) {
-                amounts.add(amount(meaning, Double.parseDouble(value), scale));
+        for (ColumnMeaning meaning : ordered) {
+            if (amounts.size() < MOST_QUANTITIES && (amounts.isEmpty() || !meaning.isHousekeeping())) {
+                amounts.add(amount(meaning, Double.parseDouble(given.get(meaning.column())), scale));
             }
-        });
+        }
         return amounts.isEmpty() ? "no value" : String.join(", ", amounts);
     }
 

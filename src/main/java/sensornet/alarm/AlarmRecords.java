@@ -55,6 +55,14 @@ public final class AlarmRecords {
                 && names.selects(rule.subject(), sensor)).toList();
     }
 
+    /** Returns those of a probe's columns on which one of the rules sets a limit. */
+    @Internal
+    public static List<String> limitedColumns(List<Rule> rules, String id, Collection<String> columns, SensorNames names) {
+        return rules.stream().filter(rule -> rule.kind() == Alarm.Kind.LIMIT && names.selects(rule.subject(), id))
+                .flatMap(rule -> Lookback.watched(names, id, names.column(id, rule.quantity()), columns).stream())
+                .filter(columns::contains).distinct().toList();
+    }
+
     /** The rule that an event puts or removes; empty if this release cannot read it. */
     public static Optional<Rule> rule(LogbookEvent event) {
         return AlarmBook.rule(event);

@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,10 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
 
     /** Which of an id's columns a rule about that quantity watches. */
     List<String> watched(String id, String quantity, Set<String> columns) {
+        return watched(names, id, quantity, columns);
+    }
+
+    static List<String> watched(SensorNames names, String id, String quantity, Collection<String> columns) {
         return Stream.concat(WatchedColumns.of(quantity, columns).stream(), names.rivals(id, quantity).stream()).distinct().toList();
     }
 

@@ -88,6 +88,25 @@ class ButtonsIT {
     }
 
     @Test
+    void theStatusReplyPutsMonitoredValuesFirst() throws IOException {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
+            List<PeerProcess> all = start(ntfy, "reply=yes");
+            String values = "\"room_temp\":22.4,\"humidity\":40,\"pressure\":990,\"co2_ppm\":500,\"temperature_2_c\":-19.2,\"battery\":90}";
+            all.get(0).feed(List.of("{\"sensor\":\"lab1\"," + values, "{\"sensor\":\"lab1-2\"," + values));
+            Peers.awaitSameRows(2, all);
+            assertEquals(0, peers.ask(all.get(0), "name", "lab1", "Freezer").code());
+            for (String rule : List.of("* battery below 10", "lab1-2 room_temp above 30", "Freezer temperature_2_c above -25")) {
+                assertEquals(0, peers.ask(all.get(0), "alarm", "add", rule).code());
+            }
+            Await.until("the alarm is sent", () -> !ntfy.titled("Alarm: Freezer").isEmpty());
+            ntfy.tap(ntfy.titled("Alarm: Freezer").get(0), "Status");
+            String status = (String) await(ntfy, "Status").get("message");
+            assertTrue(status.contains("\nFreezer: temperature 2 -19.2 °C, 22.4 °C, humidity 40 %, pressure 990 hPa ("), status);
+            assertTrue(status.contains("\nlab1-2: 22.4 °C, humidity 40 %"), status);
+        }
+    }
+
+    @Test
     void aTapCoversOnlyTheValueOfItsMessage() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             List<PeerProcess> all = start(ntfy, "reply=yes");
