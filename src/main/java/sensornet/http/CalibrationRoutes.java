@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
-import sensornet.alarm.Condition;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
 import sensornet.catalog.Derived;
@@ -25,12 +24,15 @@ import sensornet.internal.quantity.WatchedColumns;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.Roster;
+import sensornet.payload.Ids;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
 /** {@code GET /calibrations} and {@code POST /calibrate}. */
 final class CalibrationRoutes {
     private static final int LONGEST_NAME = 100;
+    /** A larger offset, in °C, is probably the reading of the reference thermometer. */
+    private static final int LARGEST_USUAL_OFFSET = 5;
 
     private final LiveCatalog catalog;
     private final Logbook logbook;
@@ -63,7 +65,7 @@ final class CalibrationRoutes {
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
         if (change.isEmpty() || (before.isRemoved() && after.isRemoved())) {
-            return sensor + ": " + before.text(scale()) + warning(before);
+            return sensor + ": " + before.text(scale()) + warnings(before);
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;
         after = hasNewOffset ? after.on(column(before, sensor)) : after;
@@ -77,11 +79,11 @@ final class CalibrationRoutes {
         String summary = sensor + (after.isRemoved() ? " is no longer calibrated" : " is calibrated: " + after.text(scale()));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), List.of(after.edit(summary))));
         if (!hasNewOffset) {
-            return summary + warning(after);
+            return summary + warnings(after);
         }
         return summary + ". New temperatures get this offset, in place of any earlier one"
                 + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are"
-                + "\nThe offset corrects " + corrected(after) + "." + warning(after);
+                + "\nThe offset corrects " + corrected(after) + "." + warnings(after);
     }
 
     private String corrected(Calibration calibration) {
@@ -90,17 +92,32 @@ final class CalibrationRoutes {
                 .map(field -> " (device field " + field + ")").orElse("");
     }
 
-    /** Returns a line if the sensor's limits are all on other temperatures than the one that the offset corrects. */
-    private String warning(Calibration calibration) {
-        List<String> monitored = AlarmRecords.rules(logbook).stream()
-                .filter(rule -> rule.condition() instanceof Condition.Limits && catalog.selects(rule.subject(), calibration.id()))
-                .map(rule -> catalog.column(calibration.id(), rule.quantity())).filter(CalibrationRoutes::mayBeProbe).distinct().toList();
-        boolean isMonitored = monitored.contains(Derived.TEMPERATURE) || monitored.contains(calibration.column());
-        if (calibration.offset().isEmpty() || monitored.isEmpty() || isMonitored) {
+    private String warnings(Calibration calibration) throws IOException {
+        if (calibration.offset().isEmpty()) {
             return "";
         }
-        return "\nWarning: the offset does not correct the monitored value, " + String.join(" and ", monitored)
-                + ". To calibrate that, give its source the option map=FIELD:temperature_c, and set the limit on temperature_c.";
+        String lines = "";
+        if (Math.abs(calibration.offset().get().doubleValue()) > LARGEST_USUAL_OFFSET) {
+            lines += "\nWarning: an offset of more than 5 °C (9 °F) is unusual, and a wrong one can hide every alarm."
+                    + " The offset is the reference thermometer's reading minus the probe's, not the reading itself.";
+        }
+        List<String> monitored = monitoredInstead(calibration.id(), calibration.column(), recordedColumns(calibration.id()));
+        if (!monitored.isEmpty()) {
+            lines += "\nWarning: the offset does not correct the monitored value, " + String.join(" and ", monitored)
+                    + ". To calibrate that, give its source the option map=FIELD:temperature_c, and set the limit on temperature_c.";
+        }
+        return lines;
+    }
+
+    /** Returns the probe's temperatures that have a limit, or none if the corrected column is among them. */
+    private List<String> monitoredInstead(String id, String corrected, List<String> recorded) {
+        List<String> monitored = AlarmRecords.limitedColumns(AlarmRecords.rules(logbook), id, recorded, catalog);
+        return monitored.contains(corrected) ? List.of() : monitored.stream().filter(CalibrationRoutes::mayBeProbe).toList();
+    }
+
+    private List<String> recordedColumns(String id) throws IOException {
+        return history.extent(id, Long.MIN_VALUE, Long.MAX_VALUE, () -> { }).stream()
+                .flatMap(rows -> rows.began().keySet().stream()).sorted().toList();
     }
 
     private static boolean mayBeProbe(String column) {
@@ -111,8 +128,7 @@ final class CalibrationRoutes {
 
     /** The one that a rule on its temperature watches. An offset that corrects nothing must not stand beside a certificate. */
     private String column(Calibration before, String sensor) throws ChangeRefused, IOException {
-        List<String> given = history.extent(before.id(), Long.MIN_VALUE, Long.MAX_VALUE, () -> { }).stream()
-                .flatMap(rows -> rows.began().keySet().stream()).sorted().toList();
+        List<String> given = recordedColumns(before.id());
         List<String> meant = given.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, given);
         if (meant.size() != 1) {
             throw new ChangeRefused(400, "an offset corrects one temperature, and " + sensor + " gives " + (meant.isEmpty()
@@ -151,9 +167,13 @@ final class CalibrationRoutes {
     }
 
     private void list(HttpExchange exchange) throws IOException {
-        boolean withHistory = new Query(exchange, "history").flag("history");
-        JsonWriter json = new JsonWriter().beginObject().name("calibrations").beginArray();
-        for (Calibration each : withHistory ? Calibration.history(logbook) : Calibration.all(logbook)) {
+        Query query = new Query(exchange, "history", "sensor");
+        JsonWriter json = new JsonWriter().beginObject();
+        if (query.has("sensor")) {
+            describeEffect(query, json);
+        }
+        json.name("calibrations").beginArray();
+        for (Calibration each : query.flag("history") ? Calibration.history(logbook) : Calibration.all(logbook)) {
             double offset = each.offset().map(BigDecimal::doubleValue).orElse(Double.NaN);
             String due = each.due().map(LocalDate::toString).orElse(null);
             json.beginObject().member("id", each.id()).member("offset", offset).member("due", due).member("certificate", each.certificate())
@@ -161,5 +181,19 @@ final class CalibrationRoutes {
                     .member("removed", each.isRemoved()).member("text", each.text(scale())).endObject();
         }
         Answers.json(exchange, json.endArray().endObject().toString());
+    }
+
+    /** Writes what a new offset for one probe would correct, so that the dashboard can warn before it is saved. */
+    private void describeEffect(Query query, JsonWriter json) throws IOException {
+        String id = query.text("sensor", "");
+        if (!Ids.isId(id)) {
+            throw query.refuse("sensor", "the id of a probe");
+        }
+        List<String> recorded = recordedColumns(id);
+        List<String> meant = WatchedColumns.of(Derived.TEMPERATURE, recorded);
+        String corrected = meant.size() == 1 ? meant.get(0) : Derived.TEMPERATURE;
+        json.member("corrects", corrected).name("monitored_instead").beginArray();
+        monitoredInstead(id, corrected, recorded).forEach(json::value);
+        json.endArray();
     }
 }

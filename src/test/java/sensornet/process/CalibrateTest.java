@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -82,6 +83,42 @@ class CalibrateTest {
         assertEquals(List.of("5.0", "3.6", "5.0"), temperatures("old"));
         assertEquals("200 {\"calibrations\":[]}", peer.get("/calibrations").strip());
         assertTrue(peer.get("/calibrations?history").contains("\"removed\":true"));
+    }
+
+    @Test
+    @Tag("long")
+    void onlyAMonitoredColumnThatTheProbeHasCausesAWarning() throws IOException {
+        peer.record(List.of("{\"sensor_id\":\"box\",\"room_temp\":21.5,\"temperature_2_c\":4.5,\"humidity\":40}"));
+        List.of("* temperature_2_c above 80", "box dew_point_c above 30", "box humidity above 90").forEach(this::addRule);
+        assertFalse(run("calibrate", "old", "--offset", "1").contains("Warning"));
+        assertTrue(peer.get("/calibrations?sensor=old").contains("\"corrects\":\"temperature_c\",\"monitored_instead\":[]"));
+        assertTrue(run("calibrate", "box", "--offset", "1").contains("does not correct the monitored value, temperature_2_c."));
+        assertTrue(peer.get("/calibrations?sensor=box").contains("\"monitored_instead\":[\"temperature_2_c\"]"));
+        addRule("box room_temp above 30");
+        assertFalse(run("calibrate", "box").contains("Warning"));
+        assertTrue(peer.get("/calibrations?sensor=box").contains("\"monitored_instead\":[]"));
+        assertTrue(peer.get("/calibrations?sensor=../a/box").startsWith("400 sensor must be"));
+    }
+
+    private void addRule(String rule) {
+        String response = run("alarm", "add", rule);
+        assertTrue(response.startsWith("0 "), response);
+    }
+
+    @Test
+    @Tag("long")
+    void aLargeOffsetIsAppliedWithAWarning() throws IOException {
+        for (String offset : List.of("5", "-5", "9F")) {
+            assertFalse(run("calibrate", "old", "--offset", offset).contains("Warning"), offset);
+        }
+        for (String offset : List.of("5.1", "-9.1F", "-20.3")) {
+            String response = run("calibrate", "old", "--offset", offset);
+            assertTrue(response.startsWith("0 ") && response.contains("\nWarning: an offset of more than 5 °C"), response);
+        }
+        assertTrue(run("calibrate", "old").contains("more than 5 °C"));
+        peer.record(List.of("old,,4.0,,"));
+        assertEquals(List.of("5.0", "-16.3"), temperatures("old"));
+        assertFalse(run("calibrate", "old", "--undo").contains("Warning"));
     }
 
     @Test
