@@ -5,7 +5,8 @@ import {choicesOf, conditionsFor, textOf} from '../../main/resources/page/rulefo
 import {settle} from '../../main/resources/page/state.js';
 import {learnQuantities} from '../../main/resources/page/units.js';
 
-learnQuantities({temperature_c: {label: 'Temperature', unit: '°C', fahrenheit_offset: 32}, delta_c: {unit: '°C', fahrenheit_offset: 0}});
+learnQuantities({temperature_c: {label: 'Temperature', unit: '°C', fahrenheit_offset: 32}, delta_c: {unit: '°C', fahrenheit_offset: 0},
+  current_temperature: {unit: '', temperature: true}, probe_f: {unit: '°F', temperature: true}});
 const rule = more => ({kind: 'limit', name: 'Freezer*', quantity: 'temperature_c', low: null, high: -15, for_seconds: 1200,
   limit_text: 'above 5 °F', ...more});
 const again = more => textOf(choicesOf(rule(more)));
@@ -33,6 +34,13 @@ test('a rule about a state opens with that state, and one with other limits keep
 test('in Fahrenheit the limits keep their meaning', () => {
   settle({fahrenheit: true});
   assert.equal(again({low: 2, high: (46 - 32) / 1.8}), 'Freezer* outside 35.6F..46F for 20m');
+});
+
+test('in Fahrenheit a temperature without a unit is converted, and one that is recorded in °F is not', () => {
+  settle({fahrenheit: true});
+  assert.equal(again({quantity: 'current_temperature', high: 8, limit_text: 'above 8'}),
+    'Freezer* current_temperature above 46.4F for 20m');
+  assert.equal(again({quantity: 'probe_f', high: 46, limit_text: 'above 46'}), 'Freezer* probe_f above 46 for 20m');
 });
 
 test('in Fahrenheit a difference stays text, and so does a temperature that no visible sensor has', () => {

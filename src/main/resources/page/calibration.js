@@ -1,12 +1,12 @@
 // The calibration of a probe: its dialog, and its marks in the charts.
 
-import {act, commit, entry, field, form} from './dialog.js';
+import {act, commit, done, entry, field, form} from './dialog.js';
 import {$, button, make, refill} from './dom.js';
-import {calibrationTarget} from './fields.js';
+import {withValues} from './fields.js';
 import {polled} from './poll.js';
 import {probeOf} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
-import {now} from './server.js';
+import {ask, now} from './server.js';
 import {state} from './state.js';
 import {degrees, moment} from './units.js';
 
@@ -23,7 +23,7 @@ import {degrees, moment} from './units.js';
 /** @typedef {{sensor: string, at: number, text: string, by: string}} Mark */
 
 const NONE = {calibrations: /** @type {Calibration[]} */ ([])};
-const askPresent = polled('calibrations', 0, NONE), askHistory = polled('calibrations?history', 60_000, NONE);
+const askHistory = polled('calibrations?history', 60_000, NONE);
 
 /** @param {number} offset in °C */
 const shown = offset => Number((state.fahrenheit ? offset * 1.8 : offset).toFixed(3));
@@ -69,13 +69,18 @@ export function showCalibrations(marks) {
 
 /** @param {string} sensor the id of one probe: a new probe under the same name does not inherit its offset */
 export async function calibrate(sensor) {
-  const old = (await askPresent()).calibrations.find(one => one.id === sensor), unit = degrees();
+  /** @type {{calibrations: Calibration[], corrects: string, monitored_instead: string[]} | undefined} */
+  const answer = await ask('calibrations', {sensor}).catch(error => done('The calibration could not be loaded: ' + error.message));
+  if (!answer) return;
+  const old = answer.calibrations.find(one => one.id === sensor), unit = degrees();
   const offset = make('input', {name: 'offset', type: 'number', step: 'any', value: old?.offset ? shown(old.offset) : ''});
   const due = make('input', {name: 'due', type: 'date', value: old?.due ?? ''});
   const certificate = make('input', {name: 'certificate', autocomplete: 'off', value: old?.certificate ?? ''});
   const remove = button('Remove the calibration', () => act('Remove the calibration', 'calibrate', {sensor, undo: true}), {class: 'link'});
   const whole = sensorOf(sensor), probe = whole.newestId === sensor ? {...whole, ...probeOf(whole, sensor)} : probeOf(whole, sensor);
-  const {effect, warning} = calibrationTarget(whole, probe ?? whole);
+  const effect = `The offset corrects ${withValues(probe ?? whole, [answer.corrects])}.`;
+  const monitored = withValues(probe ?? whole, answer.monitored_instead);
+  const warning = monitored && `The offset does not correct the monitored value (${monitored}).`;
   form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
     about: `${effect} It applies from now on, in place of an earlier offset. Past readings stay. The probe is ${sensor}.`,
     fields: [make('p', {class: 'caution'}, warning),

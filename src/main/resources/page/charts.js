@@ -4,6 +4,7 @@ import {board} from './alarms.js';
 import {calibrationMarks, showCalibrations} from './calibration.js';
 import {field, form, select} from './dialog.js';
 import {$, button, isPhone, make, names, refill, say} from './dom.js';
+import {monitoredColumns} from './fields.js';
 import {amounts, lines, shownTimes} from './history.js';
 import {isCounter, isHousekeeping, wordsOf} from './kinds.js';
 import {allNotes, showNotes} from './notes.js';
@@ -36,11 +37,14 @@ function colored(ids) {
   return ids.map(id => ({id, color: colors.get(id)}));
 }
 
+/** Returns whether a quantity leads the charts of the open sensor. As on its tile, a monitored battery does not. */
+const isLeading = name => Boolean(sensorOf(state.sensor)) && monitoredColumns(sensorOf(state.sensor)).includes(name) && !isHousekeeping(name);
+
 /** The quantities of the charted sensors. One that a sensor has stopped sending keeps its chart. */
 function describe(sensors) {
   has = Object.fromEntries(sensors.map(id => [id, [...new Set([...has[id] ?? [], ...sensorOf(id) ? rawValuesOf(sensorOf(id)).map(([name]) => name) : []])]]));
   const all = [...new Set([...Object.values(has).flat(), ...state.quantities ?? []])], derived = name => sensors.some(id => isDerived(sensorOf(id), name));
-  offered = all.sort((a, b) => derived(a) - derived(b));
+  offered = all.sort((a, b) => isLeading(b) - isLeading(a) || derived(a) - derived(b));
 }
 
 function showChoice(chosen) {
@@ -106,7 +110,7 @@ async function update() {
   describe(sensors);
   const inAlarm = board.alarms.filter(alarm => sensors.includes(canonical(alarm.sensor)) && offered.includes(alarm.quantity)).map(alarm => alarm.quantity);
   const isUsual = name => !isHousekeeping(name) && sensors.some(id => has[id].includes(name) && !isDerived(sensorOf(id), name));
-  const wanted = state.quantities ?? [...new Set([...inAlarm, ...offered.filter(isUsual)])].slice(0, USUAL_PANELS);
+  const wanted = state.quantities ?? [...new Set([...inAlarm, ...offered.filter(name => isLeading(name) || isUsual(name))])].slice(0, USUAL_PANELS);
   const mains = Object.values(has).filter(own => own.length && !own.some(name => wanted.includes(name))).map(own => own[0]);
   const chosen = [...new Set([...wanted, ...mains])].slice(0, MOST_PANELS); // each sensor has a line somewhere
   showChoice(chosen);

@@ -2,7 +2,7 @@
 
 import {make, names} from './dom.js';
 import {limitsOf} from './probes.js';
-import {amount, converted, described, isDerived, rawValuesOf} from './units.js';
+import {amount, converted, described, rawValuesOf} from './units.js';
 
 export const TEMPERATURE = 'temperature_c';
 /** In a rule these words mean the main columns, so no rule can name an extra field that is called so. */
@@ -20,9 +20,15 @@ const columnsOf = probe => rawValuesOf(probe).map(([name]) => name);
 /** @type {(probe: Probe) => string[]} */
 const temperaturesOf = probe => columnsOf(probe).filter(name => described(name).temperature);
 
-/** @type {(ids: string[]) => string[]} a field that was converted to °C is stored with the suffix _c */
-const candidatesOf = ids => doubts.filter(doubt => ids.includes(doubt.subject)).flatMap(doubt => doubt.candidates)
-  .flatMap(name => [name, name + '_c']);
+/** @type {(ids: string[]) => string[][]} the candidates of each doubt. A field that was converted to °C is stored with the suffix _c */
+const doubtsOf = ids => doubts.filter(doubt => ids.includes(doubt.subject))
+  .map(doubt => doubt.candidates.flatMap(name => [name, name + '_c']));
+
+/** @type {(ids: string[]) => string[]} */
+const candidatesOf = ids => doubtsOf(ids).flat();
+
+/** @type {(column: string) => string} the column whose unit applies. Rules take a temperature without a unit for °C */
+export const scaleOf = column => described(column).temperature && !described(column).unit ? TEMPERATURE : column;
 
 /** @type {(ids: string[]) => boolean} */
 export const isTemperatureInDoubt = ids => candidatesOf(ids).some(name => described(name).temperature);
@@ -30,9 +36,17 @@ export const isTemperatureInDoubt = ids => candidatesOf(ids).some(name => descri
 /** @type {(sensor: Sensor | undefined) => string[]} the columns among which the owner has to choose; empty if there is no choice */
 export function alternativesOf(sensor) {
   if (!sensor) return [];
-  const temperatures = temperaturesOf(sensor), several = temperatures.length > 1 ? temperatures : [];
-  const inDoubt = candidatesOf(sensor.ids);
-  return columnsOf(sensor).filter(name => several.includes(name) || inDoubt.includes(name));
+  const columns = columnsOf(sensor);
+  const inDoubt = doubtsOf(sensor.ids).map(candidates => columns.filter(name => candidates.includes(name)));
+  const several = [temperaturesOf(sensor), ...inDoubt].filter(group => group.length > 1).flat();
+  return columns.filter(name => several.includes(name));
+}
+
+/** @type {(sensor: Sensor) => string} the column that settles a doubt without a choice, as a second humidity does; or else empty */
+export function onlyCandidateOf(sensor) {
+  const alternatives = alternativesOf(sensor), candidates = candidatesOf(sensor.ids);
+  if (alternatives.some(name => candidates.includes(name))) return '';
+  return columnsOf(sensor).find(name => candidates.includes(name)) ?? '';
 }
 
 /** @type {(probe: Probe, column: string) => string} its label, with the device's field if the group knows that */
@@ -48,37 +62,28 @@ function currentValue(probe, column) {
   // The main column keeps its last value when the device stops sending that field. It is then no candidate of the doubt.
   const hasStopped = column === TEMPERATURE && isTemperatureInDoubt([probe.id]) && !candidatesOf([probe.id]).includes(column);
   if (value === undefined || hasStopped) return 'no current value';
-  const isBare = described(column).temperature && !described(column).unit; // Rules take such a temperature for °C.
-  return amount(converted(column, value), column) + (isBare ? '\u00a0°C' : '');
+  return amount(converted(scaleOf(column), value), scaleOf(column));
 }
 
 /** @type {(probe: Probe, quantity: string) => string} a rule may name a main column by the device's field */
 const columnOf = ({sources = {}}, quantity) => Object.keys(sources).find(column => sources[column].alias === quantity) ?? quantity;
 
 /** @type {(sensor: Sensor) => string[]} */
-const monitoredColumns = sensor => [...new Set(limitsOf(sensor).map(limit => columnOf(sensor, limit.quantity)))];
+export const monitoredColumns = sensor => [...new Set(limitsOf(sensor).map(limit => columnOf(sensor, limit.quantity)))];
 
 /** @type {(probe: Probe, columns: string[]) => string} */
-const withValues = (probe, columns) => columns.map(column => `${fieldLabel(probe, column)}: ${currentValue(probe, column)}`).join('; ');
+export const withValues = (probe, columns) =>
+  columns.map(column => `${fieldLabel(probe, column)}: ${currentValue(probe, column)}`).join('; ');
 
 /** @type {(sensor: Sensor) => [string, string][]} the lines for the sensor's view. A plain thermometer needs none beside its limits */
 export function monitoringFacts(sensor) {
-  const notable = new Set([...alternativesOf(sensor), ...Object.keys(sensor.sources ?? {})]);
+  const inQuestion = [...alternativesOf(sensor), onlyCandidateOf(sensor)].filter(name => name);
+  const notable = new Set([...inQuestion, ...Object.keys(sensor.sources ?? {})]);
   const monitored = monitoredColumns(sensor);
   /** @type {[string, string][]} */
   const facts = [['Monitored', withValues(sensor, monitored)],
     ['Not monitored', withValues(sensor, [...notable].filter(column => !monitored.includes(column)))]];
   return facts.filter(([, text]) => notable.size && text);
-}
-
-/** @type {(sensor: Sensor, probe: Probe) => {effect: string, warning: string}} what an offset for that probe corrects */
-export function calibrationTarget(sensor, probe) {
-  const all = temperaturesOf(probe), column = all.length === 1 ? all[0] : TEMPERATURE;
-  const monitored = monitoredColumns(sensor).filter(name => columnsOf(probe).includes(name) && !isDerived(probe, name))
-    .filter(name => described(name).temperature || described(name).fahrenheit_offset);
-  const isElsewhere = monitored.length > 0 && !monitored.includes(column);
-  return {effect: `The offset corrects ${withValues(probe, [column])}.`,
-    warning: isElsewhere ? `The offset does not correct the monitored value (${withValues(probe, monitored)}).` : ''};
 }
 
 /** @type {(sensor: Sensor, column: string, isChosen: boolean) => HTMLElement} one answer to the question which value to monitor */

@@ -107,7 +107,8 @@ export function stateText(quantity, words, value) {
 function limitsText(limits, words) {
   const always = limits.filter(limit => !limit.during), some = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
   const low = Math.max(...some.map(limit => limit.low ?? -Infinity)), high = Math.min(...some.map(limit => limit.high ?? Infinity));
-  const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(isTemperature(quantity) ? 2 : 6)));
+  const decimals = isTemperature(quantity) || described(quantity).temperature ? 2 : 6;
+  const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(decimals)));
   let range = `${from} to ${to}`;
   if (low === -Infinity) range = `≤ ${to}`;
   else if (high === Infinity) range = `≥ ${from}`;

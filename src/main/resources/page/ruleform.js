@@ -3,7 +3,7 @@
 import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
-import {alternativesOf, fieldOption, isTemperatureInDoubt, TEMPERATURE} from './fields.js';
+import {alternativesOf, fieldOption, isTemperatureInDoubt, onlyCandidateOf, scaleOf, TEMPERATURE, withValues} from './fields.js';
 import {wordsOf} from './kinds.js';
 import {cautionFor, cautionForOne, rulesBehind} from './limits.js';
 import {knownLimits, limitsOf} from './probes.js';
@@ -47,10 +47,13 @@ export function limitText(low, high) {
   return low ? 'below ' + low : high && 'above ' + high;
 }
 
+/** @type {(quantity: string) => string} */
+const unitOf = quantity => described(scaleOf(quantity)).unit;
+
 /** @type {(choices: Choices) => string} empty until a limit is given */
 export function textOf({sensor, quantity, isNamed, condition, low, high, delay}) {
   if (!quantity && condition !== 'silent') return '';
-  const mark = described(quantity).unit === '°F' && isTemperature(quantity) ? 'F' : '';
+  const mark = unitOf(quantity) === '°F' && isTemperature(scaleOf(quantity)) ? 'F' : '';
   const test = condition === 'limits' ? limitText(low && low + mark, high && high + mark) : condition;
   const named = condition === 'silent' || quantity === TEMPERATURE && !isNamed ? '' : quantity;
   return test && [quoted(sensor), named, test, Number(delay) && 'for ' + durationOf(Number(delay))].filter(word => word).join(' ');
@@ -59,7 +62,8 @@ export function textOf({sensor, quantity, isNamed, condition, low, high, delay})
 /** @type {(quantity: string, limit: number | null) => string} only a temperature is rounded: the limit of a vacuum may be 2.5e-7 */
 function fieldOf(quantity, limit) {
   if (!Number.isFinite(limit)) return '';
-  return String(isTemperature(quantity) ? Number(converted(quantity, limit).toFixed(6)) : limit);
+  const scale = scaleOf(quantity);
+  return String(isTemperature(scale) ? Number(converted(scale, limit).toFixed(6)) : limit);
 }
 
 /**
@@ -82,9 +86,6 @@ export function choicesOf(rule) {
 /** @type {(rule: Rule, quantity: string) => {low: string, high: string, delay: string}} */
 const limitChoices = (rule, quantity) =>
   ({low: fieldOf(quantity, rule.low), high: fieldOf(quantity, rule.high), delay: String(rule.for_seconds)});
-
-/** @type {(quantity: string) => string} the peer takes a temperature without a unit for °C */
-const unitOf = quantity => described(quantity).unit || (described(quantity).temperature ? '°C' : '');
 
 /** @type {(columns: string[], several: string[]) => string[][]} */
 function quantityOptions(columns, several) {
@@ -123,13 +124,17 @@ function choiceFields(all, first, sensor, onChoice) {
   const values = () => new Map(chosen() ? rawValuesOf(chosen()).map(([name, value]) => [name, value]) : []);
   const question = make('fieldset', {class: 'fields'});
   const column = () => quantity.value === SEVERAL ? question.querySelector(':checked')?.value ?? '' : quantity.value;
+  const cleared = make('p', {class: 'caution', role: 'status'}), conversion = make('p', {class: 'about'});
   let unit = '', isAnswered = false;
 
   function write() {
-    unit = unitOf(column() || TEMPERATURE);
+    unit = unitOf(column() || (alternativesOf(chosen())[0] ?? TEMPERATURE));
+    if (low.value || high.value) say(cleared, '');
     say(low.previousSibling, 'Below' + (unit && ', ' + unit));
     say(high.previousSibling, 'Above' + (unit && ', ' + unit));
     limits.hidden = condition.value !== 'limits';
+    const isConvertedOnlyHere = !limits.hidden && degrees() === 'F' && scaleOf(column()) !== column();
+    say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. Its tile and alarms show it in °C.' : '');
     question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
     onChoice({sensor: sensor.value, quantity: column(), isNamed: first.isNamed || isAnswered, condition: condition.value,
       low: low.value, high: high.value, delay: delay.value});
@@ -150,7 +155,10 @@ function choiceFields(all, first, sensor, onChoice) {
   }
   question.addEventListener('click', (/** @type {Event} */ {target}) => {
     if (!(target instanceof HTMLInputElement)) return;
-    if (unitOf(column()) !== unit) low.value = high.value = ''; // The same numbers would be another limit in this field's unit.
+    if (unitOf(column()) !== unit && (low.value || high.value)) {
+      low.value = high.value = ''; // The same numbers would be another limit in this field's unit.
+      say(cleared, 'This value has another unit, so type its limits again.');
+    }
     isAnswered = true;
     write();
   });
@@ -161,7 +169,7 @@ function choiceFields(all, first, sensor, onChoice) {
   [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
   fillQuantities();
   return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
-    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), limits];
+    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), cleared, limits, conversion];
 }
 
 /** @type {(seconds: number) => string} exact, unlike `length` */
@@ -246,11 +254,12 @@ async function sensorsWith(id) {
 /**
  * @param {string} id the sensor that is chosen at first
  * @param {Rule} [template] gives the limits of the main temperature, and the delay
+ * @param {string} [quantity] the column that is chosen at first
  */
-export async function addRule(id = charted()[0], template, about = '') {
+export async function addRule(id = charted()[0], template, about = '', quantity = '') {
   const all = await sensorsWith(id), sensor = (all.find(one => one.ids.includes(id)) ?? all[0])?.name ?? '', unit = degrees();
   const limits = template ? limitChoices(template, TEMPERATURE) : {low: '', high: '', delay: '600'};
-  form({title: 'Add a rule', about, action: 'Add', fields: ruleFields(all, {sensor, quantity: '', condition: 'limits', ...limits}),
+  form({title: 'Add a rule', about, action: 'Add', fields: ruleFields(all, {sensor, quantity, condition: 'limits', ...limits}),
     send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: given(values), unit})});
 }
 
@@ -258,15 +267,20 @@ export async function addRule(id = charted()[0], template, about = '') {
 export async function chooseField(id) {
   const all = await sensorsWith(id), sensor = all.find(one => one.ids.includes(id)), unit = degrees();
   if (!sensor) return;
-  const limits = isTemperatureInDoubt(sensor.ids) ? limitsOf(sensor) : []; // A temperature limit must not move to a humidity.
-  const rules = rulesBehind(board.rules, limits).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
-  if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !alternativesOf(sensor).length) {
+  const quantity = onlyCandidateOf(sensor);
+  const advice = quantity && `${withValues(sensor, [quantity])}. If the device’s display shows this value, set a limit on it. `;
+  // A temperature limit must not move to a humidity.
+  const canMove = quantity ? unitOf(quantity) === unitOf(TEMPERATURE) : isTemperatureInDoubt(sensor.ids);
+  const rules = rulesBehind(board.rules, canMove ? limitsOf(sensor) : []).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
+  const hasCandidate = quantity || alternativesOf(sensor).length;
+  if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !hasCandidate) {
     const kept = `These limits stay on the main temperature until you edit them under Alarms: ${names(rules.map(one => one.editable))}.`;
-    await addRule(id, rule, rule ? kept : '');
+    await addRule(id, rule, advice + (rule ? kept : ''), quantity);
     return;
   }
-  form({title: 'Choose the value of ' + sensor.name, about: 'Its limit will apply to the value that you choose.', action: 'Save',
-    fields: ruleFields(all, {...choicesOf(rule), quantity: ''}, rule, scopeList(rule, sensor)),
+  const first = {...choicesOf(rule), quantity};
+  form({title: 'Choose the value of ' + sensor.name, about: advice + 'Its limit will apply to the value that you choose.', action: 'Save',
+    fields: ruleFields(all, first, {...rule, editable: textOf(first) || rule.editable}, scopeList(rule, sensor)),
     send: (/** @type {{rule: string}} */ values) => commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
 }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -63,6 +64,11 @@ class FieldChoiceIT {
         browser.tap("#sensor-menu");
         browser.press("dialog", "Calibrate");
         browser.awaitText("dialog", "corrects Temperature .device field room_temp.*not correct the monitored value .Temperature 2: 4.5");
+        pictures("calibrate-c");
+        browser.fill("offset", "-20.3");
+        browser.press("dialog", "Save");
+        browser.awaitText("#done", "Warning: an offset of more than 5 °C");
+        pictures("large-offset");
         assertEquals(List.of(), browser.errors());
 
         String response = run("calibrate", "box", "--offset", "1");
@@ -90,7 +96,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void aLimitInFahrenheitIsNotCarriedOverToAFieldInCelsius() throws IOException {
+    void inFahrenheitAllTemperaturesAreConvertedAndTheLimitMovesWithTheChoice() throws IOException {
         sendThermostat("hall");
         run("alarm", "add", "hall above 30");
         openDashboard();
@@ -98,10 +104,62 @@ class FieldChoiceIT {
         browser.evaluate("document.querySelector('[data-degrees=f]').click()");
         browser.awaitText("[data-sensor=hall] .limits", "86 °F");
         browser.press("#settle", "Choose");
-        browser.awaitText("dialog", "Above, °F");
+        browser.awaitText("dialog", "Temperature48.2 °FCurrent temperature36.5 °F.*Above, °F");
         choose("current_temperature");
+        assertEquals("86", browser.evaluate("document.querySelector('dialog [name=high]').value"));
+        browser.awaitText("dialog", "has no unit, so it counts as °C");
+        pictures("choose-f");
         browser.press("dialog", "Save");
-        browser.awaitText("dialog", "Above, °C.*Type a limit");
+        browser.awaitText("#done", "limit of hall moved to 'current temperature', and no longer monitors 'temperature'.×$");
+        pictures("moved-f");
+        browser.awaitText("[data-sensor=hall] .limits", "≤ 30$");
+    }
+
+    @Test
+    void theDialogSaysWhyItEmptiesTheLimitsForAColumnInAnotherUnit() throws IOException {
+        host.feed(List.of("DATA|box|" + Instant.now() + "|9|||probe_f=40"));
+        Peers.awaitSameRows(1, List.of(host));
+        run("alarm", "add", "box above 30");
+        openDashboard();
+        browser.awaitText("[data-sensor=box] .limits", "30 °C");
+        browser.evaluate("document.querySelector('[data-sensor=box] .name').click()");
+        browser.press("#sensor-facts", "Change the limit");
+        browser.awaitText("dialog[open] .fields", "Probe40.0 °F");
+        browser.tap("dialog .fields [value=probe_f]");
+        browser.awaitText("dialog", "another unit, so type its limits again.Below, °F");
+        assertEquals("", browser.evaluate("document.querySelector('dialog [name=high]').value"));
+        pictures("other-unit");
+    }
+
+    @Test
+    void oneFridgeOfAPatternGetsItsProbeDuringItsFalseAlarm() throws IOException {
+        String values = "{\"room_temp\":22.4,\"humidity\":40,\"pressure\":990,\"co2_ppm\":500,\"temperature_2_c\":4.5}";
+        reader.post("/in/lab1", values);
+        reader.post("/in/lab1-2", "{\"temperature\":5}");
+        Peers.awaitSameRows(2, List.of(host));
+        run("name", "lab1", "Fridge 1");
+        run("name", "lab1-2", "Fridge 2");
+        run("alarm", "add", "Fridge* outside 2..8");
+        openDashboard();
+        browser.awaitText("#head", "^Alarm: Fridge 1");
+        browser.evaluate("document.querySelector('[data-sensor=lab1] .name').click()");
+        browser.awaitText("#quantities", "^TemperatureHumidity");
+        browser.press("#sensor-facts", "Change the limit");
+        browser.awaitText("dialog[open]", "only this one");
+        browser.fill("scope", "Fridge 1");
+        browser.tap("dialog .fields [value=temperature_2_c]");
+        pictures("only-this-one-c");
+        browser.press("dialog", "Save");
+        browser.awaitText("#done", "applies to Fridge 2[^]*limit of Fridge 1 moved to 'temperature 2'");
+        browser.awaitText("#quantities", "^Temperature 2TemperatureHumidity");
+        browser.awaitText("#panels", "^Temperature 2");
+        browser.press("#done", "×");
+        pictures("charts-c");
+        browser.evaluate("document.querySelector('[data-degrees=f]').click()");
+        browser.awaitText("#panels", "^Temperature 2.*°F");
+        pictures("charts-f");
+        assertTrue(run("alarm", "list").contains("No alarm is open"));
+        assertEquals(List.of(), browser.errors());
     }
 
     @Test
@@ -148,8 +206,10 @@ class FieldChoiceIT {
         openDashboard();
         browser.awaitText("[data-sensor=hall] .limits", "30 °C");
         browser.press("#settle", "Choose");
-        browser.awaitText("dialog[open]", "^Add a rule.*Current humidity70");
-        choose("current_humidity");
+        browser.awaitText("dialog[open]", "^Add a ruleCurrent humidity: 70.*BelowAbove");
+        assertEquals("current_humidity", browser.evaluate("document.querySelector('dialog [name=quantity]').value"));
+        assertEquals(false, browser.evaluate("Boolean(document.querySelector('dialog [type=radio]'))"));
+        pictures("humidity-doubt");
         browser.fill("high", "80");
         browser.press("dialog", "Add");
         Await.until("the doubt is settled", () -> !isInDoubt("hall"));
@@ -197,6 +257,13 @@ class FieldChoiceIT {
     private void choose(String column) {
         assertEquals(false, browser.evaluate("document.querySelector('dialog form').checkValidity()"), "no field is preselected");
         browser.tap("dialog .fields [value=" + column + "]");
+    }
+
+    private void pictures(String name) throws IOException {
+        browser.size(1180, 900, false);
+        browser.screenshot(Path.of("target", "screenshots", name + "-wide.png"));
+        browser.size(390, 844, true);
+        browser.screenshot(Path.of("target", "screenshots", name + "-phone.png"));
     }
 
     private void openDashboard() throws IOException {
