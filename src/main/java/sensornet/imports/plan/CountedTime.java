@@ -35,7 +35,7 @@ final class CountedTime implements RowTime {
     private long count;
     private long previous = -1;
 
-    CountedTime(ColumnRoles roles, ImportOptions options, Findings findings) {
+    CountedTime(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
         every = options.every();
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
         List<ColumnSurvey> candidates = mapped.isEmpty() ? roles.free() : mapped;
@@ -44,7 +44,7 @@ final class CountedTime implements RowTime {
             roles.give(column, every.isPresent() ? "another time, not used" : "time");
         }
         if (options.start().isEmpty() || (column == null && every.isEmpty())) {
-            findings.ask(questionAboutStart());
+            findings.ask(withCause(questionAboutStart(), table));
         }
         start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));
     }
@@ -61,6 +61,14 @@ final class CountedTime implements RowTime {
         }
         return new OpenQuestion("column " + column.shown() + " has no date", "give the start with --start TIME", List.of(),
                 ImportOptions.START);
+    }
+
+    /** If the rows have dates without a year, the question says so, and keeps its answers. */
+    private static OpenQuestion withCause(OpenQuestion question, TableSurvey table) {
+        Optional<String> cause = TimeParts.lacksYear(table.columns()) ? Optional.of("the dates have no year")
+                : MissingYear.in(List.of(table.firstRow()));
+        return cause.map(text -> new OpenQuestion(text, MissingYear.ADVICE + ", or " + question.advice(), List.of(), question.option()))
+                .orElse(question);
     }
 
     private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {

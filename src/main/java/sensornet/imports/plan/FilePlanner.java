@@ -90,6 +90,11 @@ public final class FilePlanner {
             throw new OpenQuestions(List.of(OpenQuestion.choice("there is no sheet " + Texts.shown(options.sheet().get()),
                     "give --sheet with one of " + sheets.stream().map(sheet -> Texts.shown(sheet.name())).toList(), List.of())));
         }
+        if (all.stream().allMatch(survey -> survey.rows() == 0)) {
+            for (SheetSurvey survey : all) {
+                MissingYear.refuseIfFound(survey.sheet());
+            }
+        }
         // A sheet of details may have a line with a time and a number. Beside a sheet of readings it does not count.
         List<SheetSurvey> sure = all.stream().filter(survey -> survey.hasReadings() && survey.tables().get(0).timeTitle().namesTime())
                 .toList();
@@ -99,7 +104,17 @@ public final class FilePlanner {
                         + ImportOptions.SEPARATOR + " or " + ImportOptions.HEADER)));
     }
 
+    /** Dates without a year mislead the search for the separator and the table, so the first symptom is seldom the cause. */
     private List<TablePlan> convert(SheetSurvey survey, String sensor) throws IOException, OpenQuestions {
+        try {
+            return convertTables(survey, sensor);
+        } catch (UnreadableFile e) {
+            MissingYear.refuseIfFound(List.of(survey.tables().get(0).firstRow()));
+            throw e;
+        }
+    }
+
+    private List<TablePlan> convertTables(SheetSurvey survey, String sensor) throws IOException, OpenQuestions {
         Map<TableHead, TableConverter> converters = new LinkedHashMap<>();
         for (TableSurvey table : survey.tables()) {
             String source = source(survey.sheet(), table.head());

@@ -65,6 +65,8 @@ final class SensorNaming {
     private final RowTime time;
     private final String fallback;
     private final List<ColumnSurvey> columns;
+    /** For each column that writes a name only above its rows, the last name so far. */
+    private final Map<ColumnSurvey, String> headings = new HashMap<>();
     private final Map<String, String> ids = new HashMap<>();
     private final Map<String, String> channelIds = new HashMap<>();
 
@@ -82,6 +84,7 @@ final class SensorNaming {
         }
         columns = chosen.stream().sorted(Comparator.comparingInt(ColumnSurvey::index)).toList();
         columns.forEach(column -> roles.give(column, "names the sensor"));
+        columns.stream().filter(this::hasHeadings).forEach(column -> headings.put(column, ""));
         free.stream().filter(column -> IdTitle.of(column).isAtLeastLikely() && !isMeasured(column))
                 .forEach(column -> roles.give(column, "an id, not recorded"));
         if (!columns.isEmpty() && options.sensor().isPresent() && columns.get(0).filled() == table.rows()) {
@@ -125,11 +128,22 @@ final class SensorNaming {
         boolean isOverruled = hasOption && !varies;
         boolean repeats = repeats(column, ColumnSurvey.MOST_IDS);
         return switch (IdTitle.of(column)) {
-            case OWN, SURE -> true;
+            case OWN, SURE -> varies || !hasHeadings(column); // A single heading is a remark, like a name above the table.
             case LIKELY -> hasNamesInMostRows(column) && (repeats || standsStill(column)) && !isOverruled;
             case PARTIAL -> hasNamesInMostRows(column) && repeats && varies;
             case NONE -> false;
         };
+    }
+
+    /** Returns whether a name stands only in the first row of each logger or export, and holds for the empty cells below it. */
+    private boolean hasHeadings(ColumnSurvey column) {
+        List<TextRecord> rows = table.sample();
+        if (rows.size() < 2 || rows.get(0).cell(column.index()).isEmpty() || !rows.get(1).cell(column.index()).isEmpty()) {
+            return false;
+        }
+        // A name that comes back often, or beside an unnamed row of the same time, takes turns with another sensor.
+        boolean isRare = 3 * column.filled() <= table.rows() && !standsStill(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
+        return column.filled() == column.distinct() || isRare;
     }
 
     private boolean hasNamesInMostRows(ColumnSurvey column) {
@@ -285,12 +299,19 @@ final class SensorNaming {
         return isNumberedId && table.columns().stream().anyMatch(other -> other != column && Measure.isKnown(other.title().text()));
     }
 
-    private static String name(List<ColumnSurvey> columns, TextRecord row) {
-        return columns.size() == 1 ? row.cell(columns.get(0).index()) : columns.stream().map(column -> row.cell(column.index()))
+    private String name(List<ColumnSurvey> naming, TextRecord row) {
+        return naming.size() == 1 ? cell(naming.get(0), row) : naming.stream().map(column -> cell(column, row))
                 .filter(cell -> !cell.isEmpty()).collect(Collectors.joining("-"));
     }
 
+    private String cell(ColumnSurvey column, TextRecord row) {
+        String cell = row.cell(column.index());
+        return cell.isEmpty() ? headings.getOrDefault(column, "") : cell;
+    }
+
+    /** The rows must come in the order of the file. */
     String of(TextRecord row) throws UnreadableFile {
+        headings.replaceAll((column, above) -> cell(column, row));
         String name = columns.isEmpty() ? "" : name(columns, row);
         if (name.isEmpty()) {
             return fallback;

@@ -70,7 +70,7 @@ final class TableConverter {
         table.requireRightWidth(options, findings);
         roles = new ColumnRoles(table, options.rules());
         time = TimeColumns.choose(table, roles, now).<RowTime>map(found -> new StampedTime(found, table, options, now, findings))
-                .orElseGet(() -> new CountedTime(roles, options, findings));
+                .orElseGet(() -> new CountedTime(table, roles, options, findings));
         isUnsetIn2000 = leapsFrom2000();
         sensors = new SensorNaming(table, roles, time, sensor, options, findings);
         columns = ValueColumns.plan(table, roles, options, findings);

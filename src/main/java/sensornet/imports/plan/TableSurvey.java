@@ -97,9 +97,13 @@ final class TableSurvey {
         }
     }
 
+    TextRecord firstRow() {
+        return sample.isEmpty() ? firstTooWide : sample.get(0);
+    }
+
     /** The plan before any column has a role, with what the user needs to mend it. */
     TablePlan outline(String source) {
-        TextRecord first = sample.isEmpty() ? firstTooWide : sample.get(0);
+        TextRecord first = firstRow();
         String cells = IntStream.range(0, Math.min(first.width(), MOST_SHOWN)).mapToObj(i -> (i + 1) + " " + Texts.shown(first.cell(i)))
                 .collect(Collectors.joining(", "));
         return new TablePlan(source, allRows(), "not read yet",

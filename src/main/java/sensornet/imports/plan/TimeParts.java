@@ -69,6 +69,10 @@ final class TimeParts {
         return Optional.of(new TimeColumns(List.of(year, day), row -> readDayOfYear(row, year, day)));
     }
 
+    static boolean lacksYear(List<ColumnSurvey> columns) {
+        return find(columns, MONTH, -1) != null && find(columns, DAY, -1) != null && find(columns, YEAR, -1) == null;
+    }
+
     private static Stamp readDate(TextRecord row, ColumnSurvey year, ColumnSurvey month, ColumnSurvey day) {
         int years = whole(row, year);
         if (years < 0) {

@@ -1,0 +1,80 @@
+package sensornet.imports.plan;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.Stamp;
+import sensornet.imports.cell.TimeText;
+import sensornet.imports.file.Sheet;
+import sensornet.imports.file.TableHead;
+import sensornet.imports.file.TextRecord;
+import sensornet.sensor.source.Texts;
+
+/** Explains why rows have no usable time if their dates lack the year. The year is never guessed, because a file may be of any age. */
+final class MissingYear {
+    static final String ADVICE = "add the year to each date";
+    private static final int MAX_LINES = 1_000;
+    private static final List<String> DATE_MARKS = List.of("-", "/", ".", "\u5e74");
+
+    private MissingYear() {
+    }
+
+    /** Throws if a sheet in which no table was found has a line with such a date. */
+    static void refuseIfFound(Sheet sheet) throws IOException, OpenQuestions {
+        List<TextRecord> lines = new ArrayList<>();
+        sheet.walk(true, new Sheet.Visitor() {
+            @Override
+            public void row(TableHead table, TextRecord row) {
+                other(row);
+            }
+
+            @Override
+            public void other(TextRecord line) {
+                if (line.line() <= MAX_LINES) {
+                    lines.add(line);
+                }
+            }
+        });
+        refuseIfFound(lines);
+    }
+
+    static void refuseIfFound(List<TextRecord> lines) throws OpenQuestions {
+        Optional<String> problem = in(lines);
+        if (problem.isPresent()) {
+            throw new OpenQuestions(List.of(OpenQuestion.choice(problem.get(), ADVICE, List.of())));
+        }
+    }
+
+    /** Describes the problem, if one of the lines has a number and a date without a year. */
+    static Optional<String> in(List<TextRecord> lines) {
+        return lines.stream().map(MissingYear::possibleCells).filter(cells -> cells.stream().anyMatch(MissingYear::isNumber))
+                .flatMap(List::stream).filter(MissingYear::lacksYear).findFirst()
+                .map(cell -> "the date " + Texts.shown(cell) + " has no year");
+    }
+
+    /** The separator is detected by the dates that it yields, so here it may be the wrong one. */
+    private static List<String> possibleCells(TextRecord line) {
+        String text = String.join(line.isSplitAtBlanks() ? " " : "|", line.cells());
+        List<String> cells = new ArrayList<>(List.of(text.split(" *[,;|\"] *")));
+        cells.addAll(line.cells());
+        return cells;
+    }
+
+    /** A cell lacks the year if it is no value, but becomes a date with a year before or after it. */
+    private static boolean lacksYear(String cell) {
+        if (isNumber(cell) || TimeText.parse(cell) != null) {
+            return false;
+        }
+        return DATE_MARKS.stream().anyMatch(mark -> isDate("2000" + mark + cell) || isDate(cell + mark + "2000"));
+    }
+
+    private static boolean isNumber(String cell) {
+        return NumberText.parse(cell) != null;
+    }
+
+    private static boolean isDate(String text) {
+        return Optional.ofNullable(TimeText.parse(text)).filter(Stamp::hasDate).isPresent();
+    }
+}
