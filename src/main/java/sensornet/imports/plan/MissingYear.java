@@ -64,7 +64,8 @@ final class MissingYear {
 
     /** A cell lacks the year if it is no value, but becomes a date with a year before or after it. */
     private static boolean lacksYear(String cell) {
-        if (isNumber(cell) || TimeText.parse(cell) != null) {
+        boolean hasStrayMark = !cell.matches("(?U)\\w.*[\\w.]"); // A date's parser would skip the marks in ":2.5" and "2.5-".
+        if (hasStrayMark || isNumber(cell) || TimeText.parse(cell) != null) {
             return false;
         }
         return DATE_MARKS.stream().anyMatch(mark -> isDate("2000" + mark + cell) || isDate(cell + mark + "2000"));
