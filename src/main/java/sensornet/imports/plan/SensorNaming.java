@@ -141,9 +141,13 @@ final class SensorNaming {
         if (rows.size() < 2 || rows.get(0).cell(column.index()).isEmpty() || !rows.get(1).cell(column.index()).isEmpty()) {
             return false;
         }
-        // A name that comes back often, or beside an unnamed row of the same time, takes turns with another sensor.
-        boolean isRare = 3 * column.filled() <= table.rows() && !standsStill(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
-        return column.filled() == column.distinct() || isRare;
+        if (column.filled() == column.distinct()) {
+            return true;
+        }
+        // A name that comes back may begin another export of the logger, or it may take turns with an unnamed sensor.
+        boolean isFrequent = 3 * column.filled() > table.rows();
+        boolean sharesItsTime = standsStill(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
+        return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
     }
 
     private boolean hasNamesInMostRows(ColumnSurvey column) {
