@@ -65,10 +65,8 @@ final class CountedTime implements RowTime {
 
     /** If the rows have dates without a year, the question says so, and keeps its answers. */
     private static OpenQuestion withCause(OpenQuestion question, TableSurvey table) {
-        Optional<String> cause = TimeParts.lacksYear(table.columns()) ? Optional.of("the dates have no year")
-                : MissingYear.in(List.of(table.firstRow()));
-        return cause.map(text -> new OpenQuestion(text, MissingYear.ADVICE + ", or " + question.advice(), List.of(), question.option()))
-                .orElse(question);
+        String advice = MissingYear.ADVICE + ", or " + question.advice();
+        return MissingYear.in(table).map(cause -> new OpenQuestion(cause, advice, List.of(), question.option())).orElse(question);
     }
 
     private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {

@@ -47,11 +47,35 @@ final class MissingYear {
         }
     }
 
+    /** Describes the problem, if the table has dates without a year. Under a title such as "Date", even 31.12 is one. */
+    static Optional<String> in(TableSurvey table) {
+        if (TimeParts.lacksYear(table.columns())) {
+            return Optional.of("the dates have no year");
+        }
+        return table.columns().stream().filter(MissingYear::isTitledAsDates).map(ColumnSurvey::first).filter(MissingYear::lacksYear)
+                .findFirst().map(MissingYear::describe).or(() -> in(List.of(table.firstRow())));
+    }
+
+    /** Numbers under "Time" may be hours. "Datum" is German for a date, although numbers under it usually count as values. */
+    private static boolean isTitledAsDates(ColumnSurvey column) {
+        boolean mayBeHours = column.isNumbers() && column.title().namesClock();
+        return (column.namesTime() && !mayBeHours) || column.title().text().equalsIgnoreCase("Datum");
+    }
+
     /** Describes the problem, if one of the lines has a number and a date without a year. */
-    static Optional<String> in(List<TextRecord> lines) {
+    private static Optional<String> in(List<TextRecord> lines) {
         return lines.stream().map(MissingYear::possibleCells).filter(cells -> cells.stream().anyMatch(MissingYear::isNumber))
-                .flatMap(List::stream).filter(MissingYear::lacksYear).findFirst()
-                .map(cell -> "the date " + Texts.shown(cell) + " has no year");
+                .flatMap(cells -> cells.stream().filter(cell -> !mayBeValue(cell, cells)))
+                .filter(MissingYear::lacksYear).findFirst().map(MissingYear::describe);
+    }
+
+    private static String describe(String date) {
+        return "the date " + Texts.shown(date) + " has no year";
+    }
+
+    /** A range such as 2-8 or a shelf such as 1/2 looks like a date, so that form counts only at the beginning of a line. */
+    private static boolean mayBeValue(String cell, List<String> line) {
+        return isNumber(cell) || (cell.matches("\\d+[-/]\\d+") && !cell.equals(line.get(0)));
     }
 
     /** The separator is detected by the dates that it yields, so here it may be the wrong one. */
@@ -62,10 +86,10 @@ final class MissingYear {
         return cells;
     }
 
-    /** A cell lacks the year if it is no value, but becomes a date with a year before or after it. */
+    /** A cell lacks the year if it is no time, but becomes a date with a year before or after it. */
     private static boolean lacksYear(String cell) {
         boolean hasStrayMark = !cell.matches("(?U)\\w.*[\\w.]"); // A date's parser would skip the marks in ":2.5" and "2.5-".
-        if (hasStrayMark || isNumber(cell) || TimeText.parse(cell) != null) {
+        if (hasStrayMark || TimeText.parse(cell) != null) {
             return false;
         }
         return DATE_MARKS.stream().anyMatch(mark -> isDate("2000" + mark + cell) || isDate(cell + mark + "2000"));
