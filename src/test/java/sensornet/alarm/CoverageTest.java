@@ -88,6 +88,20 @@ class CoverageTest {
         assertWarns(lab.edit("3", "lab1-3 humidity above 80"), "now without an upper limit (probe): lab1-3.");
     }
 
+    @Test
+    void aLimitThatLeavesTheHumidityForATemperatureIsNoMove() {
+        lab.group.record("lab1", "lab1-3", lab.group.wall("lab1"), "humidity_pct", 40);
+        lab.add("lab1-3 humidity above 80");
+        assertWarns(lab.edit("3", "lab1-3 above -15"), "now without an upper limit (humidity): lab1-3.");
+    }
+
+    @Test
+    void aMoveNeedsNoWarningIfAnotherRuleStillMonitorsTheOldTemperature() {
+        sendProbe("lab1-2");
+        lab.add("Vaccines outside -35..-10");
+        assertWarns(lab.edit("2", "Vaccines probe_c outside -30..-15"));
+    }
+
     private void sendProbe(String id) {
         lab.group.record("lab1", id, lab.group.wall("lab1"), "probe_c", CommandLab.COLD);
     }
