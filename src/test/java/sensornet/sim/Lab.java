@@ -52,7 +52,7 @@ final class Lab {
     /** Starts the hosts, and adds the rules once their group has formed. */
     Lab(List<String> names, boolean hasSilentRule) {
         hosts.channels.add(ChannelSpec.of(LabJudge.PHONE, ChannelSpec.Kind.NTFY, 0));
-        judge = new LabJudge(world, hosts.channels.stream().map(ChannelSpec::id).toList(), wallAtZero, this::check);
+        judge = new LabJudge(world, hosts.channels.stream().map(ChannelSpec::id).toList(), hasSilentRule, wallAtZero, this::check);
         names.forEach(this::start);
         pass(MINUTE);
         ask((desk, now) -> desk.add("freezer-* above -15 for " + LabJudge.DELAY_MS / MINUTE + "m", now));

@@ -5,6 +5,7 @@ import static sensornet.sim.Lab.SECOND;
 
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -81,6 +82,7 @@ final class LabJudge {
 
     private final LabWorld world;
     private final List<String> channels;
+    private final boolean hasSilentRule;
     private final long wallAtZero;
     private final BiConsumer<String, Boolean> check;
     private final Map<Problem, Phase> phases = new HashMap<>();
@@ -89,9 +91,10 @@ final class LabJudge {
     /** From this time on, the hosts have had time to react to the last change of their power or network. */
     private long settledAt;
 
-    LabJudge(LabWorld world, List<String> channels, long wallAtZero, BiConsumer<String, Boolean> check) {
+    LabJudge(LabWorld world, List<String> channels, boolean hasSilentRule, long wallAtZero, BiConsumer<String, Boolean> check) {
         this.world = world;
         this.channels = channels;
+        this.hasSilentRule = hasSilentRule;
         this.wallAtZero = wallAtZero;
         this.check = check;
         previous = world.now();
@@ -226,15 +229,30 @@ final class LabJudge {
         long dueAt = phase.since() + (hasDelay ? DELAY_MS : 0);
         long allowedAt = (isPresent ? inbox.lastAlarmAt : inbox.lastAllClearAt) + FLAPPING_MS;
         long deadline = LongStream.of(dueAt, allowedAt, settledAt, inbox.lastMessageAt).max().orElseThrow() + SLACK_MS;
-        if (now > deadline && (now > deadline + GATHERING_MS || !mayBeGathered(channel, problem, phase))) {
+        if (now > deadline && now > deadline + silenceAllowance(channel, problem, phase)) {
             check.accept(channel + " has got the " + (isPresent ? "alarm" : "all-clear") + " for " + problem, false);
         }
     }
 
-    private boolean mayBeGathered(String channel, Problem problem, Phase phase) {
-        return channel.equals(PHONE) && problem.topic() == Topic.SILENCE
-                && world.wasEver(phase.since() - DELAY_MS, phase.since() + DELAY_MS, moment -> moment.hostsWith(Fact.INSTALLED).stream()
-                        .anyMatch(other -> !other.equals(problem.host()) && !(measures(other, moment) && moment.isConnected(other))));
+    /** Returns the additional time that the manual allows for a message about a silence. */
+    private long silenceAllowance(String channel, Problem problem, Phase phase) {
+        if (problem.topic() != Topic.SILENCE) {
+            return 0;
+        }
+        long gathering = channel.equals(PHONE) && isAnotherSensorSilent(problem.host(), phase.since()) ? GATHERING_MS : 0;
+        boolean mayBeLearned = !hasSilentRule && phase.state() == State.PRESENT;
+        return gathering + (mayBeLearned ? learnedSilenceLimit(problem.host(), phase.since()) : 0);
+    }
+
+    private boolean isAnotherSensorSilent(String host, long around) {
+        return world.wasEver(around - DELAY_MS, around + DELAY_MS, moment -> moment.hostsWith(Fact.INSTALLED).stream()
+                .anyMatch(other -> !other.equals(host) && !(measures(other, moment) && moment.isConnected(other))));
+    }
+
+    /** After three gaps, the automatic silence limit may be twice the longest of them. */
+    private long learnedSilenceLimit(String host, long until) {
+        List<Long> gaps = world.spellsUntil(until, moment -> moment.is(host, Fact.INSTALLED) && !measures(host, moment));
+        return gaps.size() < 3 ? 0 : 2 * Collections.max(gaps);
     }
 
     private Inbox inbox(String channel, Problem problem) {

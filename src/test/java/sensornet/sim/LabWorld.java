@@ -69,6 +69,21 @@ final class LabWorld {
         return second < seconds.size() ? seconds.get(second) : current;
     }
 
+    /** Returns the length of each period in which the condition held, and which had ended by that time. */
+    List<Long> spellsUntil(long toMs, Predicate<Moment> condition) {
+        List<Long> lengths = new ArrayList<>();
+        long length = 0;
+        for (long ms = 0; ms <= toMs; ms += 1_000) {
+            if (condition.test(at(ms))) {
+                length += 1_000;
+            } else if (length > 0) {
+                lengths.add(length);
+                length = 0;
+            }
+        }
+        return lengths;
+    }
+
     boolean wasEver(long fromMs, long toMs, Predicate<Moment> condition) {
         for (long ms = fromMs; ms <= toMs; ms += 1_000) {
             if (condition.test(at(ms))) {
