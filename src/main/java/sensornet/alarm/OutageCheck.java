@@ -145,7 +145,9 @@ final class OutageCheck {
         judgedWall = result.now.toWall(started);
         Optional<Outage> found = find(result, roster.members());
         found.ifPresent(outage -> presence.hadOutage(outage.lengthMs()));
-        unreported = found.orElse(unreported);
+        // A board often gets the time and meets the other hosts at the same moment, so this check may be the one that refutes the outage.
+        boolean hasNewWitness = unreported != null && unreported.unheard().stream().anyMatch(presence::isMember);
+        unreported = found.orElse(hasNewWitness ? null : unreported);
         noteMembers(roster, result.now);
         awaitSensors(roster, result.now);
     }

@@ -66,6 +66,20 @@ class OutageHoldTest {
     }
 
     @Test
+    void aHostWhoseClockIsSetAsItReconnectsReportsNoOutage() {
+        g.kill("a");
+        g.run(HOUR);
+        g.clockErrors.put("a", -30 * MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        g.clockErrors.clear();
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
     void aRebootDuringTheHoldDoesNotTurnItIntoAnOutage() {
         g.kill("a");
         g.run(HOUR);
