@@ -38,8 +38,8 @@ final class OutageCheck {
     private long judgedWall;
     /** The members whose starts the verdict includes. */
     private List<String> judgedMembers = List.of();
-    /** The steady time at which the longest running of the other such members started. */
-    private long othersStarted;
+    /** The latest downtime of each other such member. */
+    private List<OutageHold.Downtime> otherDowntimes = List.of();
     /** The verdict of this start, or null if there is nothing to report. */
     private Outage unreported;
     private long tellBy;
@@ -101,7 +101,7 @@ final class OutageCheck {
         if (!presence.isRecording() || !judgedMembers.containsAll(roster.members())) {
             return List.of();
         }
-        OutageHold hold = new OutageHold(presence, result, roster.self(), started, othersStarted);
+        OutageHold hold = new OutageHold(presence, result, roster.self(), started, otherDowntimes);
         Outage next = hold.interrupted().orElse(unreported);
         if (next != null) {
             Assessment.Late message = next.message(result);
@@ -165,12 +165,18 @@ final class OutageCheck {
 
     private void noteMembers(Roster roster, Now now) {
         judgedMembers = roster.members();
-        othersStarted = judgedMembers.stream().filter(host -> !host.equals(roster.self()) && !presence.isOnlooker(host))
-                .filter(book.starts::has).mapToLong(host -> startOf(host, now)).min().orElse(Now.NEVER);
+        otherDowntimes = judgedMembers.stream()
+                .filter(host -> !host.equals(roster.self()) && !presence.isOnlooker(host) && book.starts.has(host))
+                .map(host -> new OutageHold.Downtime(host, lastRowAt(book.starts.get(host).value(), now), startOf(host, now)))
+                .toList();
     }
 
     private void awaitSensors(Roster roster, Now now) {
         tellBy = now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
+    }
+
+    private long lastRowAt(HostStart start, Now now) {
+        return now.toSteady(watched.arrivals(start.sensor()).toWall(start.time()));
     }
 
     private long startOf(String host, Now now) {
@@ -187,7 +193,7 @@ final class OutageCheck {
         boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
         HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
-        long from = now.toSteady(watched.arrivals(last.sensor()).toWall(last.time()));
+        long from = lastRowAt(last, now);
         long to = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
                 .mapToLong(host -> startOf(host, now)).min().orElseThrow();
         if (to - from <= RecordingCheck.LEAST_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)

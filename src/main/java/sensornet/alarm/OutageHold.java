@@ -13,10 +13,14 @@ import sensornet.logbook.Edit;
  *
  * @param self this host's id
  * @param started the steady time at which this process started, or resumed after a long pause
- * @param othersStarted the same for the other member that has run longest; {@link Now#NEVER} if there is none
+ * @param others the latest downtime of each other member
  */
-record OutageHold(HostPresence presence, Assessment result, String self, long started, long othersStarted) {
+record OutageHold(HostPresence presence, Assessment result, String self, long started, List<Downtime> others) {
     private static final long LONGEST_MS = 5 * Spans.MINUTE;
+
+    /** The period from a host's last reading before its start to that start, in steady time. */
+    record Downtime(String host, long from, long to) {
+    }
 
     /** Returns the steady time from which the outage may be reported. */
     long endsAt(Outage outage) {
@@ -26,7 +30,7 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
 
     /** Returns the oldest outage that this host was holding when it stopped, and still has to report. */
     Optional<Outage> interrupted() {
-        return saved().stream().filter(this::isInterrupted).map(LogbookEntry::value).findFirst();
+        return saved().stream().filter(this::isInterrupted).flatMap(entry -> unrefutedPart(entry.value()).stream()).findFirst();
     }
 
     /**
@@ -50,9 +54,30 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
 
     private boolean isInterrupted(LogbookEntry<Outage> entry) {
         boolean isFromEarlierStart = entry.seen() <= started;
-        // A member that has run since before the end of the outage reports it itself, if there was one.
-        boolean isRefuted = othersStarted < entry.value().end(result.now);
-        return isFromEarlierStart && !isRefuted && !result.book.spent.has(entry.value().id());
+        return isFromEarlierStart && unrefutedPart(entry.value()).isPresent() && !result.book.spent.has(entry.value().id());
+    }
+
+    /**
+     * Shortens a saved outage to the time in which the members that started before its end were down too. Such a member cannot report
+     * the outage any more, because this host's new {@link HostStart} refutes that member's verdict.
+     */
+    private Optional<Outage> unrefutedPart(Outage outage) {
+        long end = outage.end(result.now);
+        long from = result.now.toSteady(outage.since());
+        long to = end;
+        List<String> unheard = new ArrayList<>(outage.unheard());
+        for (Downtime other : others) {
+            if (other.to() < end) {
+                from = Math.max(from, other.from());
+                to = Math.min(to, other.to());
+                unheard.remove(other.host());
+            }
+        }
+        boolean isOtherHoldOver = to + LONGEST_MS <= end; // That member has then reported the outage, if there was one.
+        if (isOtherHoldOver || to - from <= RecordingCheck.LEAST_MS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Outage(outage.id(), result.now.toWall(from), to - from, unheard));
     }
 
     private List<LogbookEntry<Outage>> saved() {

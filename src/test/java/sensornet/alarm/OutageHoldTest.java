@@ -158,6 +158,57 @@ class OutageHoldTest {
         assertNothingIsSaved();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aRestartOfOneHostBeforeTheNetworkReturnsDoesNotHideTheOutage(String restarted) {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        cutPower(HOUR);
+        g.offline.addAll(List.of("a", "b"));
+        g.restartAlone("a");
+        g.run(10 * SECOND);
+        g.restartAlone("b");
+        g.run(MINUTE);
+        g.restartAlone(restarted);
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        // Only a host that started before the restarted one can confirm the saved outage.
+        assertEquals(List.of(restarted.equals("a") ? OUTAGE + B_UNHEARD : OUTAGE), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aQuickRebootOfTheOtherHostDoesNotConfirmASavedOutage() {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.kill("a");
+        g.run(HOUR);
+        g.restartAlone("b");
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aSavedOutageIsNotRepeatedIfTheOtherHostHasReportedIt() {
+        cutPower(HOUR);
+        g.restartAlone("b");
+        g.run(10 * MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(OUTAGE + B_UNHEARD.replace("Host b", "Host a")), outages());
+        assertNothingIsSaved();
+    }
+
     @Test
     void restartsDoNotProlongTheHold() {
         cutPower(HOUR);
