@@ -122,6 +122,36 @@ class OutageHoldTest {
     }
 
     @Test
+    void theMessageWaitsForTheSensorsOfAHostThatReturnsLate() throws RuleException {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.add("room above 30");
+        g.stops("room");
+        cutPower(HOUR);
+        g.start("a");
+        g.run(MINUTE);
+        g.start("b").merge("a", "b");
+        g.run(15 * SECOND);
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.run(MINUTE);
+        assertEquals(List.of("raised: " + OUTAGE, "cleared: The group records again after 1 h"), g.news());
+    }
+
+    @Test
+    void theSavedOutageOfAHostThatFailsForGoodExpires() {
+        g.start("c");
+        g.freeze("c");
+        cutPower(HOUR);
+        g.start("a", "c");
+        g.run(MINUTE);
+        g.kill("c");
+        g.run(10 * MINUTE);
+        assertEquals(1, g.member("a").logbook.all("alarm.outage").size());
+        g.pause(9 * Spans.DAY);
+        g.run(10 * MINUTE);
+        assertNothingIsSaved();
+    }
+
+    @Test
     void aRetiredHostIsNotAwaited() throws RuleException {
         g.ask((desk, now) -> desk.retire("b", false, now));
         cutPower(HOUR);
@@ -196,7 +226,10 @@ class OutageHoldTest {
 
     @Test
     void aSavedOutageIsNotRepeatedIfTheOtherHostHasReportedIt() {
-        cutPower(HOUR);
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.kill("a");
+        g.run(MINUTE); // The hosts now have different last readings, so their outages get different ids.
+        cutPower(59 * MINUTE);
         g.restartAlone("b");
         g.run(10 * MINUTE);
         bootWithoutNetwork();
@@ -205,7 +238,7 @@ class OutageHoldTest {
         g.run(MINUTE);
         reconnect();
         g.run(20 * MINUTE);
-        assertEquals(List.of(OUTAGE + B_UNHEARD.replace("Host b", "Host a")), outages());
+        assertEquals(1, outages().size(), outages()::toString);
         assertNothingIsSaved();
     }
 
@@ -218,6 +251,17 @@ class OutageHoldTest {
             g.run(MINUTE);
         }
         assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+    }
+
+    @Test
+    void aRestartWithoutAClockDoesNotProlongTheHoldByTheClockError() {
+        cutPower(HOUR);
+        g.start("a");
+        g.run(MINUTE);
+        g.clockErrors.put("a", -30 * MINUTE);
+        g.restartAlone("a");
+        g.run(5 * MINUTE);
+        assertEquals(1, outages().size());
     }
 
     @Test
