@@ -66,6 +66,20 @@ class OutageHoldTest {
     }
 
     @Test
+    void aHostWhoseClockIsSetAsItReconnectsReportsNoOutage() {
+        g.kill("a");
+        g.run(HOUR);
+        g.clockErrors.put("a", -30 * MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        g.clockErrors.clear();
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
     void aRebootDuringTheHoldDoesNotTurnItIntoAnOutage() {
         g.kill("a");
         g.run(HOUR);
@@ -108,6 +122,36 @@ class OutageHoldTest {
     }
 
     @Test
+    void theMessageWaitsForTheSensorsOfAHostThatReturnsLate() throws RuleException {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.add("room above 30");
+        g.stops("room");
+        cutPower(HOUR);
+        g.start("a");
+        g.run(MINUTE);
+        g.start("b").merge("a", "b");
+        g.run(15 * SECOND);
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.run(MINUTE);
+        assertEquals(List.of("raised: " + OUTAGE, "cleared: The group records again after 1 h"), g.news());
+    }
+
+    @Test
+    void theSavedOutageOfAHostThatFailsForGoodExpires() {
+        g.start("c");
+        g.freeze("c");
+        cutPower(HOUR);
+        g.start("a", "c");
+        g.run(MINUTE);
+        g.kill("c");
+        g.run(10 * MINUTE);
+        assertEquals(1, g.member("a").logbook.all("alarm.outage").size());
+        g.pause(9 * Spans.DAY);
+        g.run(10 * MINUTE);
+        assertNothingIsSaved();
+    }
+
+    @Test
     void aRetiredHostIsNotAwaited() throws RuleException {
         g.ask((desk, now) -> desk.retire("b", false, now));
         cutPower(HOUR);
@@ -144,6 +188,60 @@ class OutageHoldTest {
         assertNothingIsSaved();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aRestartOfOneHostBeforeTheNetworkReturnsDoesNotHideTheOutage(String restarted) {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        cutPower(HOUR);
+        g.offline.addAll(List.of("a", "b"));
+        g.restartAlone("a");
+        g.run(10 * SECOND);
+        g.restartAlone("b");
+        g.run(MINUTE);
+        g.restartAlone(restarted);
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        // Only a host that started before the restarted one can confirm the saved outage.
+        assertEquals(List.of(restarted.equals("a") ? OUTAGE + B_UNHEARD : OUTAGE), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aQuickRebootOfTheOtherHostDoesNotConfirmASavedOutage() {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.kill("a");
+        g.run(HOUR);
+        g.restartAlone("b");
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(List.of(), outages());
+        assertNothingIsSaved();
+    }
+
+    @Test
+    void aSavedOutageIsNotRepeatedIfTheOtherHostHasReportedIt() {
+        g.reports("b", "room", Rule.TEMPERATURE, 21);
+        g.kill("a");
+        g.run(MINUTE); // The hosts now have different last readings, so their outages get different ids.
+        cutPower(59 * MINUTE);
+        g.restartAlone("b");
+        g.run(10 * MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        bootWithoutNetwork();
+        g.run(MINUTE);
+        reconnect();
+        g.run(20 * MINUTE);
+        assertEquals(1, outages().size(), outages()::toString);
+        assertNothingIsSaved();
+    }
+
     @Test
     void restartsDoNotProlongTheHold() {
         cutPower(HOUR);
@@ -153,6 +251,17 @@ class OutageHoldTest {
             g.run(MINUTE);
         }
         assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+    }
+
+    @Test
+    void aRestartWithoutAClockDoesNotProlongTheHoldByTheClockError() {
+        cutPower(HOUR);
+        g.start("a");
+        g.run(MINUTE);
+        g.clockErrors.put("a", -30 * MINUTE);
+        g.restartAlone("a");
+        g.run(5 * MINUTE);
+        assertEquals(1, outages().size());
     }
 
     @Test
