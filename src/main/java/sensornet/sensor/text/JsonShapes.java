@@ -291,7 +291,10 @@ final class JsonShapes {
         String key = exempt.labels.mappedKey(items, path).orElse(null);
         if (key != null) {
             boolean keepIds = areReadings(items, path, scope) && exempt.labels.haveOtherIds(key, items, scope::below);
-            return keepIds ? items : ListLabels.namedBy(key, items);
+            return items.stream().<Map<?, ?>>map(item -> {
+                Map<?, ?> named = ListLabels.namedBy(key, item);
+                return keepIds && !exempt.labels.hasSensor(scope.below(JsonNames.origin(named))) ? item : named;
+            }).toList();
         }
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
         return !labelled.equals(items) && mayUseLabels(items, path, scope) ? labelled : items;

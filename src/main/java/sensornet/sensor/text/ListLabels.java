@@ -34,7 +34,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         return labelKey(item).<Map<?, ?>>map(key -> asName(item, key)).orElse(item);
     }
 
-    private static Map<?, ?> asName(Map<?, ?> item, String key) {
+    private static Map<Object, Object> asName(Map<?, ?> item, String key) {
         Map<Object, Object> named = new LinkedHashMap<>(item);
         if (named.containsKey(key)) {
             named.put(NAME, named.remove(key));
@@ -64,8 +64,16 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         return isDropped(wanted, key, path) && !isMapMoreSpecific;
     }
 
-    static List<Map<?, ?>> namedBy(String key, List<Map<?, ?>> list) {
-        return list.stream().<Map<?, ?>>map(item -> asName(item, key)).toList();
+    /** Returns the item with the mapped key as its name. A {@code sensor_id} or an address would hide the name, so the two are joined. */
+    static Map<?, ?> namedBy(String key, Map<?, ?> item) {
+        Map<Object, Object> named = asName(item, key);
+        Map<Object, Object> unnamed = new LinkedHashMap<>(named);
+        Object label = unnamed.remove(NAME);
+        JsonPart.Origin device = JsonNames.origin(unnamed);
+        if (item.containsKey(key) && JsonNames.namesDevice(NAME, label) && JsonNames.origin(named).equals(device)) {
+            named.put(Meaning.SENSOR_ID, device.name() + '-' + JsonFields.text(label));
+        }
+        return named;
     }
 
     /**
@@ -78,12 +86,11 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
                 .map(item -> new JsonPart(below.apply(JsonNames.origin(item)), List.of(Field.of(key, JsonFields.text(item.get(key))))))
                 .distinct().map(ids).toList();
         boolean areSeparate = Set.copyOf(former).size() == former.size() && !former.contains(id(below.apply(null)));
-        List<JsonPart.Origin> labels = namedBy(key, list).stream().map(JsonNames::origin).distinct().toList();
-        return areSeparate && former.stream().anyMatch(kept.record().recorded()) && !haveSensor(labels, below);
+        return areSeparate && former.stream().anyMatch(kept.record().recorded());
     }
 
-    private boolean haveSensor(List<JsonPart.Origin> labels, UnaryOperator<JsonPart.Origin> below) {
-        return labels.stream().map(below).map(this::id).anyMatch(kept.record().recorded());
+    boolean hasSensor(JsonPart.Origin device) {
+        return kept.record().recorded().test(id(device));
     }
 
     private String id(JsonPart.Origin device) {
@@ -128,7 +135,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
     boolean areProbes(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
         List<Item> items = items(list);
         boolean shareTime = items.stream().map(Item::time).distinct().count() < items.size();
-        return shareTime || haveSensor(items.stream().map(Item::label).distinct().toList(), below)
+        return shareTime || items.stream().map(Item::label).distinct().map(below).anyMatch(this::hasSensor)
                 || NAME.equals(kept.choice(sender, subject(path)).get("first"));
     }
 

@@ -124,6 +124,29 @@ class ListLabelsTest {
         assertEquals("gw-Chest-cellar=4", post(host, "{`readings`:[{`room`:`cellar`,`label`:`Chest`,`temp`:4}]}"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"sensor_id,hub,hub", "sensorId,hub,hub", "mac,A4:C1:38:11:22:33,A4C138112233"})
+    void aMapSeparatesProbesThatShareASensorIdOrAnAddress(String key, String value, String inId) {
+        String batch = BATCH.replace("`label`", '`' + key + "`:`" + value + "`,`label`");
+        ParserHost host = new ParserHost();
+        assertEquals(WHOLE.replace("gw", "gw-" + inId), post(host, batch));
+        host.restart("gw:map=label:name");
+        assertEquals(SPLIT.replace("gw", "gw-" + inId), post(host, batch));
+        assertEquals(SPLIT.replace("gw", inId), shown(new ParserHost("map=label:name").post(null, batch)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "sensor_id"})
+    void aNewProbeThatFirstComesAloneLeavesTheOthersTheirIds(String key) {
+        String chest = "{`" + key + "`:1,`label`:`Chest`,`temp`:-20}";
+        String dairy = "{`" + key + "`:2,`label`:`Dairy`,`temp`:4}";
+        ParserHost host = new ParserHost();
+        assertEquals("gw-1=-20", post(host, "{`sensors`:[" + chest + "]}"));
+        host.restart("map=label:name");
+        assertEquals("gw-2-Dairy=4", post(host, "{`sensors`:[" + dairy + "]}"));
+        assertEquals("gw-1=-20 gw-2-Dairy=4", post(host, "{`sensors`:[" + chest + ',' + dairy + "]}"));
+    }
+
     @Test
     void probesThatAreSeparateAlreadyKeepTheirIdsUnderAMap() {
         String numbered = "{`sensors`:[{`id`:1,`label`:`Chest`,`temp`:-20},{`id`:2,`label`:`Dairy`,`temp`:4}]}";
