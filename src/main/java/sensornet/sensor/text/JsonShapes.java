@@ -186,7 +186,7 @@ final class JsonShapes {
             taken++;
         }
         Set<Object> devices = devices(object, path);
-        Set<Object> backlogs = backlogs(object, path);
+        Set<Object> backlogs = backlogs(object, path, scope);
         object.forEach((key, value) -> {
             if (JsonNames.isScalar(value) || path.length() + ((String) key).length() > NamedFields.LONG_NAME
                     || JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches()) {
@@ -220,9 +220,9 @@ final class JsonShapes {
     }
 
     /** The names of the members that are devices with a list of readings each. */
-    private Set<Object> backlogs(Map<?, ?> object, String path) {
+    private Set<Object> backlogs(Map<?, ?> object, String path, Scope scope) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
-                && mayNameDevice((String) key) && hasMainQuantity(objects(list), null)).collect(Collectors.toSet());
+                && mayNameDevice((String) key) && hasMainQuantity(objects(list), scope)).collect(Collectors.toSet());
         if (last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches()) {
             return names;
         }
@@ -260,7 +260,7 @@ final class JsonShapes {
         });
         taken++;
         Scope inner = scope.with(origin, Map.of());
-        if (JsonNames.hasTime(exempt().mapped.of(members, inner.origin))) {
+        if (JsonNames.hasTime(exempt().mapped.of(members, inner::below))) {
             inner.context.keySet().removeIf(JsonNames::isTime);
         }
         read(members, path, inner);
@@ -309,7 +309,7 @@ final class JsonShapes {
         if (!areReadings(items, path, scope)) {
             return true;
         }
-        if (!hasMainQuantity(items, scope.origin)) {
+        if (!hasMainQuantity(items, scope)) {
             return false;
         }
         if (!maySplit(items, path, scope) || exempt.labels.hasFilledSender(path)) {
@@ -321,12 +321,13 @@ final class JsonShapes {
 
     /** A backlog of mapped fields has always been one sensor. Only clear probes split it, and only if the map applies to them too. */
     private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
+        List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
         return JsonNames.hasMainQuantity(items, true)
-                || (exempt.mapped.measureAsDevices(items) && exempt.labels.areProbes(items, path, scope::below));
+                || (hasMainQuantity(labelled, scope) && exempt.labels.areProbes(items, path, scope::below));
     }
 
-    private boolean hasMainQuantity(List<Map<?, ?>> items, JsonPart.Origin owner) {
-        return !items.isEmpty() && JsonNames.hasMainQuantity(exempt().mapped.of(items, owner), true);
+    private boolean hasMainQuantity(List<Map<?, ?>> items, Scope scope) {
+        return !items.isEmpty() && JsonNames.hasMainQuantity(exempt().mapped.of(items, scope::below), true);
     }
 
     /** A listed value must not push the sender's own out of its column: it may be a limit. */
@@ -339,7 +340,7 @@ final class JsonShapes {
 
     /** Each item has to name its device or its time. Beside the sender's own values, a list without devices may be a forecast. */
     private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
-        List<Map<?, ?>> items = exempt.mapped.of(sent, scope.origin);
+        List<Map<?, ?>> items = exempt.mapped.of(sent, scope::below);
         if (!OF_READINGS.matcher(last(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
             return false;
         }

@@ -3,40 +3,32 @@ package sensornet.sensor.text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import sensornet.sensor.source.FieldNames;
 
 /**
  * Shows the items of a list with the values and times that {@code map} options give them. The result only decides whether the list holds
  * readings. The fields themselves keep their names until their sensor is known.
  *
- * @param ofSender the maps that apply to the sender's own readings
- * @param ofDevices the maps that also apply to the other devices in its message
+ * @param maps gives the maps that apply to a device in the message, or to the sender for null
  */
-record MappedItems(Map<String, String> ofSender, Map<String, String> ofDevices) {
-    static final MappedItems NONE = new MappedItems(Map.of(), Map.of());
+record MappedItems(Function<JsonPart.Origin, Map<String, String>> maps) {
+    static final MappedItems NONE = new MappedItems(device -> Map.of());
 
-    /** @param owner the device that encloses the items, or null for the sender */
-    List<Map<?, ?>> of(List<Map<?, ?>> items, JsonPart.Origin owner) {
-        return items.stream().<Map<?, ?>>map(item -> of(item, owner)).toList();
+    List<Map<?, ?>> of(List<Map<?, ?>> items, UnaryOperator<JsonPart.Origin> below) {
+        return items.stream().<Map<?, ?>>map(item -> of(item, below)).toList();
     }
 
-    Map<?, ?> of(Map<?, ?> item, JsonPart.Origin owner) {
-        if (ofSender.isEmpty()) {
+    /** @param below puts the names of the enclosing devices before that of the item */
+    Map<?, ?> of(Map<?, ?> item, UnaryOperator<JsonPart.Origin> below) {
+        if (this == NONE || (JsonNames.hasTime(item) && JsonNames.hasMainQuantity(item, false))) {
             return item;
         }
-        boolean isOfSender = owner == null && JsonNames.origin(item) == null;
-        return withTargets(item, isOfSender ? ofSender : ofDevices);
-    }
-
-    /** Returns whether the items would have a main quantity as sensors of their own. */
-    boolean measureAsDevices(List<Map<?, ?>> items) {
-        return items.stream().anyMatch(item -> JsonNames.hasMainQuantity(withTargets(item, ofDevices), true));
-    }
-
-    private static Map<?, ?> withTargets(Map<?, ?> item, Map<String, String> maps) {
+        Map<String, String> targets = maps.apply(below.apply(JsonNames.origin(item)));
         Map<Object, Object> all = new LinkedHashMap<>(item);
         for (Field field : JsonFields.of(item, false)) {
-            String target = maps.get(FieldNames.of(field.path()));
+            String target = targets.get(FieldNames.of(field.path()));
             if (target != null && !JsonNames.isId(target)) {
                 all.putIfAbsent(target, field.text());
             }

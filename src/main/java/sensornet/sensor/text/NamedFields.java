@@ -313,10 +313,11 @@ final class NamedFields {
         String id = sender(named(whole, rules(own)));
         // Beside the sender's own measurement, a list may be a forecast.
         boolean hasMappedMain = hasRules && named(whole, rules(id)).stream().anyMatch(each -> each.isMapped(rules(id)) && each.meaning().unit() != null);
+        MappedItems items = new MappedItems(device -> rules(idIn(whole, id, new JsonPart(device, List.of()))).names());
         return new JsonShapes.Exempt(
                 (path, isList) -> isList ? rules(id).dropped().contains(FieldNames.of(path)) : kept.hasBelow(id, rules(id), path),
                 new ListLabels(id, kept, rules(id), rules(own), part -> idIn(whole, id, part), unmatched),
-                hasMappedMain ? MappedItems.NONE : new MappedItems(rules(id).names(), rules(own).names()));
+                hasRules && !hasMappedMain ? items : MappedItems.NONE);
     }
 
     /** Returns the id that a part of the whole message would have. */

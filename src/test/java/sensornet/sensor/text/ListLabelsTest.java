@@ -170,6 +170,13 @@ class ListLabelsTest {
         assertEquals(List.of("21.5", "21.75"), rows.stream().map(row -> row.further().get("temperature_chn2")).toList());
     }
 
+    @Test
+    void aMapCountsInABacklogWhoseItemsNameItsSensor() {
+        String backlog = BACKLOG.replace("{`timestamp`", "{`sensor_id`:`bed`,`timestamp`");
+        assertEquals("bed=-18.25 bed=-9.5", shown(new ParserHost("bed:map=temperature_chn1:temp").post(null, backlog)));
+        assertEquals("gw-bed=-18.25 gw-bed=-9.5", post(new ParserHost("gw-bed:map=temperature_chn1:temp"), backlog));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "gw:"})
     void aMappedTimeAndAnInnerFieldCountInABacklogToo(String id) {
