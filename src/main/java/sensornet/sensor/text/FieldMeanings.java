@@ -48,16 +48,11 @@ final class FieldMeanings {
         }
     }
 
-    /**
-     * Gives a sensor the shared meanings by which its id and time were found.
-     *
-     * @param hasExplicitId whether the line has a {@code sensor_id}, so that no other field was needed for the id
-     */
-    void inherit(String sensor, List<Field> line, boolean hasExplicitId) {
+    /** Gives a sensor without an explicit id the shared meanings by which its id and time were found. */
+    void inherit(String sensor, List<Field> line) {
         for (Field field : line) {
             Meaning meaning = shared.get(field.path());
-            boolean wasUsed = meaning != null && (!hasExplicitId || meaning.kind() == Meaning.Kind.TIME);
-            if (wasUsed && !bySensor.containsKey(new OfSensor(sensor, field.path()))) {
+            if (meaning != null && !bySensor.containsKey(new OfSensor(sensor, field.path()))) {
                 learn(sensor, field, meaning);
             }
         }

@@ -126,8 +126,8 @@ final class NamedFields {
         if (named.stream().noneMatch(each -> each.meaning().kind() == Meaning.Kind.TIME) && findTime(named, rules(own))) {
             named = named(fields, rules(own));
         }
-        String given = NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID);
-        String id = forced != null ? forced : given.isEmpty() ? sender(named) : given;
+        String given = explicitId(named);
+        String id = given == null ? sender(named) : given;
         List<NamedField> times = times(named);
         if (times.isEmpty() && hadTime && TOTAL.matcher(id).matches()) {
             throw new IllegalArgumentException("a row " + Texts.shown(id) + " without a time, after rows that have one, is no reading");
@@ -216,15 +216,17 @@ final class NamedFields {
 
     /** Takes a field with an unknown name for the time if it holds one. It would be wrong to give an old reading the present time. */
     private boolean findTime(List<NamedField> fields, FieldRules wanted) {
+        String sensor = explicitId(fields);
         for (NamedField each : fields) {
-            Meaning known = meanings.of(forced, each.field());
+            Meaning known = meanings.of(sensor, each.field());
             if (each.field().path().length() <= LONG_NAME && known.kind() == Meaning.Kind.QUANTITY && wanted.takes(known.name()) && isTime(known.name(), each.text())) {
                 NamedField clock = each.text().indexOf(':') < 0 && DAY.matcher(each.text()).lookingAt() ? timeOfDay(fields) : null;
-                meanings.learn(forced, each.field(), clock == null ? TIME : DATE);
+                meanings.learn(sensor, each.field(), clock == null ? TIME : DATE);
                 if (clock != null) {
-                    meanings.learn(forced, clock.field(), TIME);
+                    meanings.learn(sensor, clock.field(), TIME);
                 }
-                omissions.say(each.shown() + (clock == null ? " is" : " and " + clock.shown() + " are") + " taken for the time of the readings; map= can name another field");
+                String taken = each.shown() + (clock == null ? " is" : " and " + clock.shown() + " are") + " taken for the time";
+                omissions.sayOnce(taken, () -> taken + " of the readings; map= can name another field");
                 return true;
             }
         }
@@ -305,6 +307,12 @@ final class NamedFields {
         return times.isEmpty() || kept.choice(id, "time").isEmpty() ? List.of() : times;
     }
 
+    /** Returns the id in the request's path or the line's {@code sensor_id}, or null if there is neither. */
+    private String explicitId(List<NamedField> fields) {
+        String given = forced != null ? forced : NamedField.text(fields, Meaning.Kind.ID, Meaning.SENSOR_ID);
+        return given.isEmpty() ? null : given;
+    }
+
     private String sender(List<NamedField> fields) {
         return forced != null ? forced : ids.of(fields);
     }
@@ -372,8 +380,8 @@ final class NamedFields {
         // A device may number its messages too, but only a peer lists a column that it has no value for.
         wasCopy = isOfPeer && fields.stream().map(Field::path).toList().containsAll(QuantityNames.COLUMNS);
         List<Field> former = asFormerly(id, fields);
-        if (forced == null && meanings.hasLearned()) {
-            meanings.inherit(id, fields, !NamedField.text(named, Meaning.Kind.ID, Meaning.SENSOR_ID).isEmpty());
+        if (meanings.hasLearned() && explicitId(named) == null) {
+            meanings.inherit(id, fields);
         }
         boolean isNamed = former == null && !meanings.hasLearned() && (!hasRules || wanted.equals(rules(own)));
         List<NamedField> values = isNamed ? named : named(former == null ? fields : former, wanted, id);
@@ -385,7 +393,9 @@ final class NamedFields {
     }
 
     private List<NamedField> named(List<Field> fields, FieldRules wanted) {
-        return named(fields, wanted, forced);
+        List<NamedField> named = named(fields, wanted, forced);
+        String given = forced == null && meanings.hasLearned() ? explicitId(named) : null;
+        return given == null ? named : named(fields, wanted, given);
     }
 
     /** @param sensor null if the fields have yet to show it */

@@ -103,6 +103,18 @@ class SensorIsolationTest {
     }
 
     @Test
+    void aTimeColumnBelongsToTheSensorIdOfItsRow() {
+        ParserHost host = new ParserHost();
+        host.post(null, "sensor_id,temp,on_time");
+        assertEquals("2026-01-01T00:00:00Z", host.read("logger,4,1767225600").get(0).timestamp());
+        assertEquals("2026-01-01T00:01:00Z", host.read("shed,4,1767225660").get(0).timestamp());
+        assertEquals(1, host.logged("taken for the time").size());
+        assertEquals(Map.of("on_time", "20"), host.read("fan,4,20").get(0).further());
+        assertEquals(Map.of("on_time", "35"), host.post(null, "{`sensor_id`:`pump`,`on_time`:35}").get(0).further());
+        assertEquals("2026-01-01T00:02:00Z", host.post(null, "{`sensor_id`:`shed`,`temp`:4,`on_time`:1767225720}").get(0).timestamp());
+    }
+
+    @Test
     void theTimeColumnOfOneDeviceIsAValueOfAnother() {
         ParserHost host = new ParserHost();
         host.post("logger", "temp,on_time");
