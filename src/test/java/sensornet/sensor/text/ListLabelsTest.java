@@ -159,6 +159,14 @@ class ListLabelsTest {
         assertEquals("Chest-7=4", shown(host.post(null, "{`id`:7,`label`:`Chest`,`temp`:4}")));
         assertEquals(WHOLE.replace("gw=-", "Chest-7=-").replace("gw", "Dairy-7"),
                 shown(host.post(null, BATCH.replace("{`readings`", "{`id`:7,`readings`"))));
+        // Items without a time were never read in that way.
+        assertEquals("own-7-Chest=-20 own-7-Dairy=4",
+                shown(host.post(null, "{`id`:7,`probes`:[{`label`:`Chest`,`temp`:-20},{`label`:`Dairy`,`temp`:4}]}")));
+    }
+
+    @Test
+    void aFieldMappedToAnIdDoesNotMixAListIntoItsSendersOwnValue() {
+        assertEquals("gw=20", post(new ParserHost("map=x:device"), "{`temp`:20,`readings`:[{`ts`:1767225600,`x`:`Chest`,`temp`:4}]}"));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class ReplacedFieldTest {
         "temp_current:9 temp:4 temp:4,temp_current:9|010",
         "temp_current:9 temp:4 temp:4 battery:1 temp:4 temp:4 temp:4 temp:4 restart temp:4|011111000",
         "temp_current:9 restart temp:4 restart temp:4 restart temp_current:9|0110",
+        "temp_current:9 temp:4 temp:4 temp:4 temp:4 temperature:4 temperature:4|0111111",
         "current_humidity:40 humidity:55 current_humidity:41|010",
         "temp:4 temp:4|00"})
     void aNewSubstituteIsInDoubtUntilTheMeasuredFieldReturnsOrFiveMessagesHaveCome(String lines, String doubts) {
@@ -66,12 +68,22 @@ class ReplacedFieldTest {
         assertEquals("00", doubtsAfter(host, "restart temp:4 temp:4"));
     }
 
+    @Test
+    void theLongestListThatAnEarlierReleaseStoredStaysWhole() {
+        List<String> names = IntStream.range(10, 99).mapToObj(i -> "field_" + i).toList();
+        ParserHost host = new ParserHost();
+        host.logbook().append("", Edit.put(FirstChoices.KIND, "own fields", Map.of(SeenFields.SET_POINTS, String.join(" ", names))));
+        assertEquals("01", doubtsAfter(host, "temp_current:9 temp:4"));
+        assertEquals(names, host.seen(SeenFields.SET_POINTS));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "map=contact:door|contact:0 door:1 door:1 door:1 battery:1 door:1 door:1 door:1 contact:0 door:1|0000001100",
         "map=contact:door|contact:0 restart door:1 door:1 door:1 door:1 door:1|000001",
         "map=contact:door|contact:0 door:1 door:1 door:1 door:1 contact:0 door:1|0000000",
         "map=contact:door|door:1,contact:0 restart door:1 door:1 door:1 door:1 door:1|000000",
+        "map=contact:door|contact:0 contact:``,door:1 door:1 door:1 door:1 door:1|000001",
         "map=contact:door|door:1 door:1 door:1 door:1 door:1|00000",
         "map=contact:door map=door_2:lid|contact:0 door:1 door:1 door:1 door:1 door:1|000000",
         "map=contact:door drop=door_2|contact:0 door:1 door:1 door:1 door:1 door:1|000000",

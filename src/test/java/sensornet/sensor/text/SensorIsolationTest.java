@@ -115,6 +115,15 @@ class SensorIsolationTest {
     }
 
     @Test
+    void theTimeColumnOfATableWithoutIdsIsNotAlsoRecordedAsAValue() {
+        ParserHost host = new ParserHost();
+        host.post(null, "temp,on_time");
+        Reading row = host.read("4,1767225600").get(0);
+        assertEquals("2026-01-01T00:00:00Z", row.timestamp());
+        assertEquals(Map.of(), row.further());
+    }
+
+    @Test
     void theTimeColumnOfOneDeviceIsAValueOfAnother() {
         ParserHost host = new ParserHost();
         host.post("logger", "temp,on_time");
