@@ -124,6 +124,29 @@ class ListLabelsTest {
         assertEquals("gw-Chest-cellar=4", post(host, "{`readings`:[{`room`:`cellar`,`label`:`Chest`,`temp`:4}]}"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"sensor_id,hub,hub", "sensorId,hub,hub", "mac,A4:C1:38:11:22:33,A4C138112233"})
+    void aMapSeparatesProbesThatShareASensorIdOrAnAddress(String key, String value, String inId) {
+        String batch = BATCH.replace("`label`", '`' + key + "`:`" + value + "`,`label`");
+        ParserHost host = new ParserHost();
+        assertEquals(WHOLE.replace("gw", "gw-" + inId), post(host, batch));
+        host.restart("gw:map=label:name");
+        assertEquals(SPLIT.replace("gw", "gw-" + inId), post(host, batch));
+        assertEquals(SPLIT.replace("gw", inId), shown(new ParserHost("map=label:name").post(null, batch)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "sensor_id"})
+    void aNewProbeThatFirstComesAloneLeavesTheOthersTheirIds(String key) {
+        String chest = "{`" + key + "`:1,`label`:`Chest`,`temp`:-20}";
+        String dairy = "{`" + key + "`:2,`label`:`Dairy`,`temp`:4}";
+        ParserHost host = new ParserHost();
+        assertEquals("gw-1=-20", post(host, "{`sensors`:[" + chest + "]}"));
+        host.restart("map=label:name");
+        assertEquals("gw-2-Dairy=4", post(host, "{`sensors`:[" + dairy + "]}"));
+        assertEquals("gw-1=-20 gw-2-Dairy=4", post(host, "{`sensors`:[" + chest + ',' + dairy + "]}"));
+    }
+
     @Test
     void probesThatAreSeparateAlreadyKeepTheirIdsUnderAMap() {
         String numbered = "{`sensors`:[{`id`:1,`label`:`Chest`,`temp`:-20},{`id`:2,`label`:`Dairy`,`temp`:4}]}";
@@ -136,6 +159,14 @@ class ListLabelsTest {
         assertEquals("Chest-7=4", shown(host.post(null, "{`id`:7,`label`:`Chest`,`temp`:4}")));
         assertEquals(WHOLE.replace("gw=-", "Chest-7=-").replace("gw", "Dairy-7"),
                 shown(host.post(null, BATCH.replace("{`readings`", "{`id`:7,`readings`"))));
+        // Items without a time were never read in that way.
+        assertEquals("own-7-Chest=-20 own-7-Dairy=4",
+                shown(host.post(null, "{`id`:7,`probes`:[{`label`:`Chest`,`temp`:-20},{`label`:`Dairy`,`temp`:4}]}")));
+    }
+
+    @Test
+    void aFieldMappedToAnIdDoesNotMixAListIntoItsSendersOwnValue() {
+        assertEquals("gw=20", post(new ParserHost("map=x:device"), "{`temp`:20,`readings`:[{`ts`:1767225600,`x`:`Chest`,`temp`:4}]}"));
     }
 
     @ParameterizedTest
@@ -145,6 +176,13 @@ class ListLabelsTest {
         assertEquals("gw=-18.25 gw=-9.5", shown(rows));
         assertEquals(List.of("2026-01-01T00:00:00Z", "2026-01-01T00:10:00Z"), rows.stream().map(Reading::timestamp).toList());
         assertEquals(List.of("21.5", "21.75"), rows.stream().map(row -> row.further().get("temperature_chn2")).toList());
+    }
+
+    @Test
+    void aMapCountsInABacklogWhoseItemsNameItsSensor() {
+        String backlog = BACKLOG.replace("{`timestamp`", "{`sensor_id`:`bed`,`timestamp`");
+        assertEquals("bed=-18.25 bed=-9.5", shown(new ParserHost("bed:map=temperature_chn1:temp").post(null, backlog)));
+        assertEquals("gw-bed=-18.25 gw-bed=-9.5", post(new ParserHost("gw-bed:map=temperature_chn1:temp"), backlog));
     }
 
     @ParameterizedTest
