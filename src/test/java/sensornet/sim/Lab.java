@@ -87,6 +87,7 @@ final class Lab {
     void powerOff(String name) {
         if (is(name, Fact.RUNNING)) {
             duplicates.failed(hosts.of(name), now());
+            judge.lostPower(id(name), now());
             set(name, Fact.RUNNING, false);
             g.powerCut(name);
         }

@@ -5,6 +5,7 @@ import static sensornet.sim.Lab.SECOND;
 
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,8 @@ final class LabJudge {
     private static final long SLACK_MS = 50 * SECOND;
     /** Hosts that have been connected for this long have found each other, and have exchanged their logbooks. */
     private static final long MERGE_MS = 10 * SECOND;
+    /** A power failure can lose the readings of this period. */
+    private static final long UNSYNCED_MS = 30 * SECOND;
     /** A host whose network has returned may be in the longest pause between two attempts to send. */
     private static final long RETRY_MS = 2 * MINUTE;
     /** A problem gets at most one alarm and one all-clear in this time. */
@@ -63,6 +66,9 @@ final class LabJudge {
     private record Phase(State state, long since) {
     }
 
+    private record Raise(String author, Problem problem, long at) {
+    }
+
     /** What one channel has received about one problem. */
     private static final class Inbox {
         /**
@@ -70,6 +76,7 @@ final class LabJudge {
          * first message, this holds the hosts that can know of the problem's host.
          */
         private final Set<String> informedHosts = new HashSet<>();
+        private final Set<String> clearedAlarms = new HashSet<>();
         private boolean isInAlarm;
         private long lastMessageAt;
         private long lastAlarmAt = -FLAPPING_MS;
@@ -87,6 +94,8 @@ final class LabJudge {
     private final BiConsumer<String, Boolean> check;
     private final Map<Problem, Phase> phases = new HashMap<>();
     private final Map<String, Map<Problem, Inbox>> inboxes = new HashMap<>();
+    private final List<Raise> raises = new ArrayList<>();
+    private final Set<Problem> withoutAllClears = new HashSet<>();
     private Moment previous;
     /** From this time on, the hosts have had time to react to the last change of their power or network. */
     private long settledAt;
@@ -117,6 +126,9 @@ final class LabJudge {
             };
         }
         check.accept("this is true: " + notice.text(), isTrue);
+        if (notice.state() == Notice.State.RAISED) {
+            raises.add(new Raise(author, problem, now));
+        }
     }
 
     private static boolean allowsAllClear(Problem problem, Moment moment) {
@@ -143,11 +155,22 @@ final class LabJudge {
         }
         long until = Duration.between(LocalTime.MIDNIGHT, LocalTime.parse(outage.group(1))).toMillis();
         Predicate<String> isClaimedOff = host -> !outage.group(2).contains(host);
-        boolean hasMeasured = world.wasEver(since + SLACK_MS, until - SECOND,
-                moment -> moment.hostsWith(Fact.RUNNING).stream().filter(isClaimedOff).anyMatch(host -> measures(host, moment)));
+        boolean hasMeasured = world.now().hostsWith(Fact.INSTALLED).stream().filter(isClaimedOff)
+                .anyMatch(host -> hasStoredReading(host, since + SLACK_MS, until - SECOND));
         boolean wereAllOff = world.wasEver(since, until + MINUTE,
                 moment -> moment.hostsWith(Fact.RUNNING).stream().noneMatch(isClaimedOff));
         return wereAllOff && !hasMeasured;
+    }
+
+    private boolean hasStoredReading(String host, long from, long to) {
+        return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND)
+                .anyMatch(ms -> measures(host, world.at(ms)) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
+    }
+
+    /** A power failure can separate an alarm's first message from the alarm. Nothing ever clears such a message. */
+    void lostPower(String host, long now) {
+        raises.stream().filter(raise -> raise.author().equals(host) && raise.at() == now)
+                .forEach(raise -> withoutAllClears.add(raise.problem()));
     }
 
     void lostDisk(String host) {
@@ -156,6 +179,9 @@ final class LabJudge {
 
     void arrives(String channel, Notice notice, String sender, long now) {
         Inbox inbox = inbox(channel, Problem.of(notice));
+        if (inbox.clearedAlarms.contains(notice.alarm())) {
+            return; // A host that has missed the end of an alarm may repeat its messages, and DuplicateJudge checks when.
+        }
         inbox.informedHosts.clear();
         inbox.informedHosts.add(sender);
         inbox.lastMessageAt = now;
@@ -164,6 +190,7 @@ final class LabJudge {
             inbox.lastAlarmAt = now;
         } else {
             inbox.lastAllClearAt = now;
+            inbox.clearedAlarms.add(notice.alarm());
         }
     }
 
@@ -222,7 +249,7 @@ final class LabJudge {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
-        if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent) {
+        if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || (!isPresent && withoutAllClears.contains(problem))) {
             return;
         }
         boolean hasDelay = isPresent || problem.topic() == Topic.THAW;
@@ -249,10 +276,10 @@ final class LabJudge {
                 .anyMatch(other -> !other.equals(host) && !(measures(other, moment) && moment.isConnected(other))));
     }
 
-    /** After three gaps, the automatic silence limit may be twice the longest of them. */
+    /** Unless it has had only one gap, a sensor's automatic silence limit may be twice its longest gap. */
     private long learnedSilenceLimit(String host, long until) {
         List<Long> gaps = world.spellsUntil(until, moment -> moment.is(host, Fact.INSTALLED) && !measures(host, moment));
-        return gaps.size() < 3 ? 0 : 2 * Collections.max(gaps);
+        return gaps.size() < 2 ? 0 : 2 * Collections.max(gaps);
     }
 
     private Inbox inbox(String channel, Problem problem) {
