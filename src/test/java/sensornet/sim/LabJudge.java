@@ -78,6 +78,8 @@ final class LabJudge {
         private final Set<String> informedHosts = new HashSet<>();
         private final Set<String> clearedAlarms = new HashSet<>();
         private boolean isInAlarm;
+        /** A host that has missed the end of an alarm may repeat its messages. The all-clear is then not sent again. */
+        private boolean isRepeatAfterAllClear;
         private long lastMessageAt;
         private long lastAlarmAt = -FLAPPING_MS;
         private long lastAllClearAt = -FLAPPING_MS;
@@ -179,9 +181,7 @@ final class LabJudge {
 
     void arrives(String channel, Notice notice, String sender, long now) {
         Inbox inbox = inbox(channel, Problem.of(notice));
-        if (inbox.clearedAlarms.contains(notice.alarm())) {
-            return; // A host that has missed the end of an alarm may repeat its messages, and DuplicateJudge checks when.
-        }
+        inbox.isRepeatAfterAllClear = inbox.clearedAlarms.contains(notice.alarm());
         inbox.informedHosts.clear();
         inbox.informedHosts.add(sender);
         inbox.lastMessageAt = now;
@@ -249,7 +249,8 @@ final class LabJudge {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
-        if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || (!isPresent && withoutAllClears.contains(problem))) {
+        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(problem));
+        if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || isExcused) {
             return;
         }
         boolean hasDelay = isPresent || problem.topic() == Topic.THAW;
