@@ -139,7 +139,8 @@ public final class AlarmWatcher {
         boolean decides = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
-            List<Edit> outageEdits = channels.get().isEmpty() ? List.of() : outage.run(result, allClear, roster);
+            List<Edit> outageEdits = channels.get().isEmpty() ? List.of()
+                    : outage.run(result, allClear, roster, gap -> new Decisions(result, allClear).make(List.of(gap)));
             edits.addAll(outageEdits.isEmpty() && decides ? decide(checked, allClear) : outageEdits);
         }
         if (!decides && roster.caughtUp()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.series.SilenceLimit;
@@ -92,8 +93,10 @@ final class OutageCheck {
     /**
      * Returns the edits that report an outage, or that update its {@link OutageHold}. Every member that has just started runs this check,
      * and they find the same alarm. The watcher reports it first.
+     *
+     * @param report returns the edits that raise and clear an alarm
      */
-    List<Edit> run(Assessment result, AllClear allClear, Roster roster) {
+    List<Edit> run(Assessment result, AllClear allClear, Roster roster, Function<Assessment.Late, List<Edit>> report) {
         judgeWhenInformed(result, roster);
         if (unreported != null && book.spent.has(unreported.id())) {
             unreported = null;
@@ -107,7 +110,7 @@ final class OutageCheck {
             Assessment.Late message = next.message(result);
             long due = Math.max(hold.endsAt(next), sensorsAwaitedUntil(message.raised(), allClear, roster));
             if (result.isDue(due)) {
-                return new Decisions(result, allClear).make(List.of(message));
+                return report.apply(message);
             }
             result.lookAgainAt(due);
         }
