@@ -31,17 +31,4 @@ record Outage(String id, long since, long lengthMs, List<String> unheard) {
     long end(Now now) {
         return now.toSteady(since + lengthMs);
     }
-
-    Assessment.Late message(Assessment result) {
-        String length = Spans.words(lengthMs / 1000 * 1000);
-        String text = "The group recorded nothing from " + result.clock(result.now.toSteady(since)) + " to " + result.clock(end(result.now))
-                + " (" + length + "): no host was running, as in a power cut";
-        if (!unheard.isEmpty()) {
-            String who = unheard.size() == 1 ? "Host " + unheard.get(0) + " was" : "Hosts " + Sentences.some(unheard) + " were";
-            text += ". " + who + " not heard, and may have kept running";
-        }
-        Alarm.Source source = Alarm.Source.builtIn(Alarm.Kind.IDLE, RecordingCheck.RULE, "");
-        Alarm alarm = new Alarm(id, source, since, lengthMs, Alarm.Evidence.NONE, text);
-        return new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false);
-    }
 }

@@ -107,7 +107,7 @@ final class OutageCheck {
         OutageHold hold = new OutageHold(presence, result, roster.self(), started, otherDowntimes);
         Outage next = hold.interrupted().orElse(unreported);
         if (next != null) {
-            Assessment.Late message = next.message(result);
+            Assessment.Late message = message(next, result);
             long due = Math.max(hold.endsAt(next), sensorsAwaitedUntil(message.raised(), allClear, roster));
             if (result.isDue(due)) {
                 return report.apply(message);
@@ -115,6 +115,20 @@ final class OutageCheck {
             result.lookAgainAt(due);
         }
         return hold.edits(unreported);
+    }
+
+    private static Assessment.Late message(Outage outage, Assessment result) {
+        String length = Spans.words(outage.lengthMs() / 1000 * 1000);
+        String text = "The group recorded nothing from " + result.clock(result.now.toSteady(outage.since())) + " to "
+                + result.clock(outage.end(result.now)) + " (" + length + "): no host was running, as in a power cut";
+        List<String> unheard = outage.unheard();
+        if (!unheard.isEmpty()) {
+            String who = unheard.size() == 1 ? "Host " + unheard.get(0) + " was" : "Hosts " + Sentences.some(unheard) + " were";
+            text += ". " + who + " not heard, and may have kept running";
+        }
+        Alarm.Source source = Alarm.Source.builtIn(Alarm.Kind.IDLE, RecordingCheck.RULE, "");
+        Alarm alarm = new Alarm(outage.id(), source, outage.since(), outage.lengthMs(), Alarm.Evidence.NONE, text);
+        return new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false);
     }
 
     private long sensorsAwaitedUntil(Alarm outage, AllClear allClear, Roster roster) {
