@@ -16,6 +16,7 @@ import * as imports from './imports.js';
 import * as menus from './menus.js';
 import * as notes from './notes.js';
 import * as overview from './overview.js';
+import {showReplication} from './replication.js';
 import * as rules from './rules.js';
 import {ask, attempt, Refusal} from './server.js';
 import * as sensor from './sensor.js';
@@ -59,6 +60,7 @@ async function round(isFirst) {
 }
 
 async function details(status) {
+  await showReplication(status);
   await summary.refresh();
   await channels.refresh();
   channels.show();

@@ -51,6 +51,8 @@ export function showGroup(s, hosts) {
   keepTargets(s, hosts);
   showHealth(sentence);
   showHosts(s, hosts);
+  $('leader').hidden = isWall || !s.view;
+  say($('leader'), s.view ? `Leader: ${s.view.leader}` : '');
   document.body.dataset.leader = s.view?.leader ?? '';
 }
 

@@ -6,7 +6,7 @@ import {maintenanceLines, snoozeFindings} from './defrost.js';
 import {names} from './dom.js';
 import {learnDoubts} from './fields.js';
 import {banner, causeOf} from './findings.js';
-import {heldByAll} from './hosts.js';
+import {readingsUpTo} from './hosts.js';
 import {limitsOf, probeOf} from './probes.js';
 import {allSensors, sensorOf} from './sensors.js';
 import {ask, attempt, clockAhead, now} from './server.js';
@@ -32,7 +32,7 @@ export async function refreshFindings() {
  * @return {level, key, head, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const group = sentence(s, hosts), shown = banner(findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
+  const group = sentence(s), shown = banner(findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
   const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, sensorInDoubt: first.sensorInDoubt, text: facts}
     // People come for their freezers, so the hosts take the second line.
@@ -83,8 +83,8 @@ function causes(s, group) {
   ].filter(cause => cause);
 }
 
-function sentence(s, hosts) {
-  const id = s.peer.id, held = count(heldByAll(s, hosts)), missing = Object.keys(s.missing_since);
+function sentence(s) {
+  const id = s.peer.id, held = count(readingsUpTo(s.log.delivered, s)), missing = Object.keys(s.missing_since);
   const there = s.view ? s.view.members.map(m => m.id) : [id];
   if (s.view && !s.view.quorate) {
     return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: only ${there.length} of at least ${s.view.quorum} hosts are there.`,

@@ -1,13 +1,14 @@
-// The view "Hosts": what each host reads and sends, so that its owner sees what its death would cost; and who leads.
+// The cards of the Hosts view: each host's role and log, and the sensors and channels that depend on it.
 
 import {board} from './alarms.js';
 import {act, commit, form} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {linkTo, plainLinkTo} from './move.js';
+import {polled} from './poll.js';
 import {everySensor} from './sensors.js';
 import {now} from './server.js';
 import {state} from './state.js';
-import {count, length, moment} from './units.js';
+import {count, length} from './units.js';
 
 /**
  * @typedef {object} Row a host as /status and /neighbours tell of it; of one that is gone, only the id and the state are known
@@ -24,11 +25,12 @@ import {count, length, moment} from './units.js';
  */
 /** @typedef {{name: string, isOnly: boolean}} Duty a sensor or a channel, and whether no other host has it */
 /** @typedef {{id: string, hosts: string[], lost: string[]}} Shared */
-/** @typedef {{at: string, kind: string, text: string}} HostEvent */
+/** @typedef {{at: string, kind: string, text: string, view?: number, election?: boolean}} HostEvent */
 /**
  * @typedef {object} Status
- * @property {{leader: string} | null} view
- * @property {{first: number, last: number}} log
+ * @property {{id: string}} peer
+ * @property {{id: number, leader: string, quorum: number, quorate: boolean, members: {id: string}[]} | null} view
+ * @property {{first: number, last: number, delivered: number}} log
  * @property {Record<string, string>} missing_since
  * @property {Shared[]} shared_sensors
  * @property {HostEvent[]} timeline
@@ -36,12 +38,13 @@ import {count, length, moment} from './units.js';
 
 /** Fewer readings than these are on their way. */
 const BEHIND = 10_000;
-const MOST_NAMED = 40, MOST_ELECTIONS = 5, SENSORS_EVERY_MS = 10_000;
+const MOST_NAMED = 40, SENSORS_EVERY_MS = 10_000;
 /** @type {string[]} */
 const NOBODY = [];
 /** @type {Sensor[]} */
 let sensors = [];
 let sensorsDue = 0;
+const askReaders = polled('group/readers', 0, /** @type {Record<string, string>} */ ({}));
 
 /** @param {string} id A click takes the view and the tokens along. A copied link has neither. */
 export function link(id) {
@@ -57,7 +60,10 @@ export function link(id) {
 /** The tiles may show only some sensors. This view needs all, and so asks only while it is open. */
 export async function refreshSensors() {
   if (state.view !== 'hosts' || performance.now() < sensorsDue) return;
-  sensors = await everySensor();
+  // /sensors names the host only for monitored sensors and for probes with a serial number.
+  const readers = new Map(Object.entries(await askReaders()));
+  const withHosts = (/** @type {Sensor} */ sensor) => sensor.probes.map(probe => ({...probe, host: probe.host ?? readers.get(probe.id)}));
+  sensors = (await everySensor()).map(sensor => ({...sensor, probes: withHosts(sensor)}));
   sensorsDue = performance.now() + SENSORS_EVERY_MS;
 }
 
@@ -94,17 +100,21 @@ function bytes(size) {
   return size >= 1e9 ? (size / 1e9).toFixed(size < 1e10 ? 1 : 0) + ' GB' : Math.round(size / 1e6) + ' MB';
 }
 
-/** @type {(status: Status, hosts: {id: string, delivered?: number}[]) => number} how many readings every host has confirmed */
-export const heldByAll = (status, hosts) => Math.max(0, Math.min(...hosts.map(host => host.delivered ?? Infinity)) - status.log.first + 1);
+/** @type {(sequence: number, status: Status) => number} counts the readings up to a sequence number that have not expired */
+export const readingsUpTo = (sequence, status) => Math.max(0, sequence - status.log.first + 1);
 
-/** @type {(held: number, common: number) => string} hosts answer at different times, so a card starts with the headline's count */
-const readingsText = (held, common) =>
-  common > 0 && held > common ? `${count(common)} readings and ${count(held - common)} newer` : `${count(held)} readings`;
+/**
+ * Returns the sequence number of a member's newest committed reading. A commit waits for every member, so in a view with a quorum this
+ * host's number holds for all of them, and is fresher than their own answers.
+ *
+ * @type {(host: {id: string, delivered?: number}, status: Status) => number | undefined}
+ */
+export const logEnd = (host, status) => status.view?.quorate ? status.log.delivered : host.delivered;
 
-/** @type {(row: Row, status: Status, common: number) => string} */
-export function detailsOf({delivered, disk_days_left: days, disk_free_bytes: free, version, address}, status, common) {
+/** @type {(row: Row, status: Status) => string} */
+export function detailsOf({delivered, disk_days_left: days, disk_free_bytes: free, version, address}, status) {
   const lasting = days > 36_500 ? 'over 100 years' : length(days * 86_400);
-  return [delivered !== undefined && readingsText(delivered - status.log.first + 1, common),
+  return [delivered !== undefined && `${count(readingsUpTo(delivered, status))} readings`, delivered > 0 && `log ends at #${delivered}`,
     free >= 0 && `${bytes(free)} free${days === null ? '' : ', enough for ' + lasting}`,
     version && 'version ' + version.match(/\d\S*/)?.[0], address].filter(text => text).join(' · ');
 }
@@ -114,16 +124,17 @@ function retirement({id, isMissing}) {
   const undo = ['retire', {host: id, undo: true}];
   if (board.retired.includes(id)) return button('Undo retiring', () => act('Undo retiring ' + id, undo[0], undo[1]), {class: 'link'});
   const retire = () => form({title: `Retire ${id}?`, action: 'Retire', send: () => commit('retire', {host: id}, undo),
-    about: 'No alarm will tell you that this host is missing, and it may come and go. Its readings stay.'});
+    about: 'This host will no longer raise an alarm when it is missing. Its readings are kept.'});
   return isMissing ? button('Retire', retire, {class: 'link'}) : null;
 }
 
 /** @type {(status: Status, host: {id: string, lag?: number, last?: number}) => {level: string, state: string}} */
 function stateOf(status, host) {
-  if (!status.view) return {level: 'plain', state: 'looking for the others'};
+  if (!status.view) return {level: 'plain', state: 'searching for the group'};
+  const role = host.id === status.view.leader ? 'leader' : 'member';
   const behind = host.lag ?? status.log.last - (host.last ?? status.log.last);
-  if (behind > BEHIND) return {level: 'warn', state: count(behind) + ' readings behind'};
-  return {level: 'good', state: host.id === status.view.leader ? 'leads' : 'up to date'};
+  if (behind > BEHIND) return {level: 'warn', state: `${role}, ${count(behind)} readings behind`};
+  return {level: 'good', state: role};
 }
 
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
@@ -132,7 +143,7 @@ function rowsOf(status, hosts) {
   // /status misses only hosts that failed since this one started. An alarm also knows those that were shut down, or went earlier.
   const gone = board.alarms.filter(({host}) => host && !isThere(host)).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
-  return [...hosts.map(host => ({...host, ...stateOf(status, host)})),
+  return [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),
     ...Object.entries(missing).map(([id, since]) =>
       ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
     ...board.retired.filter(id => !isThere(id) && !Object.hasOwn(missing, id)).map(id => ({id, level: 'plain', state: 'retired'}))];
@@ -142,27 +153,15 @@ function rowsOf(status, hosts) {
 function card(row, reads, sends) {
   const duties = [['Reads', reads], ['Sends to', sends]].filter(([, some]) => some.length || row.level === 'good');
   return make('li', {class: 'card', 'data-host': row.id},
-    make('h3', {}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this one') : null, ' ',
+    make('h3', {}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this host') : null, ' ',
       make('span', {class: 'tag'}), ' ', retirement(row)),
     make('dl', {}, ...duties.flatMap(([title, some]) => [make('dt', {}, title), make('dd', {}, ...listed(/** @type {Duty[]} */ (some)))])),
     make('small'));
 }
 
-/**
- * Each change of the leader, with the loss that led to it. The newest comes first.
- *
- * @type {(timeline: HostEvent[]) => HostEvent[]}
- */
-export function electionsIn(timeline) {
-  const withCause = (/** @type {HostEvent} */ event, /** @type {HostEvent} */ before) =>
-    ({...event, text: before?.kind === 'failed' ? `${before.text} ${event.text}` : event.text});
-  return timeline.flatMap((event, i) => / leads\b/.test(event.text) ? [withCause(event, timeline[i - 1])] : [])
-    .slice(-MOST_ELECTIONS).reverse();
-}
-
 /** @type {(status: Status, hosts: Host[]) => void} */
 export function showHosts(status, hosts) {
-  const rows = rowsOf(status, hosts), living = hosts.map(host => host.id), elections = electionsIn(status.timeline ?? []);
+  const rows = rowsOf(status, hosts), living = hosts.map(host => host.id);
   const duties = rows.map(({id}) => [sensorsOf(id, sensors, status.shared_sensors ?? [], living), channelsOf(id)]);
   refill($('hosts'), JSON.stringify([rows.map(row => [row.id, plainLinkTo(row.id), row.level]), duties, board.retired]),
     () => rows.map((row, i) => card(row, duties[i][0], duties[i][1])));
@@ -170,9 +169,6 @@ export function showHosts(status, hosts) {
     const box = $('hosts').children[i], tag = box.querySelector('.tag');
     tag.className = 'tag ' + row.level;
     say(tag, row.state);
-    say(box.lastChild, detailsOf(row, status, heldByAll(status, hosts)));
+    say(box.lastChild, detailsOf(row, status));
   });
-  say($('leader'), status.view ? `${status.view.leader} leads.` : 'No host leads just now.');
-  refill($('elections'), JSON.stringify(elections),
-    () => elections.map(({at, text}) => make('li', {}, make('time', {datetime: at}, moment(Date.parse(at), now(), true)), text)));
 }

@@ -15,7 +15,8 @@ function show() {
 }
 
 export function listen() {
-  $('views').querySelectorAll('a').forEach(link => link.addEventListener('click', event => {
+  const links = [...$('views').querySelectorAll('a'), $('facts').querySelector('a')];
+  links.forEach(link => link.addEventListener('click', event => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault(); // the link alone would forget the search, the favourites and the choice of charts
     go(viewOf(link));

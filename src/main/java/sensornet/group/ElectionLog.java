@@ -1,5 +1,6 @@
 package sensornet.group;
 
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.model.Identity;
@@ -8,20 +9,31 @@ import sensornet.wire.Message;
 
 /**
  * Logs why a peer counts as failed, and each message of an election and of its round with what it means, at level DEBUG.
- * {@code --show-election} turns that on.
+ * {@code --show-election} turns that on. The listeners get those messages at any log level.
  */
 public final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
 
-    private ElectionLog() {
+    private final List<ViewListener> listeners;
+
+    ElectionLog(List<ViewListener> listeners) {
+        this.listeners = listeners;
     }
 
-    static void sent(Member to, Message message) {
-        log("Sent {} to {}: {}", to, message);
+    void sent(Member self, Member to, Message message) {
+        Explained explained = explain(message);
+        if (explained != null) {
+            LOG.debug("Sent {} to {}: {}", explained.word(), to.id(), explained.meaning());
+            report(self, to, explained);
+        }
     }
 
-    static void received(Member from, Message message) {
-        log("Received {} from {}: {}", from, message);
+    void received(Member self, Member from, Message message) {
+        Explained explained = explain(message);
+        if (explained != null) {
+            LOG.debug("Received {} from {}: {}", explained.word(), from.id(), explained.meaning());
+            report(from, self, explained);
+        }
     }
 
     static void givenUp(Identity peer, Failure reason) {
@@ -38,11 +50,9 @@ public final class ElectionLog {
     private record Explained(String word, String meaning) {
     }
 
-    private static void log(String format, Member other, Message message) {
-        Explained explained = LOG.isDebugEnabled() ? explain(message) : null;
-        if (explained != null) {
-            LOG.debug(format, explained.word(), other.id(), explained.meaning());
-        }
+    private void report(Member from, Member to, Explained explained) {
+        ElectionStep step = new ElectionStep(from.id(), to.id(), explained.word(), explained.meaning());
+        listeners.forEach(listener -> listener.onElectionStep(step));
     }
 
     /** In the words of the sender; null for a message that is no part of an election. */

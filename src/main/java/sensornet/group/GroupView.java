@@ -57,6 +57,8 @@ public final class GroupView {
     private List<Settings.Seed> knownHosts = List.of();
     private Predicate<String> retired = id -> false;
     private final ViewLog viewLog = new ViewLog(listeners);
+    private final ElectionLog electionLog = new ElectionLog(listeners);
+    private final MergeLog mergeLog = new MergeLog(this, listeners);
     private final FetchProgress fetch = new FetchProgress();
 
     public GroupView(Settings settings, Member self, Recovered recovered, Effects effects, RandomGenerator random) {
@@ -71,6 +73,7 @@ public final class GroupView {
         this.proven = mayBeUnshared && settings.options().quorum() == 1 ? recovered.proven() : Long.MAX_VALUE;
         this.epochs = new Epochs(Math.max(promised.epoch(), journal.tag().epoch()), effects);
         this.releases = new Releases(this);
+        addListener(mergeLog);
     }
 
     /**
@@ -337,6 +340,20 @@ public final class GroupView {
         }
     }
 
+    ElectionLog electionLog() {
+        return electionLog;
+    }
+
+    MergeLog mergeLog() {
+        return mergeLog;
+    }
+
+    /** Reports that this number of readings, which were cut from the journal, are all in it again. */
+    @Internal
+    public void logRestored(long readings) {
+        mergeLog.onRestored(readings);
+    }
+
     /**
      * Listeners are told in the order in which they were added. The protocol's classes add themselves when they are made, so each
      * is told after those that it was given and calls: the outbox submits to a sequencer that knows the new view.
@@ -348,7 +365,7 @@ public final class GroupView {
     // ---- effects
 
     public void send(Member to, Message message) {
-        ElectionLog.sent(to, message);
+        electionLog.sent(self, to, message);
         effects.send(to, message);
     }
 

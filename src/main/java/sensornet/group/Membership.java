@@ -140,7 +140,7 @@ public final class Membership {
     }
 
     private void onElectionMessage(Member from, Message message) {
-        ElectionLog.received(from, message);
+        group.electionLog().received(group.self(), from, message);
         if (message instanceof Message.Election m && m.round() == Message.Election.ENOUGH_FOLLOW) {
             belowQuorum.onCandidate(from.identity());
         } else if (message instanceof Message.Election m) {
@@ -187,6 +187,7 @@ public final class Membership {
         if (m.request() == Message.Join.WOULD_FOLLOW) {
             belowQuorum.onWouldFollow(from, m);
         } else {
+            group.mergeLog().onJoin(from.identity(), m.standing());
             admission.onJoin(from, m);
         }
     }

@@ -1,5 +1,6 @@
 package sensornet.group;
 
+import sensornet.base.Internal;
 import sensornet.model.Identity;
 
 /** Told, under the monitor, what became of the view. */
@@ -35,5 +36,15 @@ public interface ViewListener {
 
     /** The view that is being installed lacks that member, and nothing is wrong with it, even if it was taken for failed. */
     default void onLeft(Identity peer) {
+    }
+
+    /** This peer has sent or received a message of an election or a view change. */
+    @Internal
+    default void onElectionStep(ElectionStep step) {
+    }
+
+    /** A stage of a merge is complete. The sentence describes it for people, and has no final full stop. */
+    @Internal
+    default void onMerge(String sentence) {
     }
 }

@@ -26,6 +26,7 @@ import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.query.SensorTable.Last;
 import sensornet.sensor.SourceProgress;
+import sensornet.status.GroupJson;
 import sensornet.status.StatusJson;
 import sensornet.status.StatusSource;
 import sensornet.store.TimedDisk;
@@ -93,6 +94,8 @@ public final class PeerPages {
         front.serve("/sensors", new SensorsHandler(sensors::sensors, () -> status.snapshot().silent(), sources.catalog(),
                 alarms == null ? Map::of : alarms::states, alarms == null ? Map::of : alarms::roles));
         front.serve("/neighbours", x -> Answers.json(x, pages.neighbours.json()));
+        front.serve("/group", x -> Answers.json(x, GroupJson.details(status, sources.feed(), sources.catalog().get())));
+        front.serve("/group/readers", x -> Answers.json(x, GroupJson.readers(sensors.readers())));
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
         Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk, sources.catalog());

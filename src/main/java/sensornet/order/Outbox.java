@@ -342,6 +342,9 @@ public final class Outbox implements ViewListener {
             keptAsked = true;
             group.journal().store(new StoreOp.ReadKept(keptPosition, KEPT_BYTES));
         } else if (keptEnd && kept.isEmpty()) {
+            if (cutReadings > 0 && !unfillable) {
+                group.logRestored(cutReadings);
+            }
             keptWaiting = false;
             cutReadings = 0;
             if (!unfillable) {

@@ -30,6 +30,8 @@ final class CurrentValue {
     private long sequence;
     private String timestamp;
     private boolean imported;
+    /** The host that took the newest live reading, or null. Rows that were read from a CSV file do not name their host. */
+    private String host;
     /** A CSV row with the last value of each quantity, however old; null while there is none. */
     private String line;
     /** For each quantity, when it was last heard, and how long before that. */
@@ -48,6 +50,10 @@ final class CurrentValue {
 
     String id() {
         return id;
+    }
+
+    String host() {
+        return host;
     }
 
     List<String> columns() {
@@ -94,6 +100,9 @@ final class CurrentValue {
             usual = new UsualInterval(); // the logger of a file says nothing about the pace of this sensor
         }
         imported = isImported;
+        if (!isImported && !reading.origin().isEmpty()) {
+            host = reading.host();
+        }
         sequence = reading.sequence();
         timestamp = reading.timestamp();
         String[] cells = (line == null ? ",".repeat(columns.size() - 1) : line).split(",", -1);

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import sensornet.base.BoundedMap;
 import sensornet.base.Internal;
 import sensornet.feed.Arrival;
@@ -118,6 +119,12 @@ public final class SensorTable implements Follower {
             }
             return answer;
         }
+    }
+
+    /** Returns the host that took each sensor's newest reading, by sensor id. It covers the readings since this peer started. */
+    @Internal
+    public synchronized Map<String, String> readers() {
+        return ordered.stream().filter(sensor -> sensor.host() != null).collect(Collectors.toMap(CurrentValue::id, CurrentValue::host));
     }
 
     /** Whether the sensor's newest reading itself has a value in that column, and does not only carry an older one. */

@@ -155,8 +155,11 @@ public final class StatusJson {
         if (e == null) {
             json.value((String) null);
         } else {
-            json.beginObject().member("at", e.at().toString()).member("kind", e.kind()).member("text", e.text())
-                    .endObject();
+            json.beginObject().member("at", e.at().toString()).member("kind", e.kind()).member("text", e.text());
+            if (e.view() > 0) {
+                json.member("view", e.view()).member("election", e.election());
+            }
+            json.endObject();
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.function.ToLongFunction;
 import sensornet.base.Internal;
 import sensornet.feed.JournalViews;
 import sensornet.group.GroupView;
+import sensornet.group.Settings;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
@@ -115,6 +116,16 @@ public final class StatusSource {
         List<SilentSensor> silent = gauges.silent().get();
         synchronized (protocol.group()) {
             return new Troubles(gauges.unreachable().get(), silent, timeline.missing().keySet());
+        }
+    }
+
+    Settings settings() {
+        return protocol.group().settings();
+    }
+
+    ElectionTrace.Election election() {
+        synchronized (protocol.group()) {
+            return timeline.election();
         }
     }
 

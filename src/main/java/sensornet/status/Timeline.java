@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import sensornet.base.Internal;
+import sensornet.group.ElectionStep;
 import sensornet.group.Failure;
 import sensornet.group.GroupView;
 import sensornet.group.Phase;
@@ -32,8 +34,18 @@ public final class Timeline implements ViewListener {
      * One thing that happened.
      *
      * @param kind one of start, view, failed, quorum, merge, search, left
+     * @param view the number of the view that begins with this event, or 0
+     * @param election whether this peer took part in electing a new leader for that view
      */
-    public record Event(Instant at, String kind, String text) {
+    public record Event(Instant at, String kind, String text, @Internal long view, @Internal boolean election) {
+        @Internal
+        public Event {
+        }
+
+        /** Creates an event that begins no view. */
+        public Event(Instant at, String kind, String text) {
+            this(at, kind, text, 0, false);
+        }
     }
 
     private final GroupView group;
@@ -49,6 +61,9 @@ public final class Timeline implements ViewListener {
     private boolean waitedElsewhere;
     private Event lastElection;
     private long elections;
+    private final ElectionTrace trace = new ElectionTrace(() -> System.nanoTime() / 1_000_000);
+    /** A peer that has been without a view gets its next leader by joining, and not by an election. */
+    private boolean isNewcomer = true;
 
     /** The caller adds it to the group's listeners. */
     public Timeline(GroupView group) {
@@ -72,16 +87,18 @@ public final class Timeline implements ViewListener {
         boolean hadView = before == Phase.MEMBER || before == Phase.LEADER;
         if (hadView) {
             waitSince(clock.instant());
+            trace.onViewChanging();
         }
+        isNewcomer |= next == Phase.SEARCHING || next == Phase.JOINING;
         switch (next) {
             case SEARCHING -> {
                 if (hadView || reason.kind() == PhaseReason.Kind.START) {
-                    add(hadView ? "search" : "start", hadView ? "This host has lost the others and looks for them." : "This host started.");
+                    add(hadView ? "search" : "start", hadView ? "This host lost contact with the group and is searching for it." : "This host started.");
                 }
             }
             case JOINING -> {
                 if (hadView) {
-                    add("merge", "Another part of the group was found, led by " + reason.leader() + ". The two records become one.");
+                    add("merge", "Found another part of the group, led by " + reason.leader() + ". This host is joining it.");
                 }
             }
             case ELECTING, COORDINATING -> {
@@ -109,6 +126,25 @@ public final class Timeline implements ViewListener {
         waitedElsewhere |= reason.kind() == Failure.Kind.DROPPED;
         waitSince(now.minusMillis(reason.silentMs()));
         add("failed", peer.id() + " was lost: " + cause(reason) + ".");
+        traceIfLeader(peer, cause(reason));
+    }
+
+    private void traceIfLeader(Identity lost, String cause) {
+        if (last != null && last.leader().equals(lost)) {
+            trace.onLeaderLost(cause);
+        }
+    }
+
+    @Internal
+    @Override
+    public void onElectionStep(ElectionStep step) {
+        trace.onStep(step);
+    }
+
+    @Internal
+    @Override
+    public void onMerge(String sentence) {
+        add("merge", sentence + ".");
     }
 
     @Override
@@ -119,10 +155,10 @@ public final class Timeline implements ViewListener {
     private static String cause(Failure failure) {
         return switch (failure.kind()) {
             case ENDED -> "its process ended";
-            case RESTARTED -> "it was started again";
-            case SILENT -> "it does not answer";
-            case STUCK -> "it stores no readings any more";
-            case DROPPED -> "the others do not reach it";
+            case RESTARTED -> "it was restarted";
+            case SILENT -> "it stopped responding";
+            case STUCK -> "it stopped storing readings";
+            case DROPPED -> "the other hosts cannot reach it";
             case OTHER -> failure.text();
         };
     }
@@ -130,6 +166,7 @@ public final class Timeline implements ViewListener {
     @Override
     public void onLeft(Identity peer) {
         missing.remove(peer.id());
+        traceIfLeader(peer, "it left the group");
     }
 
     @Override
@@ -143,7 +180,7 @@ public final class Timeline implements ViewListener {
         boolean newLeader = last == null || !last.leader().equals(view.leader());
         if (last == null) {
             List<String> others = view.members().stream().filter(m -> !m.identity().equals(view.leader())).map(Member::id).toList();
-            told.add(view.leader().id() + " leads" + (others.isEmpty() ? ", and is alone." : " the group. Also there: " + names(others) + "."));
+            told.add(view.leader().id() + " leads" + (others.isEmpty() ? " a new group." : " the group, with " + names(others) + "."));
         } else {
             boolean lost = last.members().stream().anyMatch(m -> !view.contains(m.identity()) && missing.containsKey(m.id()));
             come(view, now, told);
@@ -160,13 +197,21 @@ public final class Timeline implements ViewListener {
             }
         }
         if (!view.quorate() || last != null && !last.quorate()) {
-            told.add(view.quorate() ? "There are enough hosts again." : "Too few hosts are there: new readings wait until more come.");
+            told.add(view.quorate() ? "The group has its quorum again." : "The group has no quorum: new readings wait until more hosts join.");
         }
         view.members().forEach(m -> missing.remove(m.id()));
-        if (!told.isEmpty()) {
-            Event event = add(view.quorate() ? "view" : "quorum", String.join(" ", told));
-            lastElection = newLeader ? event : lastElection;
+        if (told.isEmpty()) {
+            told.add("The group continues with " + view.members().size() + (view.members().size() == 1 ? " host." : " hosts."));
         }
+        boolean isElection = newLeader && !isNewcomer;
+        Event event = new Event(now, view.quorate() ? "view" : "quorum", String.join(" ", told), view.id().epoch(), isElection);
+        add(event);
+        lastElection = newLeader ? event : lastElection;
+        if (isElection) {
+            trace.onElected(now, view, last.leader().id());
+        }
+        trace.reset();
+        isNewcomer = false;
         last = view;
         waitingSince = null;
         waitedElsewhere = false;
@@ -197,13 +242,15 @@ public final class Timeline implements ViewListener {
                 : d.toMinutes() < 100 ? d.toMinutes() + " min" : d.toHours() < 48 ? d.toHours() + " h" : d.toDays() + " days";
     }
 
-    private Event add(String kind, String text) {
-        Event event = new Event(clock.instant(), kind, text);
+    private void add(String kind, String text) {
+        add(new Event(clock.instant(), kind, text));
+    }
+
+    private void add(Event event) {
         events.addLast(event);
         if (events.size() > MAX_EVENTS) {
             events.removeFirst();
         }
-        return event;
     }
 
     /** All events, the oldest first. */
@@ -214,6 +261,11 @@ public final class Timeline implements ViewListener {
     /** The last view with a new leader, or null. */
     Event lastElection() {
         return lastElection;
+    }
+
+    /** The last election that this peer took part in, with its messages, or null. */
+    ElectionTrace.Election election() {
+        return trace.last();
     }
 
     /** How many elections this peer took an active part in. */

@@ -1,0 +1,84 @@
+// The last election as this host saw it: a summary, a sequence diagram, and the same steps as text.
+
+import {sequenceDiagram} from './diagram.js';
+import {$, isPhone, make, refill} from './dom.js';
+import {link} from './hosts.js';
+import {others, plainLinkTo} from './move.js';
+import {now} from './server.js';
+import {moment} from './units.js';
+
+/** @typedef {import('./hosts.js').Status} Status */
+/** @typedef {{ms: number, from: string, to: string, word: string, meaning: string}} Step */
+/**
+ * @typedef {object} Election
+ * @property {string} at
+ * @property {number} view
+ * @property {string} winner
+ * @property {string} former_leader
+ * @property {string | null} cause why the former leader is gone; null if it is still a member
+ * @property {string[]} members of the new view, in ascending priority
+ * @property {Step[]} steps
+ * @property {number} omitted the number of messages that the host did not keep
+ */
+
+const MAX_LIFELINES = 6, MAX_PHONE_LIFELINES = 4;
+
+/** @type {(number: number, noun: string) => string} */
+const more = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
+
+/**
+ * Selects the hosts that get a lifeline, and the messages between them. `rest` counts what is left out, in words.
+ *
+ * @type {(election: Election, self: string, maxLifelines: number) => {hosts: string[], steps: Step[], rest: string}}
+ */
+export function excerptOf(election, self, maxLifelines) {
+  const partners = election.steps.flatMap(step => [step.from, step.to]);
+  const all = [...new Set([election.former_leader, election.winner, self, ...partners, ...election.members])];
+  const hosts = all.slice(0, maxLifelines);
+  const steps = election.steps.filter(step => hosts.includes(step.from) && hosts.includes(step.to));
+  const rest = [more(all.length - hosts.length, 'host'), more(election.steps.length - steps.length + election.omitted, 'message')];
+  return {hosts, steps, rest: rest.filter(text => text).join(' and ')};
+}
+
+/** @param {string} id Returns a link to that host's Hosts view, or only its id if this browser cannot reach it. */
+function hostsViewOf(id) {
+  if (!plainLinkTo(id)) return id;
+  const element = link(id);
+  element.hash = 'view=hosts';
+  return element;
+}
+
+/** @param {Status} status */
+function withoutElection({peer, view}) {
+  const hasOtherLeader = view && view.leader !== peer.id;
+  const elsewhere = hasOtherLeader ? [' If there was an earlier one, the leader ', hostsViewOf(view.leader), ' has its diagram.'] : [];
+  const action = view?.members.length > 1 ? `stop the peer on ${view.leader}` : 'start two more peers, and then stop the leader';
+  return [make('p', {}, 'This host has seen no election since it started.', ...elsewhere),
+    make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
+}
+
+/** @param {Step} step */
+function stepRow({ms, from, to, word, meaning}) {
+  return make('li', {}, make('p', {}, make('b', {}, word), ` from ${from} to ${to} at ${ms} ms: `), make('q', {title: meaning}, meaning));
+}
+
+/** @type {(election: Election, self: string, when: string) => Element[]} */
+function withElection(election, self, when) {
+  const {winner, former_leader: former, cause} = election;
+  const {hosts, steps, rest} = excerptOf(election, self, isPhone() ? MAX_PHONE_LIFELINES : MAX_LIFELINES);
+  const winnersView = winner === self ? [] : [' The winner, ', hostsViewOf(winner), ', sees the most messages.'];
+  const beginning = cause ? `The leader ${former} was lost: ${cause}.` : `${former} was the leader.`;
+  const end = `${winner} leads view ${election.view}.${election.steps.length ? '' : ' No other host was left, so it sent no messages.'}`;
+  return [
+    make('p', {}, make('b', {}, `${winner} won`), ` (${when}). These are the messages that ${self} sent and received, timed by its own`
+      + ' clock from the moment when it noticed the election.', ...winnersView, rest && ` Not shown: ${rest}.`),
+    make('figure', {}, sequenceDiagram(election, hosts, steps),
+      make('ol', {'aria-label': 'Steps of the election'}, make('li', {}, beginning), ...steps.map(stepRow), make('li', {}, end)))];
+}
+
+/** @type {(election: Election | null, status: Status) => void} */
+export function showElection(election, status) {
+  const when = election && moment(Date.parse(election.at), now(), true);
+  const key = JSON.stringify([election?.at, when, status.peer.id, status.view?.id, others(), isPhone()]);
+  refill($('election'), key, () => election ? withElection(election, status.peer.id, when) : withoutElection(status));
+}

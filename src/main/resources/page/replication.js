@@ -1,0 +1,76 @@
+// The Hosts view below its cards: the group's settings and events, the end of the replicated log, and the last election.
+
+import {board} from './alarms.js';
+import {$, make, refill} from './dom.js';
+import {showElection} from './election.js';
+import {polled} from './poll.js';
+import {now} from './server.js';
+import {state} from './state.js';
+import {amount, converted, described, moment} from './units.js';
+
+/** @typedef {import('./hosts.js').Status} Status */
+/** @typedef {import('./hosts.js').HostEvent} HostEvent */
+/** @typedef {{sequence: number, host: string, name: string, values: Record<string, number | null>}} LogEntry */
+/**
+ * @typedef {object} Details the response of /group
+ * @property {number} heartbeat_interval_seconds
+ * @property {number} heartbeat_timeout_seconds
+ * @property {LogEntry[]} readings
+ * @property {import('./election.js').Election | null} election
+ */
+
+/** The units of these quantities identify them, so they need no label. */
+const MAIN_QUANTITIES = ['temperature_c', 'humidity_pct', 'pressure_hpa'];
+const EVENT_TAGS = new Map([['failed', ['Failure', 'bad']], ['quorum', ['No quorum', 'bad']], ['merge', ['Merge', 'good']]]);
+const askDetails = polled('group', 0, /** @type {Details | null} */ (null));
+let wasShown = false;
+
+/** @type {(status: Status, details: Details) => string[][]} pairs of a label and its value */
+export function factsOf({view}, details) {
+  const facts = [['View', view ? String(view.id) : 'none'], ['Leader', view?.leader ?? 'none']];
+  if (view?.quorum > 1) facts.push(['Quorum', `${view.quorum} hosts${view.quorate ? '' : ', not reached'}`]);
+  facts.push(['Heartbeat', `every ${details.heartbeat_interval_seconds} s`], ['Timeout', `${details.heartbeat_timeout_seconds} s`]);
+  return facts;
+}
+
+/** @type {(event: HostEvent) => string[][]} pairs of a tag's text and its level */
+export function tagsOf({kind, view, election}) {
+  return [view && [`View ${view}`, 'plain'], election && ['Election', 'warn'], EVENT_TAGS.get(kind)].filter(tag => tag);
+}
+
+/** @param {HostEvent} event */
+function eventRow(event) {
+  const tags = tagsOf(event).flatMap(([text, level]) => [make('span', {class: 'tag ' + level}, text), ' ']);
+  const time = make('time', {datetime: event.at}, moment(Date.parse(event.at), now(), true));
+  return make('li', {}, time, ' ', make('span', {}, ...tags, event.text));
+}
+
+/** @type {(measured: [string, number | null]) => string} */
+function valueText([quantity, number]) {
+  const text = number === null ? '–' : amount(converted(quantity, number), quantity);
+  return MAIN_QUANTITIES.includes(quantity) ? text : `${described(quantity).label} ${text}`;
+}
+
+/** @type {(entry: LogEntry) => string[]} */
+export const cellsOf = ({sequence, host, name, values}) => [`#${sequence}`, host, name, Object.entries(values).map(valueText).join(', ')];
+
+/** @param {Status} status Sends no request unless the Hosts view is open. */
+export async function showReplication(status) {
+  if (state.view !== 'hosts') return;
+  if (!wasShown) {
+    // A group with alarm rules is in real use, and its owner seldom needs the protocol's details.
+    ['log-fold', 'election-fold'].forEach(id => $(id).toggleAttribute('open', board.rules.length === 0));
+    wasShown = true;
+  }
+  const today = new Date(now()).toDateString();
+  refill($('events'), JSON.stringify([status.timeline, today]), () => status.timeline.map(eventRow).reverse());
+
+  const details = await askDetails();
+  if (!details) return;
+  const facts = factsOf(status, details);
+  refill($('group-facts'), JSON.stringify(facts),
+    () => facts.map(([label, text]) => make('div', {}, make('dt', {}, label), ' ', make('dd', {}, text), ' ')));
+  const rows = details.readings.map(cellsOf).reverse();
+  refill($('log'), JSON.stringify(rows), () => rows.map(cells => make('tr', {}, ...cells.map(cell => make('td', {}, cell)))));
+  showElection(details.election, status);
+}
