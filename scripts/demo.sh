@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Shows a lab with made-up values: three real peers, twelve sensors in three rooms, some weeks of history, and alarm rules.
-# A freezer thaws, the leader is killed, and one message still arrives. The page stays open until Ctrl-C.
+# Shows a lab with mock readings: three real peers, twelve sensors in three rooms, some weeks of history, and alarm rules.
+# A freezer thaws, the leader is killed, and one message still arrives. The dashboard stays open until Ctrl-C.
 #
 #   scripts/demo.sh
 #
@@ -81,7 +81,7 @@ await() {
     until "$@"; do
         if ((SECONDS > deadline)) || { [[ -z $(jobs -rp) ]] && ! "$@"; }; then
             tail -n 5 peer?.out >&2
-            fail "gave up waiting until $what; above are the last lines of the peers"
+            fail "gave up waiting until $what; the peers' last output is above"
         fi
         sleep 0.2
     done
@@ -145,7 +145,7 @@ elected() {
 case ${1-} in
     '') ;;
     -h | --help) exec sed -n '2,6s/^# \{0,1\}//p' "$0" ;;
-    *) echo "demo: it takes no argument, but got '$1'; scripts/start-peers.sh passes options to peers" >&2 && exit 2 ;;
+    *) echo "demo: unexpected argument '$1'; to pass options to peers, use scripts/start-peers.sh" >&2 && exit 2 ;;
 esac
 root=$(cd "$(dirname "$0")/.." && pwd) || exit 1
 "$root/scripts/build-jar.sh" || exit 1
@@ -167,7 +167,7 @@ echo 0 >thaw
 : >phone
 echo "now=\$(date +%s); awk -v start=$start -v from=\$now -v to=\$now -v thaw=\$(cat thaw) -f thermometers.awk sensors.txt" >thermometers.sh
 
-echo "This is a demo: the peers are real, and all values are made up. It takes a minute or two, and Ctrl-C ends it."
+echo "This is a demo: the peers are real, and the sensors send mock readings. It takes a minute or two. Press Ctrl-C to stop."
 say "1. Three peers start in $lab, and elect a leader."
 for _ in 1 2 3 4 5; do
     for name in peer1 peer2 peer3; do
@@ -179,8 +179,8 @@ for _ in 1 2 3 4 5; do
     rm peer?.out
     port=$((20000 + RANDOM % 10000))
 done
-together || fail "five UDP ports were taken; name a free one in PEER_BROADCAST_PORT"
-echo "$leader leads." | indent
+together || fail "five UDP ports were in use; set PEER_BROADCAST_PORT to a free one"
+echo "$leader is the leader." | indent
 survivor=peer1
 [[ $leader != peer1 ]] || survivor=peer2
 address=$(sed -n 's|.*Page, /status and /metrics at http://\([^/]*\)/.*|\1|p' $survivor.out)
@@ -188,7 +188,7 @@ token=$(head -n 1 "data/$survivor/change-token")
 link="http://$address/#change=$token"
 say "Open this address: $link"
 
-say "2. They get names, rooms, alarm rules, and the history since the beginning of last month. The page fills as you watch."
+say "2. The demo adds sensor names, rooms, alarm rules, and readings since the beginning of last month. The dashboard updates as you watch."
 await "all probes have reported" all_have_reported
 # The past thaw is at the end of last month, so that month's report shows it.
 day=$((10#$(date +%d)))
@@ -200,7 +200,7 @@ echo "peer import history.csv" | indent
 JAVA_OPTS="-XX:TieredStopAtLevel=1 ${JAVA_OPTS-}" "$root/scripts/peer" import history.csv --data-dir data --peer "$address" \
     </dev/null >import.txt 2>&1 &
 import=$!
-change /set '{"setting": "title", "value": "Made-up demo lab"}'
+change /set '{"setting": "title", "value": "Demo lab"}'
 echo "peer name cold-1 'Freezer 1'    # and so on" | indent
 while read -r id _ _ _ _ name; do
     [[ -z $id ]] || change /name "{\"sensor\": \"$id\", \"name\": \"$name\"}"
@@ -219,14 +219,14 @@ wait $import || fail "the import failed: $(cat import.txt)"
 echo "The lab is complete." | indent
 sleep 10
 
-say "3. Freezer 1 thaws. It passes its limit of -15 °C, and the rule's 20 seconds begin. This is its row in data/$survivor/cold-1.csv:"
+say "3. Freezer 1 thaws. It passes its limit of -15 °C, and the alarm delay of 20 seconds starts. This is its row in data/$survivor/cold-1.csv:"
 echo 1 >thaw
 await "the thaw is recorded" grep -q ',cold-1,-14' "data/$survivor/cold-1.csv"
 grep -m 1 ',cold-1,-14' "data/$survivor/cold-1.csv" | indent
 
 together
 killed=$leader
-say "4. Before the alarm is due, the leader $killed dies by kill -9. The others elect a new one."
+say "4. Before the alarm is due, the leader $killed is killed with kill -9. The others elect a new one."
 pid=$(cat "data/$killed/lock")
 killed_at=$(date -u +%Y-%m-%dT%H:%M:%S)
 { kill -KILL "$pid" && wait "$pid"; } 2>/dev/null
@@ -238,13 +238,14 @@ await "the message has come" test -s phone
 indent <phone
 shown=$(wc -l <phone)
 
-say "6. $killed starts again, and fetches what it has missed."
+say "6. $killed restarts, and fetches the readings that it missed."
 start_peer "$killed"
 await "$killed is back" together
 "$root/scripts/peer" verify data 2>&1 | indent
 
-say "The lab runs until Ctrl-C, and further messages appear here. Acknowledge the alarm on the page, or try this in another terminal:"
+say "The lab runs until Ctrl-C, and new messages appear here. Acknowledge the alarm on the dashboard, or try this in another terminal:"
 printf '%q status --data-dir %q --broadcast-port %s\n' "$root/scripts/peer" "$lab/data" "$port" | indent
+say "The election as a diagram, and the replicated log: http://$address/#view=hosts"
 say "Open this address: $link"
 while [[ -n $(jobs -rp) ]]; do
     sleep 1
@@ -252,4 +253,4 @@ while [[ -n $(jobs -rp) ]]; do
     ((lines == shown)) || { echo && sed -n "$((shown + 1)),$((lines))p" phone | indent; }
     shown=$lines
 done
-fail "all peers have ended"
+fail "all peers have exited"

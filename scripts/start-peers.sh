@@ -193,7 +193,7 @@ while ((asked == 0)); do
         together=0
         noted view "$count" && together=1
         if ((together == 1 || SECONDS - started >= 45)); then
-            ((together == 1)) || say "after 45 s the peers are not one group yet: see the logs"
+            ((together == 1)) || say "after 45 s the peers have not formed one group: see the logs"
             if ((count == 1)); then
                 say "CSVs: $data/peer1/"
                 say "Logs: $logs/peer1_log.txt"
@@ -201,9 +201,12 @@ while ((asked == 0)); do
                 say "CSVs: $data/peer1/ to $data/peer$count/"
                 say "Logs: $logs/peer1_log.txt to $logs/peer${count}_log.txt"
             fi
-            say "Ctrl-C stops all"
+            say "Ctrl-C stops all peers"
             for page in "$notes"/*.page; do
-                read -r address <"$page" && say "Open this address: $address" && break
+                read -r address <"$page" || continue
+                say "Leader, replicated log and elections: $address#view=hosts"
+                say "Open this address: $address"
+                break
             done
             told=1
         fi

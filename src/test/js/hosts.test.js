@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {detailsOf, electionsIn, heldByAll, sensorsOf} from '../../main/resources/page/hosts.js';
+import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts.js';
 
 const sensor = (name, state, ...hosts) => ({name, state, probes: hosts.map(host => ({id: name, host}))});
 const all = [sensor('Pair', 'ok', 'a', 'b'), sensor('Wired', 'ok', 'a'), sensor('Radio', 'ok', 'b'), sensor('Porch', 'no_rule', 'a')];
@@ -19,21 +19,19 @@ test('when a host is dead, its card says what it read, and the other is the only
   assert.equal(read('b', shared, ['b']), 'Pair!,Radio!');
 });
 
-test('an election is told with the loss that led to it, the newest first', () => {
-  const timeline = [['view', 'c leads the group. Also there: a and b.'], ['failed', 'a was lost: its process ended.'],
-    ['view', 'a joined.'], ['failed', 'c was lost: it does not answer.'], ['view', 'b leads now.']].map(([kind, text]) => ({kind, text}));
-  assert.deepEqual(electionsIn(timeline).map(({text}) => text),
-    ['c was lost: it does not answer. b leads now.', 'c leads the group. Also there: a and b.']);
-});
-
 test('the disk says how much is free, and for how long only if that is known', () => {
   const told = days => detailsOf({disk_free_bytes: 84e9, disk_days_left: days}, {});
   assert.deepEqual([told(null), told(400), detailsOf({}, {})], ['84 GB free', '84 GB free, enough for 400 days', '']);
 });
 
-test('each card starts with the count of the headline, also if the other hosts answered earlier', () => {
-  const status = {log: {first: 11}}, hosts = [{delivered: 523}, {delivered: 510}, {}], common = heldByAll(status, hosts);
-  assert.equal(common, 500);
-  assert.deepEqual(hosts.map(host => detailsOf(host, status, common)), ['500 readings and 13 newer', '500 readings', '']);
-  assert.equal(heldByAll(status, [...hosts, {delivered: 0}]), 0);
+test('each card has the count of the headline, also if its host answered earlier or not at all', () => {
+  const status = {log: {first: 11, delivered: 523}, view: {quorate: true}};
+  for (const host of [{delivered: 510}, {}]) {
+    assert.equal(detailsOf({delivered: logEnd(host, status)}, status), '513 readings · log ends at #523');
+  }
+});
+
+test('below the quorum the logs may differ, so each host speaks for itself', () => {
+  const status = {log: {first: 1, delivered: 523}, view: {quorate: false}};
+  assert.deepEqual([{delivered: 510}, {}].map(host => logEnd(host, status)), [510, undefined]);
 });

@@ -63,7 +63,7 @@ export async function refreshSensors() {
   // /sensors names the host only for monitored sensors and for probes with a serial number.
   const readers = new Map(Object.entries(await askReaders()));
   const withHosts = (/** @type {Sensor} */ sensor) => sensor.probes.map(probe => ({...probe, host: probe.host ?? readers.get(probe.id)}));
-  sensors = (await everySensor()).map(sensor => ({...sensor, probes: withHosts(sensor)}));
+  sensors = (await everySensor()).map((/** @type {Sensor} */ sensor) => ({...sensor, probes: withHosts(sensor)}));
   sensorsDue = performance.now() + SENSORS_EVERY_MS;
 }
 

@@ -60,7 +60,7 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         Load load = new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
                 queues.number("window_bytes"), queues.number("disk_operations"));
         return new PeerStatus(self, itsView, itsLog, load, status.texts("missing"), status.each("silent_sensors", PeerStatus::silentSensor),
-                status.texts("warnings"), status.texts("hints"), election(status.object("last_election")),
+                status.texts("warnings"), status.texts("hints"), election(status.object("last_election"), self.id().equals(itsView.leader())),
                 status.each("sensors", SensorStatus::read), status.whole("sensor_count"));
     }
 
@@ -72,7 +72,9 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         return new SilentSensor(sensor.text("id"), sensor.text("source"), sensor.text("reason").isEmpty() ? null : sensor.text("reason"));
     }
 
-    private static Election election(Answer election) {
-        return new Election(election.text("at"), election.text("text"));
+    /** A member that joined after the election reports its own join instead. Releases before 0.11.0 do not mark that case. */
+    private static Election election(Answer election, boolean isLeader) {
+        boolean isJoin = !isLeader && Boolean.FALSE.equals(election.members().get("election"));
+        return isJoin ? new Election("", "") : new Election(election.text("at"), election.text("text"));
     }
 }

@@ -92,6 +92,7 @@ final class Merge implements ViewListener {
         if (other != null && result == ProbeResult.ALIVE && group.leading() && mayAsk()
                 && !group.view().contains(peer)) {
             asked = peer;
+            group.mergeLog().onMerging(peer);
             askedEpoch = group.highestEpoch() + 1;
             group.raiseEpoch(askedEpoch);
             askedUntil = group.now() + group.settings().electionTimeoutMs();
@@ -142,6 +143,7 @@ final class Merge implements ViewListener {
     }
 
     private void decline(Offer offer) {
+        group.mergeLog().onMerging(offer.leader().identity());
         declined.remove(offer.leader().identity());
         declined.put(offer.leader().identity(), offer.epoch());
         group.send(offer.leader(), self.go(offer.epoch()));
@@ -217,6 +219,7 @@ final class Merge implements ViewListener {
             told = group.others();
             group.sendToOthers(go);
         }
+        group.mergeLog().onMerging(group.me());
         newcomer.join(winner);
     }
 

@@ -1,19 +1,22 @@
 package sensornet.group;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.BoundedMap;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Standing;
+import sensornet.model.ViewMark;
 
 /**
  * Reports completed merges to the log file and the listeners. It only observes, under the GroupView monitor.
  *
- * <p>The losing hosts of a merge join like any newcomer. What sets them apart is that their journals end in a view that the group never
- * had. That also holds for a host that recorded on its own and was restarted, which never passes through {@link Merge}.
+ * <p>The losing hosts of a merge join like any newcomer. A join counts as a merge if {@link Merge} led to it, or if the joiner's journal
+ * had diverged from the group's, as when a host recorded on its own and was then restarted.
  */
 final class MergeLog implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(MergeLog.class);
@@ -22,11 +25,17 @@ final class MergeLog implements ViewListener {
     private final List<ViewListener> listeners;
     /** Where each joiner's journal ended at its first attempt, before catching up changed it. This peer may be among them. */
     private final Map<Identity, Standing> joiners = BoundedMap.of(GroupView.MAX_MEMBERS);
+    /** The leaders with which this peer has negotiated a merge, and this peer itself if its side has lost. */
+    private final Set<Identity> merging = Collections.newSetFromMap(BoundedMap.of(GroupView.MAX_MEMBERS));
     private boolean isRenumbering;
 
     MergeLog(GroupView group, List<ViewListener> listeners) {
         this.group = group;
         this.listeners = listeners;
+    }
+
+    void onMerging(Identity peer) {
+        merging.add(peer);
     }
 
     void onJoin(Identity joiner, Standing standing) {
@@ -42,28 +51,48 @@ final class MergeLog implements ViewListener {
 
     @Override
     public void onInstalled() {
-        if (joiners.isEmpty() || !group.view().quorate()) {
+        if (!group.view().quorate()) {
             return; // Below the quorum, the journals have not been synchronized yet.
         }
-        List<Member> merged = group.view().members().stream().filter(this::hadSeparateHistory).toList();
-        group.view().members().forEach(member -> joiners.remove(member.identity()));
-        if (merged.contains(group.self())) {
+        List<Identity> members = group.view().members().stream().map(Member::identity).toList();
+        if (group.leading()) {
+            reportAsWinner();
+        } else if (wasSeparate(group.me())) {
             isRenumbering = true;
             report("Merged into the group of " + group.view().leader().id()
                     + ". Any readings that this host recorded separately get new sequence numbers");
-        } else if (group.leading() && !merged.isEmpty()) {
-            report("Merged " + String.join(", ", merged.stream().map(Member::id).toList())
+        }
+        joiners.keySet().removeAll(members);
+        merging.removeAll(members);
+    }
+
+    private void reportAsWinner() {
+        List<String> merged = group.others().stream().filter(member -> wasSeparate(member.identity())).map(Member::id).toList();
+        if (!merged.isEmpty()) {
+            report("Merged " + String.join(", ", merged)
                     + " into this group. Any readings that were recorded separately are appended to the log");
         }
     }
 
-    private boolean hadSeparateHistory(Member member) {
-        Standing before = joiners.get(member.identity());
-        // Expired readings prove nothing, because the journal forgets their views.
-        if (before == null || before.last() <= group.journal().trimmed()) {
-            return false;
+    private boolean wasSeparate(Identity member) {
+        return merging.contains(member) || (joiners.containsKey(member) && hadDiverged(joiners.get(member)));
+    }
+
+    /** Returns whether a journal that ended there was no prefix of this peer's current journal. */
+    private boolean hadDiverged(Standing end) {
+        if (end.last() <= group.journal().trimmed()) {
+            return false; // It was empty, or its readings have expired.
         }
-        return group.journal().views().stream().noneMatch(mark -> mark.id().equals(before.tag()));
+        for (ViewMark mark : group.journal().views()) {
+            if (mark.id().equals(end.tag())) {
+                return false;
+            }
+            if (mark.id().isAbove(end.tag())) {
+                // The journal forgets a view that ordered nothing, and the next view begins in its place.
+                return mark.first() != end.last() + 1;
+            }
+        }
+        return true;
     }
 
     /** The journal again holds all readings that were cut from it. */

@@ -39,6 +39,7 @@ class LauncherIT {
             Await.until("it ends its start with the page", () -> text(console).matches("(?s).*Open this address: http://\\S+/\n.*"));
             String page = text(console).replaceAll("(?s).*Open this address: (\\S+).*", "$1");
             assertTrue(text(console).lines().anyMatch(l -> l.startsWith("peer1 ") && l.endsWith(" at " + page)), page);
+            assertTrue(text(console).contains(": " + page + "#view=hosts\n"));
             family = script.descendants().toList();
             assertTrue(family.size() >= 3);
             script.destroy();

@@ -152,8 +152,8 @@ class PageIT {
             browser.press("#hosts", "Retire");
             browser.press("dialog", "Retire");
             browser.awaitText("[data-host=pi1]", "retired Undo");
-            browser.awaitText("[data-host=pi2]", "leads.*Sends toOnly here: phone");
-            browser.awaitText("#elections", " leads");
+            browser.awaitText("[data-host=pi2]", "leader.*Sends toOnly here: phone");
+            browser.awaitText("#events", " leads");
             browser.view("Alarms");
             removeTheFirstRule(browser);
             browser.await("no alarm", "!document.querySelector('.tile.alarm, #alarms li')");

@@ -90,6 +90,23 @@ class ScenarioGoldenTest {
         });
     }
 
+    @Test
+    void aPartitionHeals() throws IOException {
+        compare("partition-heals.txt", group -> {
+            group.withNineRows("A", "B");
+            group.split("A | B");
+            group.awaitView("A");
+            group.awaitView("B");
+            group.feed("A", 3);
+            group.feed("B", 2);
+            group.awaitDelivered(12, "A");
+            group.awaitDelivered(11, "B");
+            say("A partition heals; both have rows 1 to 9, A has its own rows 10 to 12, and B its own rows 10 and 11");
+            group.heal();
+            group.awaitDelivered(14, "A", "B");
+        });
+    }
+
     private final Set<String> story = new LinkedHashSet<>();
 
     /** From here on is what the file is about. */

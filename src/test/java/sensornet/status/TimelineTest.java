@@ -48,11 +48,32 @@ class TimelineTest {
         now = now.plusSeconds(400);
         story.onPhase(Phase.FOLLOWING, "COORDINATOR of b");
         install(true, "b", "a", "c", "d");
-        assertEquals(List.of("start: This host started.", "view: c leads the group. Also there: a and b.", "failed: c was lost: its process ended.",
+        assertEquals(List.of("start: This host started.", "view: c leads the group, with a and b.", "failed: c was lost: its process ended.",
                 "view: b leads now. New readings waited 0.1 s.", "view: c is back after 6 min. d joined."), told());
         assertEquals(Map.of(), story.missing());
         assertEquals(1, story.elections());
         assertEquals("b leads now. New readings waited 0.1 s.", story.lastElection().text());
+        assertEquals(List.of(0L, 1L, 0L, 2L, 3L), story.events().stream().map(Timeline.Event::view).toList());
+        assertEquals(List.of(story.lastElection()), story.events().stream().filter(Timeline.Event::election).toList());
+        assertEquals("its process ended", story.election().cause());
+        assertEquals(2, story.election().view().id().epoch());
+    }
+
+    @Test
+    void joiningAnotherLeaderIsNoElection() {
+        install(true, "a", "b");
+        story.onPhase(Phase.JOINING, "offer of z/2@127.0.0.1:6");
+        install(true, "z", "a", "b");
+        assertEquals(null, story.election());
+    }
+
+    @Test
+    void anElectionNamesWhatHappenedToTheLeaderAndNotToAMember() {
+        install(true, "c", "a", "b");
+        story.onLeft(new Identity("c", 1));
+        fail("b", "killed");
+        install(true, "a");
+        assertEquals("it left the group", story.election().cause());
     }
 
     @Test
@@ -62,7 +83,7 @@ class TimelineTest {
         now = now.plusMillis(200);
         install(true, "a", "c");
         install(true, "a");
-        assertEquals(List.of("view: a leads the group. Also there: b and c.", "failed: b was lost: it does not answer.",
+        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: it stopped responding.",
                 "view: New readings waited 20 s.", "view: c left."), told());
     }
 
@@ -77,8 +98,8 @@ class TimelineTest {
         fail("a", "killed");
         now = now.plusMillis(100);
         install(true, "c");
-        assertEquals(List.of("view: a leads the group. Also there: b and c.", "failed: b was lost: the others do not reach it.",
-                "failed: a was lost: its process ended.", "view: c leads now. New readings waited 0.1 s."), told());
+        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: the other hosts cannot reach it.",
+                "view: The group continues with 2 hosts.", "failed: a was lost: its process ended.", "view: c leads now. New readings waited 0.1 s."), told());
     }
 
     @Test
@@ -87,9 +108,9 @@ class TimelineTest {
         install(false, "a");
         install(true, "a", "b");
         story.onPhase(Phase.JOINING, "offer of z/2@127.0.0.1:6");
-        assertEquals(List.of("view: a leads the group. Also there: b.", "quorum: b left. Too few hosts are there: new readings wait until more come.",
-                "view: b joined. There are enough hosts again.",
-                "merge: Another part of the group was found, led by z. The two records become one."), told());
+        assertEquals(List.of("view: a leads the group, with b.", "quorum: b left. The group has no quorum: new readings wait until more hosts join.",
+                "view: b joined. The group has its quorum again.",
+                "merge: Found another part of the group, led by z. This host is joining it."), told());
     }
 
     @Test

@@ -56,7 +56,7 @@ final class GroupTable {
         if (style.hasKey()) {
             text.append("The pages ask for a token: 'peer link' prints a link that has it.\n");
         }
-        lastElection(text);
+        text.append("last election: ").append(lastElection(best.view().leader())).append('\n');
         text.append('\n').append(sensors(best));
         return text.toString();
     }
@@ -84,11 +84,13 @@ final class GroupTable {
         return HttpText.url(style.hasKey() ? page.replaceFirst("^https://", "") : page) + "/";
     }
 
-    private void lastElection(StringBuilder text) {
-        PeerStatus.Election newest = peers.stream().map(PeerStatus::lastElection).max(Comparator.comparing(PeerStatus.Election::at))
-                .orElseThrow();
-        text.append("last election: ").append(newest.at().isEmpty() ? "none seen"
-                : Table.printable(newest.at().replaceAll("\\.\\d+Z", "Z") + "  " + newest.text())).append('\n');
+    /** Each peer reports when it first saw its leader. The earliest of these reports is the election, and later ones may be joins. */
+    private String lastElection(String leader) {
+        return peers.stream().filter(peer -> peer.view().leader().equals(leader)).map(PeerStatus::lastElection)
+                .filter(election -> !election.at().isEmpty())
+                .min(Comparator.comparing(PeerStatus.Election::at))
+                .map(election -> Table.printable(election.at().replaceAll("\\.\\d+Z", "Z") + "  " + election.text()))
+                .orElse("none seen");
     }
 
     private String sensors(PeerStatus best) {

@@ -64,6 +64,21 @@ class GroupTableTest {
         assertTrue(shown(read(status.formatted("null"))).contains("quiet since 2026-05-04"));
     }
 
+    private static PeerStatus withLastElection(String id, int second, String members) {
+        return read(("{'peer':{'id':'" + id + "','http':'127.0.0.1:2','phase':'MEMBER'},'view':{'id':4,'leader':'b'},'missing':[],'log':{},"
+                + "'last_election':{'at':'2027-01-01T10:00:" + second + "Z'," + members + "}}").replace('\'', '"'));
+    }
+
+    @Test
+    void aReturningPeersJoinIsNotTheLastElection() {
+        PeerStatus voter = withLastElection("a", 20, "'text':'elected','election':true");
+        PeerStatus returned = withLastElection("c", 30, "'text':'joined','election':false");
+        PeerStatus olderRelease = withLastElection("d", 40, "'text':'joined'");
+        assertTrue(shown(returned, voter, olderRelease).contains("last election: 2027-01-01T10:00:20Z  elected\n"));
+        assertTrue(shown(returned).contains("last election: none seen\n"));
+        assertTrue(shown(returned, withLastElection("b", 10, "'text':'founded','election':false")).contains("  founded\n"));
+    }
+
     @Test
     void oneMemberIsNotMany() {
         String alone = "{\"peer\":{\"id\":\"a\",\"http\":\"127.0.0.1:2\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":{\"id\":1,\"leader\":\"a\","
