@@ -1,9 +1,10 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+import {board} from '../../main/resources/page/alarms.js';
 import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts.js';
 
-const sensor = (name, state, ...hosts) => ({name, state, probes: hosts.map(host => ({id: name, host}))});
+const sensor = (name, state, ...hosts) => ({name, state, ids: [name], probes: hosts.map(host => ({id: name, host}))});
 const all = [sensor('Pair', 'ok', 'a', 'b'), sensor('Wired', 'ok', 'a'), sensor('Radio', 'ok', 'b'), sensor('Porch', 'no_rule', 'a')];
 const read = (host, shared, living) => sensorsOf(host, all, shared, living).map(({name, isOnly}) => name + (isOnly ? '!' : '')).join();
 
@@ -17,6 +18,11 @@ test('when a host is dead, its card says what it read, and the other is the only
   const shared = [{id: 'Radio', hosts: ['b'], lost: ['a']}];
   assert.equal(read('a', shared, ['b']), 'Wired!,Pair,Radio,Porch');
   assert.equal(read('b', shared, ['b']), 'Pair!,Radio!');
+});
+
+test('a silent sensor without a rule is no single point of failure', () => {
+  board.unwatched.push('Shed');
+  assert.deepEqual(sensorsOf('a', [sensor('Shed', 'silent', 'a')], [], ['a']), [{name: 'Shed', isOnly: false}]);
 });
 
 test('the disk says how much is free, and for how long only if that is known', () => {

@@ -22,6 +22,8 @@ import {moment} from './units.js';
  */
 
 const MAX_LIFELINES = 6, MAX_PHONE_LIFELINES = 4;
+const ALGORITHM = 'In the bully algorithm, each host asks a higher one to take over, and the running host with the highest id wins. The'
+  + ' highest host has nobody to ask, so it may announce itself first. The winner then synchronizes all logs and starts a new view.';
 
 /** @type {(number: number, noun: string) => string} */
 const more = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
@@ -73,7 +75,8 @@ function withElection(election, self, when) {
     make('p', {}, make('b', {}, `${winner} won`), ` (${when}). These are the messages that ${self} sent and received, timed by its own`
       + ' clock from the moment when it noticed the election.', ...winnersView, rest && ` Not shown: ${rest}.`),
     make('figure', {}, sequenceDiagram(election, hosts, steps),
-      make('ol', {'aria-label': 'Steps of the election'}, make('li', {}, beginning), ...steps.map(stepRow), make('li', {}, end)))];
+      make('ol', {'aria-label': 'Steps of the election'}, make('li', {}, beginning), ...steps.map(stepRow), make('li', {}, end))),
+    make('p', {}, make('small', {}, ALGORITHM))];
 }
 
 /** @type {(election: Election | null, status: Status) => void} */

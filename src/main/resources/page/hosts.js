@@ -74,11 +74,13 @@ export async function refreshSensors() {
  */
 export function sensorsOf(host, all, shared, living) {
   const sharedById = new Map(shared.map(one => [one.id, one]));
+  const withoutRule = new Set(board.unwatched); // The state of such a sensor may also be 'silent'.
   return all.flatMap(sensor => {
     const ways = sensor.probes.filter(probe => probe.role !== 'lost')
       .map(probe => sharedById.get(probe.id) ?? {hosts: [probe.host], lost: NOBODY});
     const readers = ways.flatMap(way => way.hosts), former = living.includes(host) ? [] : ways.flatMap(way => way.lost);
-    const isOnly = sensor.state !== 'no_rule' && !readers.some(other => other !== host && living.includes(other));
+    const isMonitored = sensor.state !== 'no_rule' && !sensor.ids.some(id => withoutRule.has(id));
+    const isOnly = isMonitored && !readers.some(other => other !== host && living.includes(other));
     return [...readers, ...former].includes(host) ? [{name: sensor.name, isOnly}] : [];
   }).sort((a, b) => Number(b.isOnly) - Number(a.isOnly));
 }

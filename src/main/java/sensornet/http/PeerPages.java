@@ -95,7 +95,7 @@ public final class PeerPages {
                 alarms == null ? Map::of : alarms::states, alarms == null ? Map::of : alarms::roles));
         front.serve("/neighbours", x -> Answers.json(x, pages.neighbours.json()));
         front.serve("/group", x -> Answers.json(x, GroupJson.details(status, sources.feed(), sources.catalog().get())));
-        front.serve("/group/readers", x -> Answers.json(x, GroupJson.readers(sensors.readers())));
+        front.serve("/group/readers", x -> Answers.json(x, GroupJson.readers(sensors.measuredLive(), sources.feed())));
         front.serve("/healthz", x -> Answers.text(x, 200, "alive\n"));
         front.serve("/readyz", pages::ready);
         Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk, sources.catalog());

@@ -30,8 +30,6 @@ final class CurrentValue {
     private long sequence;
     private String timestamp;
     private boolean imported;
-    /** The host that took the newest live reading, or null. Rows that were read from a CSV file do not name their host. */
-    private String host;
     /** A CSV row with the last value of each quantity, however old; null while there is none. */
     private String line;
     /** For each quantity, when it was last heard, and how long before that. */
@@ -52,16 +50,16 @@ final class CurrentValue {
         return id;
     }
 
-    String host() {
-        return host;
-    }
-
     List<String> columns() {
         return columns;
     }
 
     boolean isKnown() {
         return line != null;
+    }
+
+    boolean isMeasuredLive() {
+        return isKnown() && !imported;
     }
 
     boolean hasRowsAfter(long number) {
@@ -100,9 +98,6 @@ final class CurrentValue {
             usual = new UsualInterval(); // the logger of a file says nothing about the pace of this sensor
         }
         imported = isImported;
-        if (!isImported && !reading.origin().isEmpty()) {
-            host = reading.host();
-        }
         sequence = reading.sequence();
         timestamp = reading.timestamp();
         String[] cells = (line == null ? ",".repeat(columns.size() - 1) : line).split(",", -1);
@@ -128,7 +123,7 @@ final class CurrentValue {
 
     /** Whether it was measured live, and somebody who goes by time alone would replace it with that reading. */
     boolean isMeasuredBefore(CommittedReading reading) {
-        if (!isKnown() || imported) {
+        if (!isMeasuredLive()) {
             return false;
         }
         int ahead = Long.compare(reading.millis(), SensorFile.millis(timestamp));

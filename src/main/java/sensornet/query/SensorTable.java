@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import sensornet.base.BoundedMap;
 import sensornet.base.Internal;
 import sensornet.feed.Arrival;
@@ -121,10 +120,10 @@ public final class SensorTable implements Follower {
         }
     }
 
-    /** Returns the host that took each sensor's newest reading, by sensor id. It covers the readings since this peer started. */
+    /** Returns the current values that were measured live, and not imported. */
     @Internal
-    public synchronized Map<String, String> readers() {
-        return ordered.stream().filter(sensor -> sensor.host() != null).collect(Collectors.toMap(CurrentValue::id, CurrentValue::host));
+    public synchronized List<Last> measuredLive() {
+        return ordered.stream().filter(CurrentValue::isMeasuredLive).map(CurrentValue::last).toList();
     }
 
     /** Whether the sensor's newest reading itself has a value in that column, and does not only carry an older one. */

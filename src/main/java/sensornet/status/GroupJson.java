@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.feed.CommittedReading;
@@ -11,11 +13,16 @@ import sensornet.feed.RecordFeed;
 import sensornet.feed.Replay;
 import sensornet.group.ElectionStep;
 import sensornet.json.JsonWriter;
+import sensornet.query.SensorTable.Last;
 
 /** Writes the details that only the dashboard's Hosts view needs. They are kept out of {@code /status}, which every view polls. */
 @Internal
 public final class GroupJson {
     private static final int NEWEST_READINGS = 10;
+    /** Hosts are looked up only for the sensors that reported last, to bound the work of a request. */
+    private static final int MAX_SENSORS = 500;
+    /** Beyond this many readings, a search in the journal replaces reading on. */
+    private static final int MAX_SCANNED = 200;
 
     private GroupJson() {
     }
@@ -26,33 +33,47 @@ public final class GroupJson {
                 .member("heartbeat_interval_seconds", status.settings().heartbeatIntervalMs() / 1000.0)
                 .member("heartbeat_timeout_seconds", status.settings().heartbeatTimeoutMs() / 1000.0);
         json.name("readings").beginArray();
-        newestReadings(feed).forEach(reading -> write(json, reading, catalog));
+        long end = feed.delivered();
+        List<Long> newest = LongStream.rangeClosed(end - NEWEST_READINGS + 1, end).boxed().toList();
+        lookUp(newest, feed).forEach(reading -> write(json, reading, catalog));
         json.endArray();
         write(json.name("election"), status.election());
         return json.endObject().toString();
     }
 
-    /** Returns the JSON of {@code /group/readers}. */
-    public static String readers(Map<String, String> hostBySensor) {
+    /** Returns the JSON of {@code /group/readers}: the host that took each of these current values, by sensor id. */
+    public static String readers(List<Last> current, RecordFeed feed) throws IOException {
+        List<Long> sequences = current.stream().map(Last::sequence).sorted().skip(Math.max(0, current.size() - MAX_SENSORS)).toList();
+        Map<String, String> hosts = new TreeMap<>();
+        lookUp(sequences, feed).forEach(reading -> hosts.put(reading.sensor(), reading.host()));
         JsonWriter json = new JsonWriter().beginObject();
-        hostBySensor.forEach(json::member);
+        hosts.forEach(json::member);
         return json.endObject().toString();
     }
 
-    /** Reads the journal for each request, so that a merge cannot leave old sequence numbers behind. */
-    private static List<CommittedReading> newestReadings(RecordFeed feed) throws IOException {
+    /**
+     * Returns the readings with these ascending sequence numbers, as far as they still exist. It reads the journal, because the CSV
+     * files do not name the host, and a copy in memory would have to follow each merge.
+     */
+    private static List<CommittedReading> lookUp(List<Long> sequences, RecordFeed feed) throws IOException {
         long end = feed.delivered();
-        List<CommittedReading> readings = new ArrayList<>();
-        if (end == 0) {
-            return readings;
+        List<Long> wanted = sequences.stream().filter(sequence -> sequence >= 1 && sequence <= end).toList();
+        List<CommittedReading> found = new ArrayList<>();
+        if (wanted.isEmpty()) {
+            return found;
         }
-        try (Replay replay = feed.replayFrom(Math.max(1, end - NEWEST_READINGS + 1))) {
-            // A read stops early where the journal continues in another file.
-            for (int reads = 0; reads < NEWEST_READINGS && replay.next() <= end; reads++) {
-                readings.addAll(replay.read(end, NEWEST_READINGS));
+        try (Replay replay = feed.replayFrom(wanted.get(0))) {
+            for (long sequence : wanted) {
+                if (sequence - replay.next() >= MAX_SCANNED) {
+                    replay.skipTo(sequence);
+                }
+                // A read stops early where the journal continues in another file.
+                for (int reads = 0; reads < 2 && replay.next() <= sequence; reads++) {
+                    replay.read(sequence, MAX_SCANNED).stream().filter(reading -> reading.sequence() == sequence).forEach(found::add);
+                }
             }
         }
-        return readings;
+        return found;
     }
 
     private static void write(JsonWriter json, CommittedReading reading, Catalog catalog) {

@@ -95,6 +95,7 @@ class HostsViewIT {
             for (PeerProcess host : List.of(cellar, attic)) {
                 openHostsView(browser, host);
                 browser.awaitText("#events", "Merge Merged");
+                browser.awaitText("[data-host=attic]", "member.*Readsroof");
                 browser.awaitText("#log", "^#14atticroof2.0 °C#13atticroof1.0 °C#12cellarwine12.0 °C.*#5cellarwine5.0 °C$");
                 assertEquals(true, browser.evaluate("!document.querySelector('.fold[open]')"), "a group with rules starts folded");
             }
