@@ -19,8 +19,8 @@ public final class BridgeCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("bridge");
         SYSTEMS.stream().map(Subcommand::spec).forEach(system -> spec.addSubcommand(system.name(), system));
-        spec.usageMessage().header("Hands on the readings to another system.", "",
-                "  java -jar peer-bridges.jar bridge mqtt --broker localhost", "      all readings, and from then on each new one", "");
+        spec.usageMessage().header("Forwards the readings to another system.", "",
+                "  java -jar peer-bridges.jar bridge mqtt --broker localhost", "      sends all recorded readings, then each new one", "");
         return spec;
     }
 

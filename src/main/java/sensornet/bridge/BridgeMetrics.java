@@ -26,7 +26,7 @@ public final class BridgeMetrics implements Closeable {
 
     static void addTo(CommandSpec spec) {
         spec.addOption(BridgeOptions.option(PORT, "N", "Serve metrics for Prometheus on this TCP port. Default: off."));
-        spec.addOption(BridgeOptions.option(BIND, "ADDRESS", "Where to serve them. Default: this machine only."));
+        spec.addOption(BridgeOptions.option(BIND, "ADDRESS", "The address on which to serve the metrics. Default: this machine only."));
     }
 
     /** Begins to serve, if the options say so. */

@@ -14,7 +14,8 @@ import sensornet.cli.UsageException;
 /** What the commands of all bridges have in common. */
 public final class BridgeOptions {
     /** The last line of the help of each bridge. */
-    public static final String EXIT_CODES = "Exit codes: 0 all sent (--once), 1 the broker refuses or, with --once, no broker or peer answers, 2 bad usage.";
+    public static final String EXIT_CODES = "Exit codes:"
+            + " 0 all sent (--once), 1 rejected by the broker, or no broker or peer answers (--once), 2 bad usage.";
 
     private BridgeOptions() {
     }
@@ -29,8 +30,8 @@ public final class BridgeOptions {
 
     /** Adds the options that every bridge has. */
     public static void addTo(CommandSpec spec) {
-        spec.addOption(flag("--once", "End with the last reading that there is now, and at the first failure."));
-        spec.addOption(flag("--dry-run", "Print the messages for all readings and connect to no broker."));
+        spec.addOption(flag("--once", "Exit after sending the readings recorded so far, or at the first failure."));
+        spec.addOption(flag("--dry-run", "Print the messages for all readings without connecting to a broker."));
         BridgeMetrics.addTo(spec);
         PeerOptions.addTo(spec);
     }

@@ -10,21 +10,21 @@ import sensornet.notify.channel.NotificationService;
 /** Every option: its name, its default and its help text. */
 @Internal
 public enum Opt {
-    PEER_ID("--peer-id", "ID", null, "1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit; also the id"
-            + " of its first sensor. Default: a random UUID, or one that an earlier start left in"
-            + " --data-dir; with TLS the name in the certificate."),
-    GROUP("--group", "NAME", "sensors", "Peers of another group on the same network are ignored."),
-    BIND("--bind", "ADDRESS or INTERFACE", "127.0.0.1", "The one interface for all traffic; other peers are told its"
-            + " address. The default is this machine only; for a LAN give its interface, such as eth0."),
+    PEER_ID("--peer-id", "ID", null, "The id of this peer and of its first sensor: 1-64 characters of A-Z a-z 0-9 ."
+            + " _ -, starting with a letter or digit. Default: a random UUID, reused from --data-dir if an earlier run left one;"
+            + " with a keystore, the name in the certificate."),
+    GROUP("--group", "NAME", "sensors", "The group to join. Peers of other groups on the same network are ignored."),
+    BIND("--bind", "ADDRESS or INTERFACE", "127.0.0.1", "The interface for all traffic; its address is advertised to other peers."
+            + " The default is this machine only; for a LAN give its interface, such as eth0."),
     PORT("--port", "N", "0", "TCP port for data, acks, heartbeats and elections; 0 = any free port."),
-    BROADCAST_PORT("--broadcast-port", "N", "9999", "UDP port of discovery. All peers of a host share it."),
-    BROADCAST_ADDRESS("--broadcast-address", "A", null, "Where discovery is broadcast to. Default: the broadcast"
-            + " address of --bind's subnet (127.255.255.255 on loopback)."),
+    BROADCAST_PORT("--broadcast-port", "N", "9999", "UDP port for discovery. All peers on a host share it."),
+    BROADCAST_ADDRESS("--broadcast-address", "A", null,
+            "The destination of discovery broadcasts. Default: the broadcast address of --bind's subnet (127.255.255.255 on loopback)."),
     SEED("--seed", "HOST:PORT", null, "A peer to contact directly where broadcast is blocked. PORT is that peer's --port."
             + " Repeatable."),
     HEARTBEAT_INTERVAL("--heartbeat-interval", "D", "5s", "How often the leader sends a heartbeat to the members."),
-    HEARTBEAT_TIMEOUT("--heartbeat-timeout", "D", "20s", "Silence after which a hung peer is given up. A killed one is"
-            + " noticed at once, by its socket."),
+    HEARTBEAT_TIMEOUT("--heartbeat-timeout", "D", "20s", "Time after which an unresponsive peer is considered failed."
+            + " A killed peer is detected at once, because its connection closes."),
     ELECTION_TIMEOUT("--election-timeout", "D", "5s", "How long to wait for OK, COORDINATOR or a peer's state."),
     JOIN_TIMEOUT("--join-timeout", "D", "2s", "How long a new peer looks for a group before it starts one."),
     SENSOR("--sensor", "[ID=]SOURCE", "mock", """
@@ -45,57 +45,65 @@ public enum Opt {
               stdin                      one reading per line
               none                       no sensor
             The default does not apply with --keep-data, or with a --bind that other machines can reach."""),
-    SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, "For one sensor, or for all: temperature-offset, humidity-offset,"
-            + " pressure-offset (added to each value); temperature-range, humidity-range, pressure-range (MIN..MAX; other"
-            + " values are rejected); temperature-unit (auto, celsius, milli-celsius);"
-            + " humidity-unit (auto, percent, milli-percent); time-limit (D, for one reading; default 10s); of named"
-            + " values: map (PATH:NAME), only and drop (NAME,...), dedup (D, without repeats), time-zone (of times without one);"
-            + " shared (true: other hosts have the same source, and each measurement is recorded once);"
-            + " of listen: token-file (FILE, or none). Repeatable."),
-    SENSOR_INTERVAL("--sensor-interval", "D", "15s", "For sources that are polled; 0 = as fast as the group accepts readings."),
-    MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the record has N sensors, this peer refuses and"
-            + " counts its readings of further sensor ids. Sensors that the record has always continue."),
+    SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, """
+            A setting for the sensor ID, or for all sensors. Repeatable. KEY is one of:
+              temperature-offset, humidity-offset, pressure-offset
+                                a number that is added to each value
+              temperature-range, humidity-range, pressure-range
+                                MIN..MAX; other values are rejected
+              temperature-unit  auto, celsius or milli-celsius
+              humidity-unit     auto, percent or milli-percent
+              time-limit        timeout for one reading; default 10s
+              shared            true if other hosts have the same source;
+                                each measurement is then recorded once
+              token-file        for listen: the token's FILE, or none
+            For input with named values, such as JSON:
+              map               PATH:NAME records a value under NAME
+              only, drop        NAME,... selects the values to record
+              dedup             D drops repeats within that time
+              time-zone         the zone for times that have none"""),
+    SENSOR_INTERVAL("--sensor-interval", "D", "15s", "Sampling interval of polled sensors; 0 = as fast as the group accepts readings."),
+    MAX_SENSORS("--max-sensors", "N", Integer.toString(PeerConfig.MAX_SENSORS), "Once the history has N sensors,"
+            + " this peer rejects and counts its readings from new sensor ids. Existing sensors are not affected."),
     NOTIFY("--notify", "[NAME=]URL", null, "Where alarms are sent. Repeatable. URL is one of:\n"
             + NotificationService.listOfUsages().indent(2) + """
             With ?after=30m, an alarm is sent only if it is still unacknowledged then.
-            For ntfy, ?reply=yes adds buttons, and ?dark=45m notifies you of a power cut.
+            For ntfy, ?reply=yes adds buttons, and ?dark=45m notifies you of a power failure.
             Give the same URL to two or more hosts: one of them sends."""),
-    PING("--ping", "URL", null, "Called while the group records, so that a service such as healthchecks.io notices when all hosts are"
-            + " dead. Give it to two hosts or more: one of them calls."),
+    PING("--ping", "URL", null, "A URL that is called regularly while the group is recording, so that a service such as healthchecks.io"
+            + " notices when all hosts are down. Give it to two or more hosts: one of them calls it."),
     PING_INTERVAL("--ping-interval", "D", "60s", "How often --ping is called."),
-    PRIORITY("--priority", "NAME", "id", "Who wins elections: id = peer ids compared as strings; numeric = ids that are"
-            + " numbers by their value."),
-    QUORUM("--quorum", "N", "1", "A group of fewer than N peers orders nothing and keeps its readings until it is large"
-            + " enough again. Use it with --keep-data."),
-    KEEP_DATA("--keep-data", null, "false", "Keep the files of earlier starts with this --peer-id, and fetch only"
-            + " missed readings. Without it, the data directory of the peer is cleared at the start; one"
-            + " that was ever used with --keep-data is refused."),
+    PRIORITY("--priority", "NAME", "id", "Who wins elections: id = peer ids compared as strings; numeric = numeric ids compared by value."),
+    QUORUM("--quorum", "N", "1", "How many peers a group needs to record. With fewer, readings are queued until enough peers are back."
+            + " Use it with --keep-data."),
+    KEEP_DATA("--keep-data", null, "false", "Keep the data of this --peer-id across restarts, and fetch only missed readings."
+            + " Without this option, the peer clears its data directory at startup,"
+            + " or refuses to start if the directory was ever used with --keep-data."),
     FSYNC("--fsync", null, "false", "Force each batch of readings to the disk before it is acknowledged."),
     KEEP_FOR("--keep-for", "D", null, "Readings older than D, such as 400d, expire from the journal and the CSV files of all peers."
-            + " Default: they stay for ever. The same in the whole group."),
-    ARCHIVE("--archive", "DIR", null, "What expires because of --keep-for is first written to DIR/YYYY-MM/{sensor id}.csv.gz. Each"
-            + " peer needs a DIR of its own."),
+            + " Must be the same on every peer. Default: keep readings forever."),
+    ARCHIVE("--archive", "DIR", null,
+            "Readings that expire under --keep-for are first written to DIR/YYYY-MM/{sensor id}.csv.gz. Each peer needs a DIR of its own."),
     DATA_DIR("--data-dir", "D", "data", "The CSV files and the journal are in D/<peer id>/."),
-    LOG_DIR("--log-dir", "D", "logs", "The log is D/<peer id>_log.txt, new at each start (with --keep-data it is"
-            + " continued)."),
+    LOG_DIR("--log-dir", "D", "logs", "The log is D/<peer id>_log.txt. It is overwritten at startup, unless --keep-data is set."),
     SHOW_ELECTION("--show-election", null, "false", "Log each message of an election (ELECTION, OK, COORDINATOR ...) and what it means."),
-    SHOW_READINGS("--show-readings", null, null, "Print each new row on the console, with its number. Default: on at a terminal while"
-            + " the sensor is mock."),
-    HTTP_PORT("--http-port", "N|off", "0", "TCP port of the dashboard, /status and /metrics; 0 = any free port. It"
-            + " listens on the address of --bind with TLS, or if that is loopback; otherwise on 127.0.0.1."),
-    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the dashboard listens instead."
-            + " Without TLS or a token, everyone who reaches that"
-            + " address can read it; changes need a token. Several, such as eth0,wg0, add a VPN."),
-    MDNS("--mdns", null, "false", "Answer for the name GROUP.local with the address of --bind, unless another member does: a"
-            + " bookmark or a device then finds a living host."),
-    KEY_FILE("--key-file", "FILE", null, "The group's key, which 'peer key' makes; the same file on every host. Peers then use mutual"
-            + " TLS 1.3, and the dashboard needs a token ('peer link' shows it)."),
+    SHOW_READINGS("--show-readings", null, null,
+            "Print each new row on the console, with its sequence number. Default: on at a terminal while the sensor is mock."),
+    HTTP_PORT("--http-port", "N|off", "0", "TCP port of the dashboard, /status and /metrics; 0 = any free port."
+            + " Listens on the address of --bind if TLS is on or that address is loopback, and otherwise on 127.0.0.1."),
+    HTTP_BIND("--http-bind", "ADDRESS|INTERFACE", null, "Where the dashboard listens, if not on the default address (see --http-port)."
+            + " Without TLS or a token, everyone who reaches that address can read it; changes need a token."
+            + " List several, such as eth0,wg0, to add a VPN."),
+    MDNS("--mdns", null, "false", "Answer mDNS queries for GROUP.local with the address of --bind, unless another member does."
+            + " A bookmark or a device then finds a running host."),
+    KEY_FILE("--key-file", "FILE", null, "The group's key, generated by 'peer key'; use the same file on every host."
+            + " Peers then use mutual TLS 1.3, and the dashboard needs a token ('peer link' shows it)."),
     TLS_KEYSTORE("--tls-keystore", "FILE", null, "PKCS12 file with this peer's key and certificate and the group's CA"
             + " (scripts/make-certs.sh makes it). All TCP then uses mutual TLS 1.3, and no other CA is trusted. The certificate"
             + " names the peer id."),
     TLS_PASSWORD_FILE("--tls-password-file", "FILE", null, "File with the password of --tls-keystore, in one line."),
-    HTTP_TOKEN_FILE("--http-token-file", "FILE", null, "With TLS or --http-bind: allows viewing the dashboard, /status and /metrics"
-            + " without a client certificate. Clients send the token in this file, as Bearer or as the password in a browser.");
+    HTTP_TOKEN_FILE("--http-token-file", "FILE", null, "With TLS or --http-bind: allows viewing the dashboard, /status and /metrics without"
+            + " a client certificate. Clients send the token in this file, as a Bearer token or as the password in a browser.");
 
     /** As on the command line. */
     public final String flag;

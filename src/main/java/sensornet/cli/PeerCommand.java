@@ -195,7 +195,7 @@ public final class PeerCommand {
         spec.usageMessage().width(110).sortOptions(false).abbreviateSynopsis(true)
                 .header("Runs one peer of a distributed sensor log until Ctrl-C or SIGTERM.", "",
                         "  java -jar target/peer.jar --peer-id attic",
-                        "      with mock readings; start more in other terminals, and they form one group",
+                        "      records mock readings; start more peers in other terminals, and they form one group",
                         "  java -jar target/peer.jar --peer-id cellar --sensor stdin < readings.csv",
                         "      replicates a file of readings to all of them", "");
         return spec;
@@ -205,9 +205,9 @@ public final class PeerCommand {
     public static List<String> rules() {
         return List.of("Durations: 500ms, 5s, 2m, 12h, 30d; a bare number is seconds.",
                 "Every option can also come from the environment (PEER_HEARTBEAT_INTERVAL=2s, PEER_KEEP_DATA=true,",
-                "PEER_SEED=a:4711,b:4711) and from a file with options (@file). The command line wins over the",
-                "file, the file over the environment.",
-                "Exit codes: 0 left cleanly, 2 bad usage, 1 anything else.");
+                "PEER_SEED=a:4711,b:4711) and from a file with options (@file). The command line overrides the",
+                "file, which overrides the environment.",
+                "Exit codes: 0 clean shutdown, 2 bad usage, 1 anything else.");
     }
 
     public static String version() {

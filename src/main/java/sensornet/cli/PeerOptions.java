@@ -31,22 +31,23 @@ public final class PeerOptions {
     /** Adds the options that the other methods read. */
     public static void addTo(CommandSpec spec) {
         spec.addOption(OptionSpec.builder("--peer").type(String.class).paramLabel("HOST:PORT")
-                .description("The page of one peer. Default: all peers that answer on this machine and its networks.")
+                .description("Query only this peer, at its HTTP port. Default: all peers that answer on this machine and its networks.")
                 .build());
         spec.addOption(OptionSpec.builder("--group").type(String.class).paramLabel("NAME")
-                .description("As given to the peers; also PEER_GROUP. Default: " + Opt.GROUP.byDefault + ".").build());
+                .description("The group's name; also PEER_GROUP. Default: " + Opt.GROUP.byDefault + ".").build());
         spec.addOption(OptionSpec.builder("--broadcast-port").type(String.class).paramLabel("N")
-                .description("As given to the peers; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
+                .description("The peers' UDP discovery port; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
-                .description("As given to a peer that runs on this host: whoever can read it may change things, and needs no key. Also "
+                .description("The data directory of a peer running on this host."
+                        + " Anyone who can read it can make changes without the key. Also "
                         + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + ChangeOptions.OF_SERVICE + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.KEY_FILE.flag).type(String.class).paramLabel(Opt.KEY_FILE.label)
                 .description("The group's key, if the peers have one; also " + Opt.KEY_FILE.variable() + ".").build());
         for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE)) {
             spec.addOption(OptionSpec.builder(opt.flag).type(String.class).paramLabel(opt.label)
-                    .description("As for a peer, if the peers use TLS: the file of any peer of the group; also " + opt.variable()
+                    .description("If the group uses keystores: the file that any of its peers uses for this option; also " + opt.variable()
                             + ".").build());
         }
     }

@@ -92,6 +92,6 @@ public final class Subcommands {
     private static CommandSpec withHelp(CommandSpec spec) {
         spec.usageMessage().width(110).sortOptions(false);
         spec.subcommands().values().forEach(sub -> withHelp(sub.getCommandSpec()));
-        return spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this and exit.").build());
+        return spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help and exit.").build());
     }
 }

@@ -38,10 +38,10 @@ public final class KafkaCommand implements Subcommand {
         BridgeOptions.addTo(spec);
         spec.usageMessage().header("Sends every reading to a Kafka topic, exactly once.", "",
                         "  java -jar peer-bridges.jar bridge kafka --brokers localhost --topic readings",
-                        "      all readings, and from then on each new one", "")
-                .footer("", "The key is the sensor's id, the value is JSON, and the headers origin and n name the reading. The progress is",
-                        "kept in the topic NAME-progress. Several groups can use one topic if their names differ. Of several bridges",
-                        "of a group, one sends, and the others stand by.",
+                        "      sends all recorded readings, then each new one", "")
+                .footer("", "The key is the sensor's id, the value is JSON, and the headers origin and n identify the reading. Progress is",
+                        "kept in the topic NAME-progress. Several groups can use one topic if their names differ. If a group has",
+                        "several bridges, one sends and the others stand by.",
                         BridgeOptions.EXIT_CODES);
         return spec;
     }

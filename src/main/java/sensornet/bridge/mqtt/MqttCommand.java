@@ -50,19 +50,21 @@ public final class MqttCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("mqtt");
         spec.addOption(option("--broker", "HOST[:PORT]", "The MQTT 5 broker. Default port: " + PORT + ", with --broker-tls " + TLS_PORT + "."));
-        spec.addOption(option("--topic", "PREFIX", "All topics begin with it; each group needs its own. Default: sensornet/GROUP."));
-        spec.addOption(option("--discovery", "homeassistant", "Also publish what Home Assistant needs to show the sensors by itself."));
-        spec.addOption(option("--rate", "N", "Publish at most N messages a second: a broker drops what a slow subscriber cannot take."
-                + " Default: no limit."));
-        spec.addOption(flag("--from-end", "At the first start, leave out the readings that are already recorded. States are still published."));
+        spec.addOption(option("--topic", "PREFIX", "The prefix of all topics; each group needs its own. Default: sensornet/GROUP."));
+        spec.addOption(option("--discovery", "homeassistant",
+                "Also publish discovery messages, so that Home Assistant shows the sensors automatically."));
+        spec.addOption(option("--rate", "N",
+                "Publish at most N messages per second, because a broker drops messages if a subscriber is too slow. Default: no limit."));
+        spec.addOption(flag("--from-end", "On the first run, skip the readings that are already recorded. States are still published."));
         spec.addOption(option("--user", "NAME", "The user on the broker. Default: none."));
-        spec.addOption(option("--password-file", "FILE", "Its first line is the password of that user."));
+        spec.addOption(option("--password-file", "FILE", "A file whose first line is the password of --user."));
         spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));
-        spec.addOption(option("--broker-ca", "FILE", "The authority that signed the certificate, as PEM. Default: those that Java trusts."));
+        spec.addOption(option("--broker-ca", "FILE",
+                "The CA that signed the broker's certificate, as a PEM file. Default: the CAs that Java trusts."));
         BridgeOptions.addTo(spec);
-        spec.usageMessage().header("Publishes every reading on an MQTT 5 broker.", "",
+        spec.usageMessage().header("Publishes every reading to an MQTT 5 broker.", "",
                         "  java -jar peer-bridges.jar bridge mqtt --broker localhost --discovery homeassistant",
-                        "      all readings, and from then on each new one; the sensors appear in Home Assistant", "")
+                        "      sends all recorded readings, then each new one; the sensors appear in Home Assistant", "")
                 .footer("", "PREFIX/readings/SENSOR has every reading, PREFIX/state/SENSOR the newest values. The progress is kept on the broker.",
                         "Several bridges can run: one sends, and the others stand by.",
                         BridgeOptions.EXIT_CODES);

@@ -37,39 +37,44 @@ public final class AlarmCommand implements Subcommand {
     private static final int READ_MS = 300_000;
     private static final String WORDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
     private static final String UNTIL_RECOVERED = "--until-recovered";
-    private static final String SUBJECT = "An id, a name or a pattern with *; also a host, or \"group\".";
+    private static final String SUBJECT = "A sensor's id or name, or a pattern with *; also a host, or \"group\".";
 
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("alarm");
-        spec.usageMessage().header("Keeps the group's alarm rules, and shows and acknowledges its alarms.", "",
+        spec.usageMessage().header("Manages the group's alarm rules, and shows and acknowledges its alarms.", "",
                 "  java -jar peer.jar alarm add 'freezer* above -15 for 20m'",
                         "  java -jar peer.jar alarm ack freezer1 --comment 'door was open'",
                 "").footer(grammar());
-        add(spec, changing("add", "Adds a rule, and prints it in words."), "RULE", "In quotes.").usageMessage().footer(grammar());
-        add(spec, changing("edit", "Changes a rule. An open alarm continues if it breaks the new one too.")
+        add(spec, changing("add", "Adds a rule, and describes it in plain words."), "RULE",
+                "The rule, in quotes.").usageMessage().footer(grammar());
+        add(spec, changing("edit", "Changes a rule. An open alarm continues if the new rule is violated too.")
                 .addPositional(parameter(0, "RULE|N", "The rule in quotes, or its number in the list."))
-                .addPositional(parameter(1, "NEW_RULE", "In quotes.")));
-        add(spec, reading("suggest", "Prints rules with a margin around the last month's usual temperatures. Changes nothing.")
+                .addPositional(parameter(1, "NEW_RULE", "The new rule, in quotes.")));
+        add(spec, reading("suggest", "Suggests rules with a margin around the last month's usual temperatures. Changes nothing.")
                 .addPositional(PositionalParamSpec.builder().index("0").arity("0..1").type(String.class).paramLabel("SENSOR")
-                        .description("An id, a name or a pattern with *. Default: all.").build()));
+                        .description("A sensor's id or name, or a pattern with *. Default: all.").build()));
         add(spec, changing("remove", "Removes a rule, and ends its alarms."), "RULE|N", "The rule, or its number in the list.");
         add(spec, reading("list", "Shows the rules and the alarms that have not cleared."));
         add(spec, reading("history", "Shows past alarms, and who acknowledged them.").addOption(OptionSpec.builder("--last")
                 .type(Integer.class).paramLabel("N").description("How many alarms to show. Default: 100.").build()));
-        add(spec, changing("ack", "Says that somebody is on it: reminders and escalations stop.").addOption(OptionSpec.builder("--comment")
-                .type(String.class).paramLabel("TEXT").description("Kept with the alarm.").build()), "SENSOR", SUBJECT);
-        add(spec, changing("snooze", "Sends no alarm and no reminder for a while."), "SENSOR", SUBJECT)
-                .addPositional(parameter(1, "D", "Such as 30m or 2d; 0 ends the snooze."))
+        add(spec, changing("ack",
+                "Acknowledges an alarm, which stops its reminders and escalations.").addOption(OptionSpec.builder("--comment")
+                .type(String.class).paramLabel("TEXT").description("A comment to store with the alarm.").build()), "SENSOR", SUBJECT);
+        add(spec, changing("snooze", "Mutes alarms and reminders for a while."), "SENSOR", SUBJECT)
+                .addPositional(parameter(1, "D", "How long, such as 30m or 2d; 0 ends the snooze."))
                 .addOption(OptionSpec.builder("--comment").type(String.class).paramLabel("TEXT")
-                        .description("Why. The report quotes it.").build())
+                        .description("The reason, which appears in the report.").build())
                 .addOption(OptionSpec.builder(UNTIL_RECOVERED)
-                        .description("For a defrost or service: it ends early if the sensor leaves its range and recovers.").build());
-        add(spec, reading("try", "Says when a rule would have rung in the record.").addOption(OptionSpec.builder("--since")
-                .type(String.class).paramLabel("WHEN").description("A day, a time, or how far back. Default: 30d.")
-                .build()), "RULE", "In quotes.")
+                        .description("Start maintenance, such as a defrost:"
+                                + " the snooze ends early if the sensor leaves its range and recovers.").build());
+        add(spec, reading("try",
+                "Tests a rule against the history, and shows when it would have raised an alarm.").addOption(OptionSpec.builder("--since")
+                .type(String.class).paramLabel("WHEN").description("Where to start: a date, a time, or a duration such as 7d (ago)."
+                        + " Default: 30d.")
+                .build()), "RULE", "The rule, in quotes.")
                 .usageMessage().footer(grammar());
-        add(spec, changing("test", "Sends a message through every channel, and lets every host prove that it could."));
+        add(spec, changing("test", "Sends a test message through every channel, and checks that each host could take over sending."));
         return spec;
     }
 
@@ -77,7 +82,7 @@ public final class AlarmCommand implements Subcommand {
         return new String[] {"", "RULE = SENSOR [QUANTITY] (above N | below N | outside N..M | open | unchanged | silent)",
             "         [for D] [until N] [during [Mon-Fri] [HH:MM-HH:MM] ZONE] [to CHANNEL[,CHANNEL]]",
             "     | host HOST missing [for D] [to CHANNEL]", "",
-            "SENSOR and HOST are an id, a \"name in quotes\", or a pattern with *. Without QUANTITY it is the temperature."};
+            "SENSOR and HOST are an id, a \"name in quotes\", or a pattern with *. QUANTITY defaults to the temperature."};
     }
 
     private static CommandSpec changing(String name, String purpose) {

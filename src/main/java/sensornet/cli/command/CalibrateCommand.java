@@ -17,13 +17,13 @@ final class CalibrateCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("calibrate"));
-        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "Its id or name. Without an option, its calibration is shown."));
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "The sensor's id or name. Without an option, its calibration is shown."));
         spec.addOption(option("--offset", "N", "Added to new temperatures, in place of any earlier offset: -0.4, or -0.7F."));
         spec.addOption(option("--due", "DATE", "The day of the next calibration, such as 2027-03-01."));
-        spec.addOption(option("--certificate", "TEXT", "Its number, for chart and report."));
+        spec.addOption(option("--certificate", "TEXT", "The certificate's number, shown in charts and reports."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the calibration.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Corrects a sensor's new temperatures, and notes its certificate.", "",
+        spec.usageMessage().header("Corrects a sensor's new temperatures, and records its calibration certificate.", "",
                 "  java -jar peer.jar calibrate 'Freezer 1' --offset -0.4 --due 2027-03-01", "");
         return spec;
     }

@@ -19,7 +19,7 @@ public final class CompletionCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("completion");
         spec.addPositional(PositionalParamSpec.builder().type(String.class).arity("0..1").paramLabel("bash|zsh")
-                .description("The same script serves both.").build());
+                .description("The shell. Both use the same script.").build());
         spec.usageMessage().header("Prints the completion script for bash and zsh.", "",
                         "  alias peer='java -jar target/peer.jar'", "  source <(peer completion)", "")
                 .footer("", "In zsh, first run: autoload -U +X bashcompinit && bashcompinit");

@@ -77,17 +77,19 @@ final class Download {
     /** Adds the options that choose sensors and quantities. */
     static void addChoice(CommandSpec spec) {
         spec.addOption(OptionSpec.builder("--sensor").type(List.class).auxiliaryTypes(String.class).paramLabel("ID")
-                .description("An id, a name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
+                .description("A sensor's id or name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
         spec.addOption(OptionSpec.builder("--quantity").type(List.class).auxiliaryTypes(String.class).paramLabel("NAME")
                 .description("A column such as temperature_c. Repeatable. Default: all that were measured.").build());
-        addFlag(spec, "--hidden", "Also hidden sensors.");
+        addFlag(spec, "--hidden", "Include hidden sensors.");
     }
 
     /** Adds the options that say how and where to write, and those that find a peer. */
     static void addOutput(CommandSpec spec, List<String> formats) {
-        addText(spec, "--time-zone", "ZONE", "Such as Europe/Berlin or UTC. Default: that of this machine.");
-        addText(spec, "--format", String.join("|", formats), "Default: as the name of the file ends, or else " + formats.get(0) + ".");
-        addText(spec, "--output", "FILE", "Written, or replaced, only when it is complete. Default: standard output.");
+        addText(spec, "--time-zone", "ZONE", "A time zone such as Europe/Berlin or UTC. Default: this machine's time zone.");
+        addText(spec, "--format", String.join("|", formats),
+                "The output format. Default: the extension of --output, or else " + formats.get(0) + ".");
+        addText(spec, "--output", "FILE",
+                "The output file. It is created or replaced only once the result is complete. Default: standard output.");
         PeerOptions.addTo(spec);
     }
 

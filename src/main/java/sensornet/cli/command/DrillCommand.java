@@ -17,7 +17,7 @@ final class DrillCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("drill");
-        spec.usageMessage().header("Rings each phone regularly, and records who answers.", "",
+        spec.usageMessage().header("Schedules regular phone tests, and records who answers.", "",
                 "  java -jar peer.jar drill set 'monthly Mon 12:00 Europe/Berlin'", "  java -jar peer.jar drill show", "");
         SummaryCommand.add(spec, "set", "Sets the schedule. 'monthly Mon' is the first Monday, and 'monthly' the 1st.")
                 .addPositional(SummaryCommand.words("SCHEDULE", "(daily | weekly Mon | monthly Mon | monthly) HH:MM ZONE"));

@@ -20,15 +20,16 @@ public final class ExportCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("export");
         Download.addChoice(spec);
-        Download.addText(spec, "--from", "T", "Such as 2026-11-01, 2026-11-01T08:00, or 7d (ago). Default: the first reading.");
-        Download.addText(spec, "--to", "T", "The same; it is not included. Default: up to the last reading.");
-        Download.addText(spec, "--every", "D", "A row for each round interval, such as 15m, 1h or 1d. Default: the readings themselves.");
+        Download.addText(spec, "--from", "T", "The start, such as 2026-11-01, 2026-11-01T08:00, or 7d (ago). Default: the first reading.");
+        Download.addText(spec, "--to", "T", "The end (exclusive), in the same format as --from. Default: up to the last reading.");
+        Download.addText(spec, "--every", "D",
+                "One row per clock-aligned interval, such as 15m, 1h or 1d. Default: the individual readings.");
         spec.addOption(OptionSpec.builder("--stat").type(List.class).auxiliaryTypes(String.class).paramLabel("mean,min,max")
-                .description("With --every: some of mean (of the readings), time-mean (weighted by time, as in the report), min, max and"
-                        + " count. Default: mean.").build());
-        Download.addText(spec, "--unit", "C|F", "Of temperatures. Default: C.");
+                .description("With --every: one or more of mean (of the readings), time-mean (weighted by time, as in the report), min,"
+                        + " max and count. Default: mean.").build());
+        Download.addText(spec, "--unit", "C|F", "The temperature unit. Default: C.");
         Download.addOutput(spec, FORMATS);
-        spec.usageMessage().header("Writes the readings as one table: the time, and a column for each sensor and quantity.", "",
+        spec.usageMessage().header("Exports the readings as one table: the time, and a column for each sensor and quantity.", "",
                         "  java -jar peer.jar export --from 2026-11-01 --every 1h --stat mean,min,max --output hours.xlsx", "")
                 .footer("", "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage or too large for Excel.");
         return spec;

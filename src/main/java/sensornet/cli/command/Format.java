@@ -13,7 +13,7 @@ final class Format {
     /** {@code --format}, with these choices; the first is the default. */
     static OptionSpec option(String... words) {
         return OptionSpec.builder("--format").type(String.class).paramLabel(String.join("|", words))
-                .defaultValue(words[0]).description("Default: " + words[0] + ".").build();
+                .defaultValue(words[0]).description("The output format. Default: " + words[0] + ".").build();
     }
 
     /** @throws UsageException it is not one of these words */

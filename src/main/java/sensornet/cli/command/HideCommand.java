@@ -15,13 +15,14 @@ public final class HideCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("hide"));
-        spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "An id, a name, or a pattern with *, in quotes."));
-        spec.addOption(OptionSpec.builder("--stop-recording").description("Also refuse and count their readings from now on.").build());
-        spec.addOption(OptionSpec.builder("--undo").description("Show and record them again.").build());
+        spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "A sensor's id or name, or a pattern with *, in quotes."));
+        spec.addOption(OptionSpec.builder("--stop-recording").description("Also stop recording these sensors."
+                + " New readings are rejected and counted.").build());
+        spec.addOption(OptionSpec.builder("--undo").description("Show and record the sensors again.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Hides sensors from the page, patterns in rules, exports and Home Assistant.", "",
-                "  java -jar peer.jar hide 'test-*'", "      their rows stay in the record",
-                "  java -jar peer.jar hide 'Toyota-*' --stop-recording", "      keeps the neighbours' tyres out of it", "");
+        spec.usageMessage().header("Hides sensors from the dashboard, exports, Home Assistant and patterns in rules.", "",
+                "  java -jar peer.jar hide 'test-*'", "      their readings stay in the history",
+                "  java -jar peer.jar hide 'Toyota-*' --stop-recording", "      stops recording the neighbours' tyre sensors", "");
         return spec;
     }
 

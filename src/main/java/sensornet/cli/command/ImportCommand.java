@@ -79,37 +79,40 @@ public final class ImportCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("import")
                 .addPositional(PositionalParamSpec.builder().paramLabel("FILE").arity("0..*").type(List.class)
                         .auxiliaryTypes(String.class).description("CSV, TSV, JSON or XLSX, also .gz; - is the standard input.").build())
-                .addOption(flag(DRY_RUN, "Print the plan, and record nothing. Needs no running peer."))
-                .addOption(text(ImportOptions.SENSOR, "ID|NAME", "For rows that name no sensor. Default: the name of the file."))
-                .addOption(text(ImportOptions.ZONE, "ZONE", "For times without a zone: Europe/Berlin, UTC, +01:00 or local."))
+                .addOption(flag(DRY_RUN, "Show how the file would be imported, and record nothing. Needs no running peer."))
+                .addOption(text(ImportOptions.SENSOR, "ID|NAME",
+                        "The sensor for rows that do not name one. Default: the name of the file."))
+                .addOption(text(ImportOptions.ZONE, "ZONE", "The time zone for times that have none: Europe/Berlin, UTC, +01:00 or local."))
                 .addOption(flag(DateOrder.DAY_FIRST.option(), "03/04/2025 is the 3rd of April."))
                 .addOption(flag(DateOrder.MONTH_FIRST.option(), "03/04/2025 is the 4th of March."))
                 .addOption(flag(DateOrder.YEAR_FIRST.option(), "25/03/04 is the 4th of March 2025."))
-                .addOption(texts(ImportOptions.MAP, "TITLE:NAME", "What a column is: temperature, humidity, pressure, time, sensor, a name"
-                        + " such as co2_ppm, or - to leave it out. TITLE may be the column's number. SENSOR/NAME makes it a sensor of its"
-                        + " own. Repeatable."))
-                .addOption(flag(ImportOptions.CHANNELS, "Each probe of a logger with several is a sensor, named after its column."))
-                .addOption(text(ImportOptions.UNIT, "C|F|K", "For temperatures without a unit."))
-                .addOption(text(ImportOptions.DECIMAL, "point|comma", "The decimal mark, if no number shows it."))
-                .addOption(texts(ImportOptions.NO_VALUE, "N", "A further number that stands for \"no value\". With none, numbers such as"
-                        + " -9999 are recorded. Repeatable."))
-                .addOption(text(ImportOptions.START, "TIME", "When a file without dates begins, such as 2025-03-01T12:00."))
-                .addOption(text(ImportOptions.EVERY, "D", "The time between the rows of such a file, such as 10m."))
-                .addOption(text(ImportOptions.SHEET, "NAME", "Only this sheet of a workbook. Default: each that has readings."))
-                .addOption(text(ImportOptions.HEADER, "LINE|none", "The number of the line with the titles, if the plan has another."))
-                .addOption(text(ImportOptions.SEPARATOR, "SIGN", "Between cells: comma, semicolon, tab, bar, blank, or any one sign."))
-                .addOption(text(ImportOptions.FORCED_ZONE, "ZONE", "The zone of all written times, whatever the file says."))
-                .addOption(texts(ImportOptions.FACTOR, "TITLE:N", "Multiplies a column, whatever the file says: 0.1 for tenths, 1 for"
-                        + " none. Repeatable."))
+                .addOption(texts(ImportOptions.MAP, "TITLE:NAME", "What a column contains: temperature, humidity, pressure, time, sensor,"
+                        + " a name such as co2_ppm, or - to leave it out. TITLE may be the column's number."
+                        + " TITLE:SENSOR/NAME imports the column as a separate sensor. Repeatable."))
+                .addOption(flag(ImportOptions.CHANNELS,
+                        "Import each probe of a multi-probe logger as a separate sensor, named after its column."))
+                .addOption(text(ImportOptions.UNIT, "C|F|K", "The unit for temperatures that have none."))
+                .addOption(text(ImportOptions.DECIMAL, "point|comma", "The decimal mark, if it cannot be detected."))
+                .addOption(texts(ImportOptions.NO_VALUE, "N",
+                        "An additional number that means \"no value\". Use 'none' to record every number, even -9999. Repeatable."))
+                .addOption(text(ImportOptions.START, "TIME", "The start time of a file without dates, such as 2025-03-01T12:00."))
+                .addOption(text(ImportOptions.EVERY, "D", "The time between the rows of a file without dates, such as 10m."))
+                .addOption(text(ImportOptions.SHEET, "NAME", "Only this sheet of a workbook. Default: every sheet that has readings."))
+                .addOption(text(ImportOptions.HEADER, "LINE|none", "The line number of the column titles, if the wrong line was detected."))
+                .addOption(text(ImportOptions.SEPARATOR, "SIGN",
+                        "The cell separator: comma, semicolon, tab, bar, blank, or any single character."))
+                .addOption(text(ImportOptions.FORCED_ZONE, "ZONE", "The time zone for all written times, overriding any zone in the file."))
+                .addOption(texts(ImportOptions.FACTOR, "TITLE:N",
+                        "Multiply a column by N, overriding any scale in the file: 0.1 for tenths, 1 for no scaling. Repeatable."))
                 .addOption(flag(LIST, "Show the imports so far, with their ids."))
-                .addOption(text(UNDO, "ID|last", "Leave the rows of that import out of charts, exports and reports."));
+                .addOption(text(UNDO, "ID|last", "Undo an import: exclude its rows from charts, exports and reports."));
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Brings the files of loggers and apps into the record.", "",
+        spec.usageMessage().header("Imports files from data loggers and apps.", "",
                         "  java -jar peer.jar import fridge.csv --time-zone Europe/Berlin --dry-run", "")
-                .footer("", "What a file says beats --time-zone, --temperature-unit and the order of dates.",
-                        "Rows that the group has are skipped, so an import can be repeated.",
+                .footer("", "A file's own time zone, unit and date order override --time-zone, --temperature-unit and the date options.",
+                        "Rows that the group already has are skipped, so an import can be repeated.",
                         "The CSV files keep the rows even after --undo: look at the plan with --dry-run first.",
-                        "Exit codes: 0 done, 2 bad usage or an open question, 1 anything else.");
+                        "Exit codes: 0 done, 2 bad usage or an unanswered question, 1 anything else.");
         return spec;
     }
 

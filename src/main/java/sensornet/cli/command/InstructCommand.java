@@ -16,12 +16,12 @@ final class InstructCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("instruct"));
-        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
-        spec.addPositional(NameCommand.optional("TEXT", "Up to " + CatalogDesk.MAX_INSTRUCTION + " characters. The ntfy server and all"
-                + " who see the page can read it for ever, so it is no place for a door code."));
-        spec.addOption(OptionSpec.builder("--undo").description("Remove the text.").build());
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "A sensor's id or name, or a pattern with *, in quotes."));
+        spec.addPositional(NameCommand.optional("TEXT", "Up to " + CatalogDesk.MAX_INSTRUCTION + " characters. The ntfy server and anyone"
+                + " with dashboard access can read the text forever, so do not include secrets such as a door code."));
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the instructions.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Says what to do at a sensor's alarm. The text ends each alarm and reminder that people read.", "",
+        spec.usageMessage().header("Sets instructions that are appended to a sensor's alarms and reminders for people to read.", "",
                 "  java -jar peer.jar instruct 'Freezer*' 'Move the boxes to Freezer 3 in room 2.16.'", "");
         return spec;
     }

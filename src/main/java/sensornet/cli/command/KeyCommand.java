@@ -26,7 +26,7 @@ public final class KeyCommand implements Subcommand {
         for (String ignored : List.of("--group", "--broadcast-port", "--peer", "--data-dir")) {
             spec.addOption(OptionSpec.builder(ignored).type(String.class).hidden(true).build());
         }
-        spec.usageMessage().header("Makes the key that protects a group.", "", "  java -jar peer.jar key --output group.key",
+        spec.usageMessage().header("Generates the key that protects a group.", "", "  java -jar peer.jar key --output group.key",
                 "      copy the file to every host, and start each peer with --key-file group.key", "");
         return spec;
     }

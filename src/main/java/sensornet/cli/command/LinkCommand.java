@@ -23,11 +23,11 @@ public final class LinkCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("link");
         ChangeOptions.addTo(spec);
-        spec.addOption(OptionSpec.builder("--change").description("A link with which the page can also change things: acknowledge alarms,"
-                + " add rules, name sensors.").build());
-        spec.usageMessage().header("Shows the address of the page with its token, and a QR code for a phone.", "",
-                "  java -jar peer.jar link --key-file group.key", "      for people who may look",
-                "  java -jar peer.jar link --key-file group.key --change", "      for those who may also change things", "");
+        spec.addOption(OptionSpec.builder("--change").description("Print a link that also allows changes:"
+                + " acknowledge alarms, add rules, name sensors.").build());
+        spec.usageMessage().header("Shows the dashboard's URL with its token, and a QR code for a phone.", "",
+                "  java -jar peer.jar link --key-file group.key", "      a read-only link",
+                "  java -jar peer.jar link --key-file group.key --change", "      a link that also allows changes", "");
         return spec;
     }
 

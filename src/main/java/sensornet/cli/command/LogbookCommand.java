@@ -33,14 +33,14 @@ public final class LogbookCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("logbook");
         PeerOptions.addTo(spec);
         spec.addOption(OptionSpec.builder("--kind").type(List.class).auxiliaryTypes(String.class).paramLabel("KIND")
-                .description("Only events of this kind, as the third column shows it. Repeatable.").build());
+                .description("Only events of this kind, as shown in the third column. Repeatable.").build());
         spec.addOption(OptionSpec.builder("--last").type(Integer.class).paramLabel("N")
                 .description("Only the last N events, at most " + LogbookHandler.MAX_LAST + ".").build());
         spec.addOption(Format.option("text", "json"));
         spec.usageMessage().header("Prints every change and alarm event: when, who, and what.", "",
                         "  java -jar peer.jar logbook --last 20", "")
-                .footer("", "Events come in the order in which the asked peer got them, each with the time of the host that wrote it.",
-                        "The text leaves out bookkeeping and repeated failures of a channel, which --last still counts.",
+                .footer("", "Events are listed in the order in which the queried peer received them. Times are from the originating host.",
+                        "Text output omits bookkeeping and repeated failures of a channel, which --last still counts.",
                         "With --kind or --format json nothing is left out.",
                         "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
         return spec;

@@ -24,11 +24,11 @@ public final class NameCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("name"));
-        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "Its id, or its present name."));
-        spec.addPositional(optional("NAME", "In any script. Two ids with one name are one sensor."));
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "The sensor's id or current name."));
+        spec.addPositional(optional("NAME", "The new name, in any language. Ids with the same name count as one sensor."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the name.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Names a sensor for the page, rules, messages, exports and reports.", "",
+        spec.usageMessage().header("Names a sensor for the dashboard, rules, messages, exports and reports.", "",
                 "  java -jar peer.jar name Nexus-TH-1-181 'Freezer 1'", "");
         return spec;
     }

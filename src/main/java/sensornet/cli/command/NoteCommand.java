@@ -19,17 +19,18 @@ public final class NoteCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("note"));
-        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "An id, a name, or a pattern with *, in quotes."));
+        spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "A sensor's id or name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("TEXT", "What happened."));
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("T")
-                .description("Such as '2026-03-01 09:30' in this host's time zone, 2026-03-01T08:30Z, or 2h (ago). Default: now.").build());
+                .description("When it happened, such as '2026-03-01 09:30' in this host's time zone, 2026-03-01T08:30Z, or 2h (ago)."
+                        + " Default: now.").build());
         spec.addOption(OptionSpec.builder("--to").type(String.class).paramLabel("T")
-                .description("The end of the stretch. Default: the note is on one moment; with --exclude, now.").build());
-        spec.addOption(OptionSpec.builder("--exclude").description("Leave the stretch out of charts and means. It is shown as left out.")
+                .description("The end of the period. Default: now with --exclude; otherwise the note marks a single moment.").build());
+        spec.addOption(OptionSpec.builder("--exclude").description("Exclude the period from charts and averages, and mark it as excluded.")
                 .build());
         spec.addOption(OptionSpec.builder("--undo").description("Remove the note with that text or that --from.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Puts a note on a sensor's charts and reports.", "",
+        spec.usageMessage().header("Adds a note to a sensor's charts and reports.", "",
                 "  java -jar peer.jar note 'Freezer 1' 'door open for defrost'",
                 "  java -jar peer.jar note probe 'lay on the bench' --from '2026-03-01 09:30' --to '2026-03-01 11:00' --exclude", "");
         return spec;

@@ -28,31 +28,34 @@ final class PersonCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("person");
         spec.usageMessage().header("Adds and removes colleagues who get alarms, for all hosts at once.", "",
                 "  java -jar peer.jar person add Anna --after 30m", "  java -jar peer.jar person set Anna --after 0s", "");
-        named(spec, "add", "Adds a person, prints her topic for the app ntfy, and sends a test to it.")
+        named(spec, "add", "Adds a person, prints their topic for the ntfy app, and sends a test to it.")
                 .addOption(after(" Default: 30m.")).addOption(base());
-        named(spec, "set", "Changes her delay, or gives her a new topic.").addOption(after("")).addOption(base())
-                .addOption(OptionSpec.builder(NEW_CODE).description("Replace her topic. Her phone has to subscribe anew.").build());
-        named(spec, "remove", "Removes her. She gets nothing more, and her buttons do nothing.");
-        SummaryCommand.add(spec, "list", "Shows the people, when each is told, and whether her phone has answered.")
+        named(spec, "set", "Changes a person's delay, or gives them a new topic.").addOption(after("")).addOption(base())
+                .addOption(OptionSpec.builder(NEW_CODE).description("Replace the person's topic."
+                        + " Their phone must subscribe again.").build());
+        named(spec, "remove", "Removes a person. They get no more messages, and their buttons stop working.");
+        SummaryCommand.add(spec, "list", "Shows the people, when each is notified, and whether their phone has answered.")
                 .addOption(Format.option("table", "json"));
-        named(spec, "show", "Prints her topic and its QR code again.");
-        named(spec, "test", "Rings her phone, and no other.");
+        named(spec, "show", "Prints a person's topic and its QR code again.");
+        named(spec, "test", "Sends a test to this person's phone only.");
         return spec;
     }
 
     private static CommandSpec named(CommandSpec parent, String word, String purpose) {
         return SummaryCommand.add(parent, word, purpose)
-                .addPositional(AlarmCommand.parameter(0, "NAME", "Up to 32 letters; in quotes if it has a blank."));
+                .addPositional(AlarmCommand.parameter(0, "NAME", "Up to 32 letters; in quotes if it contains a space."));
     }
 
     private static OptionSpec after(String byDefault) {
         return OptionSpec.builder(AFTER).type(String.class).paramLabel("DURATION")
-                .description("Tell her only if nobody has acknowledged an alarm by then; 0s tells her at once." + byDefault).build();
+                .description("Notify the person only if an alarm is still unacknowledged after this delay; 0s notifies them at once."
+                        + byDefault).build();
     }
 
     private static OptionSpec base() {
         return OptionSpec.builder(BASE).type(String.class).paramLabel("CHANNEL")
-                .description("Your own ntfy channel, from which a new topic is made. Needed once, if several could be yours.").build();
+                .description("Your own ntfy channel, from which new topics are derived."
+                        + " Needed only once, if there are several to choose from.").build();
     }
 
     @Override

@@ -15,11 +15,11 @@ final class PlaceCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("place"));
-        spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "An id, a name, or a pattern with *, in quotes."));
-        spec.addPositional(NameCommand.optional("PLACE", "A room, a deck, a greenhouse."));
-        spec.addOption(OptionSpec.builder("--undo").description("Take them out of that place.").build());
+        spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "A sensor's id or name, or a pattern with *, in quotes."));
+        spec.addPositional(NameCommand.optional("PLACE", "A location, such as a room, a deck or a greenhouse."));
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the sensors from that place.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Says where sensors are. The page groups them by place.", "",
+        spec.usageMessage().header("Sets the location of sensors. The dashboard groups them by place.", "",
                 "  java -jar peer.jar place 'Freezer*' 'Room 2.14'", "");
         return spec;
     }

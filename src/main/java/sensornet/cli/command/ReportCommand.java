@@ -21,15 +21,16 @@ public final class ReportCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("report");
         Download.addChoice(spec);
-        Download.addText(spec, "--month", "YYYY-MM", "Default: last month.");
-        Download.addText(spec, "--from", "T", "In place of a month: such as 2026-11-01, 2026-11-01T08:00, or 7d (ago).");
-        Download.addText(spec, "--to", "T", "The same; it is not included. Default: now.");
-        Download.addText(spec, "--unit", "C|F", "Of temperatures on the page. Default: that of the group.");
-        Download.addFlag(spec, "--full-hash", "Print the hash of verify also for a long record, which is then read whole.");
+        Download.addText(spec, "--month", "YYYY-MM", "The month to report on. Default: last month.");
+        Download.addText(spec, "--from", "T", "Instead of --month: the start, such as 2026-11-01, 2026-11-01T08:00, or 7d (ago).");
+        Download.addText(spec, "--to", "T", "The end (exclusive), in the same format as --from. Default: now.");
+        Download.addText(spec, "--unit", "C|F", "The temperature unit of the HTML report. Default: the group's unit.");
+        Download.addFlag(spec, "--full-hash",
+                "Print the same hash as 'peer verify', even for a long history. This reads the whole history.");
         Download.addOutput(spec, FORMATS);
-        spec.usageMessage().header("Writes a report to print: each sensor's chart, days, excursions and gaps.", "",
+        spec.usageMessage().header("Writes a printable report: each sensor's chart, daily values, excursions and gaps.", "",
                         "  java -jar peer.jar report --month 2026-11 --output november.html", "")
-                .footer("", "Limits are those of the rules at the time. For a PDF, open the file in a browser and print it.",
+                .footer("", "The report uses the limits that applied at the time. For a PDF, open the file in a browser and print it.",
                         "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
         return spec;
     }

@@ -16,12 +16,13 @@ public final class RetireCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("retire");
         spec.addPositional(AlarmCommand.parameter(0, "HOST|SENSOR",
-                "A peer's id, or a pattern of hosts with *; or a sensor's name or id; or a channel that a host has lost with its data."));
+                "A peer's id, or a pattern of hosts with *; or a sensor's name or id;"
+                        + " or a channel that was lost along with a host's data."));
         spec.addOption(OptionSpec.builder("--undo")
-                .description("Miss the host again when it is gone, or give the sensor its rules back.").build());
+                .description("Monitor the host again, or restore the sensor's rules.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Takes a host or a sensor out of service, so that it rings no more.", "",
-                "  java -jar peer.jar retire laptop", "      this host may come and go",
+        spec.usageMessage().header("Takes a host or sensor out of service, and stops its alarms.", "",
+                "  java -jar peer.jar retire laptop", "      this host no longer raises an alarm when it is missing",
                 "  java -jar peer.jar retire 'Freezer 4'", "      hides this sensor and removes its rules; its readings stay", "");
         return spec;
     }

@@ -35,11 +35,11 @@ public final class SensorsCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("sensors")
                 .addOption(OptionSpec.builder("--format").paramLabel("FORMAT").type(String.class).defaultValue("table")
-                        .description("table, or json: an array with one object a line. Default: table.").build());
+                        .description("table, or json: an array with one object per line. Default: table.").build());
         spec.usageMessage().header("Lists the sensors of this host, a current value of each, and the option that selects it.",
                         "", "  java -jar peer.jar sensors", "")
                 .footer("", "Looks for IIO devices (BME280, SCD30, light ...) and hwmon chips (processor, fans, SHT3x ...) in /sys.",
-                        "Also lists serial ports, without opening them: put the baud rate of the device behind the @.",
+                        "Also lists serial ports, without opening them: put the baud rate of the device after the @.",
                         "Programs can be sensors too: --sensor exec:COMMAND, --sensor follow:COMMAND.",
                         "Exit codes: 0 at least one sensor, 1 none, 2 bad usage.");
         return spec;

@@ -23,7 +23,7 @@ final class SetCommand implements Subcommand {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("set"));
         spec.addPositional(AlarmCommand.parameter(0, "SETTING", keys + "."));
         spec.addPositional(NameCommand.optional("VALUE", values + "."));
-        spec.addOption(OptionSpec.builder("--undo").description("Back to " + defaults + ".").build());
+        spec.addOption(OptionSpec.builder("--undo").description("Reset to " + defaults + ".").build());
         ChangeOptions.addTo(spec);
         spec.usageMessage().header(header().toArray(String[]::new));
         return spec;

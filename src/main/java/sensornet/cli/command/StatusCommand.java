@@ -54,14 +54,14 @@ public final class StatusCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--sensors").type(Integer.class).paramLabel("N").defaultValue("20")
                 .description("How many sensors to list. Default: 20.").build());
         spec.addOption(Format.option("table", "json"));
-        spec.usageMessage().header("Shows the present state of the peers of a group.", "",
+        spec.usageMessage().header("Shows the current state of the peers of a group.", "",
                         "  java -jar peer.jar status", "      all peers that answer on this machine and its networks",
                         "  java -jar peer.jar status --watch", "      the same, every two seconds",
                         "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer, for programs", "")
                 .footer("", "Exit codes: 0 the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
                         "3 a peer is missing, the group is below its quorum, the peers are not in one view, a sensor has never",
-                        "given a value, a peer warns, such as of a disk that is nearly full, an alarm is raised and not",
-                        "acknowledged, or a channel is broken. Other findings are shown, and change no exit code.");
+                        "reported a value, a peer has a warning (such as a nearly full disk), an alarm is raised and not",
+                        "acknowledged, or a channel is broken. Other findings are shown, but do not affect the exit code.");
         return spec;
     }
 

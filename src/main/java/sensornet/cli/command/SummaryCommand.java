@@ -33,13 +33,14 @@ final class SummaryCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("summary");
         spec.usageMessage().header("Sends a daily, weekly or monthly summary, and records the daily check.", "",
                 "  java -jar peer.jar summary add 'daily 08:00 Europe/Berlin'", "  java -jar peer.jar summary check --by Anna", "");
-        add(spec, "add", "Adds a schedule. A monthly summary comes on the 1st, and brings the report by mail.").addPositional(
+        add(spec, "add", "Adds a schedule. A monthly summary is sent on the 1st; by email, it includes the report.").addPositional(
                 words("SCHEDULE", "(daily | weekly Mon | monthly) HH:MM ZONE [to CHANNEL[,CHANNEL]]"));
         add(spec, "list", "Shows the schedules, and the last check.").addOption(Format.option("table", "json"));
-        add(spec, "remove", "Removes a schedule.").addPositional(words("N", "Its number in the list, or the schedule."));
+        add(spec, "remove", "Removes a schedule.").addPositional(words("N", "The schedule, or its number in the list."));
         add(spec, "show", "Prints the summary of the last 24 hours.").addOption(Format.option("table", "json"));
         add(spec, "check", "Records that somebody has looked at the sensors; the report shows it for each day.").addOption(
-                OptionSpec.builder("--by").type(String.class).paramLabel("NAME").description("Who. Default: your user name.").build());
+                OptionSpec.builder("--by").type(String.class).paramLabel("NAME").description("Who did the check. Default:"
+                        + " your user name.").build());
         return spec;
     }
 

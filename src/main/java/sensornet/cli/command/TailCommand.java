@@ -53,13 +53,14 @@ public final class TailCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--from").type(String.class).paramLabel("SEQ|end").defaultValue("1")
                 .description("The first sequence number to print; end = only new readings. Default: 1.").build());
         spec.addOption(OptionSpec.builder("--resume").type(String.class).paramLabel("FILE")
-                .description("Resume where the last run with this file stopped. Without the file: from --from on.").build());
+                .description("Resume where the last run with this file stopped. If the file does not exist yet, start at --from.").build());
         spec.addOption(OptionSpec.builder("--identity")
-                .description("Also print who took each reading, that peer's own counter, and the reading's position.").build());
+                .description("Also print which peer took each reading, that peer's own counter, and the reading's position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
         spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor: an id, or a name for all its probes. Repeatable."));
-        spec.addOption(filter("--since", "T", String.class, "Only readings of that time and later: 2026-01-31T06:00:00Z, a day in UTC, or 1h (ago)."));
-        spec.addOption(filter("--until", "T", String.class, "Only readings before that time."));
+        spec.addOption(filter("--since", "T", String.class,
+                "Only readings at or after this time: 2026-01-31T06:00:00Z, a day in UTC, or 1h (ago)."));
+        spec.addOption(filter("--until", "T", String.class, "Only readings before this time."));
         spec.addOption(filter("--quantity", "NAME", List.class, "Only this quantity, such as co2_ppm. Repeatable."));
         spec.addOption(Format.option("csv", "json", "influx"));
         PeerOptions.addTo(spec);
@@ -67,10 +68,10 @@ public final class TailCommand implements Subcommand {
                         "  java -jar peer.jar tail --follow", "      all readings, and new ones as they come",
                         "  java -jar peer.jar tail --resume sent --follow --format json | mosquitto_pub -t sensors -q 1 -l",
                         "      sends to MQTT, and resumes where it stopped when it is started again", "")
-                .footer("", "csv is as in the files, with the header line if it starts at 1, and another one in front of a reading with",
-                        "a quantity that the last one does not name; json is one object a line; influx is InfluxDB's line protocol.",
-                        "If a merge of two groups changes numbers, a line on stderr says so, and each reading is still printed once.",
-                        "Exit codes: 0 all printed, 1 no peer answers, 2 bad usage, 3 with --resume: readings had left the record",
+                .footer("", "csv matches the data files. A header line is printed if the output starts at 1, and again before a reading",
+                        "with a quantity that the last header lacks. json is one object per line. influx is InfluxDB's line protocol.",
+                        "If a merge of two groups renumbers readings, a line on stderr says so. Each reading is still printed once.",
+                        "Exit codes: 0 all printed, 1 no peer answers, 2 bad usage, 3 with --resume: readings expired",
                         "(--keep-for) before they could be printed.");
         return spec;
     }

@@ -37,17 +37,18 @@ public final class VerifyCommand implements Subcommand {
                 .build());
         spec.addOption(Format.option("table", "json"));
         spec.addPositional(PositionalParamSpec.builder().type(List.class).auxiliaryTypes(String.class).arity("1..*")
-                .paramLabel("DIR").description("Data directories such as data/peer1, or data for all in it; their peers may be running.")
+                .paramLabel("DIR").description("Data directories such as data/peer1, or a parent such as data for every peer in it."
+                        + " The peers may be running.")
                 .build());
-        spec.usageMessage().header("Compares the records in data directories, row by row.", "",
+        spec.usageMessage().header("Compares the histories in data directories, row by row.", "",
                         "  java -jar peer.jar verify data/peer1 data/peer2 data/peer3",
                         "      are they identical and complete?",
                         "  java -jar peer.jar verify --up-to 5000 data/peer1",
                         "      the hash of rows 1..5000, to compare hosts that cannot reach each other", "")
                 .footer("", "The hash is SHA-256 over the CSV rows in sequence order, each with its line feed, without",
-                        "header lines and without commas at its end. This command gives the same hash:",
+                        "header lines and without trailing commas. This command gives the same hash:",
                         "  tail -qn +2 data/peer1/*.csv | sed 's/,*$//' | sort -t, -nk1 | awk -F, '$1 <= 5000' | sha256sum",
-                        "Exit codes: 0 identical and whole, 1 different, or with gaps, duplicates or damage, 2 unreadable.");
+                        "Exit codes: 0 identical and intact, 1 different, or with gaps, duplicates or damage, 2 unreadable.");
         return spec;
     }
 
