@@ -96,7 +96,7 @@ final class ArgumentFile {
             }
         }
         if (quote != 0) {
-            throw new UsageException("the argument file has an opening " + quote + " without a closing one in its line (" + place + ")");
+            throw new UsageException("the argument file has an opening " + quote + " that is not closed on the same line (" + place + ")");
         }
         if (word != null) {
             words.add(word.toString());

@@ -123,8 +123,8 @@ public final class ChangeOptions {
             }
         }
         if (peers.isEmpty() && without != null) {
-            throw new IOException("the peer in " + without + " takes no changes: it is still starting, has --http-port off, or runs an"
-                    + " earlier release");
+            throw new IOException("the peer in " + without
+                    + " does not accept changes: it is still starting, has --http-port off, or runs an earlier release");
         }
         return peers;
     }
@@ -148,7 +148,7 @@ public final class ChangeOptions {
         boolean isOneGroup = possible.stream().map(p -> optionsOf(p.access())).distinct().count() == 1;
         return possible.stream().filter(p -> isOneGroup || (p.access().group().equals(group) && p.access().broadcastPort() == port))
                 .findFirst().orElseThrow(() -> new IOException("no peer of group " + group + " on UDP port " + port
-                        + " has its data there: those that do have "
+                        + " uses that data directory: its peers run with "
                         + running.stream().map(p -> optionsOf(p.access())).distinct().toList()));
     }
 

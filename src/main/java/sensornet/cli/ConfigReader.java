@@ -78,7 +78,7 @@ public final class ConfigReader {
         Duration timeout = positive(Opt.HEARTBEAT_TIMEOUT);
         if (timeout.compareTo(interval) <= 0) {
             throw new UsageException(raw.value(Opt.HEARTBEAT_TIMEOUT).shown() + " must be longer than "
-                    + raw.value(Opt.HEARTBEAT_INTERVAL).shown() + ", otherwise healthy peers would be given up");
+                    + raw.value(Opt.HEARTBEAT_INTERVAL).shown() + ", otherwise healthy peers would be considered failed");
         }
         checkFurtherSettings();
         return new PeerConfig(peerId, id(Opt.GROUP), notBlank(Opt.BIND),
@@ -209,7 +209,7 @@ public final class ConfigReader {
         }
         Duration keepFor = duration(Opt.KEEP_FOR, LONGEST_KEPT);
         if (keepFor.toMillis() < 1) {
-            throw new UsageException(raw.value(Opt.KEEP_FOR).shown() + " would keep nothing: leave it out to keep readings for ever");
+            throw new UsageException(raw.value(Opt.KEEP_FOR).shown() + " would keep nothing: leave it out to keep readings forever");
         }
         return keepFor;
     }
@@ -219,7 +219,7 @@ public final class ConfigReader {
             return null;
         }
         if (raw.value(Opt.KEEP_FOR) == null) {
-            throw new UsageException(raw.value(Opt.ARCHIVE).shown() + " needs --keep-for: without it no reading ever leaves");
+            throw new UsageException(raw.value(Opt.ARCHIVE).shown() + " needs --keep-for: without it no reading ever expires");
         }
         return path(Opt.ARCHIVE);
     }
@@ -240,8 +240,8 @@ public final class ConfigReader {
     private Path dataDir() throws UsageException {
         Path directory = path(Opt.DATA_DIR);
         if (PeerDirectories.isOfPeer(directory)) {
-            throw new UsageException(raw.value(Opt.DATA_DIR).shown() + " is the directory of one peer: give the one above it, in which each"
-                    + " peer has its own");
+            throw new UsageException(raw.value(Opt.DATA_DIR).shown()
+                    + " is the directory of one peer: give its parent, which has a subdirectory for each peer");
         }
         return directory;
     }
@@ -252,8 +252,8 @@ public final class ConfigReader {
         String text = value.text();
         if (text.contains("%") || text.contains("${") || !text.equals(text.strip())
                 || File.separatorChar == '/' && text.contains("\\")) {
-            throw new UsageException(value.shown() + " must be a directory without %, ${ or \\ in its name, and without blanks at"
-                    + " its ends");
+            throw new UsageException(value.shown()
+                    + " must be a directory without %, ${ or \\ in its name, and without leading or trailing spaces");
         }
         return path(Opt.LOG_DIR);
     }

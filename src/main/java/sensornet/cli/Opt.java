@@ -53,13 +53,13 @@ public enum Opt {
                                 MIN..MAX; other values are rejected
               temperature-unit  auto, celsius or milli-celsius
               humidity-unit     auto, percent or milli-percent
+              only, drop        NAME,...: the quantities to keep or omit
               time-limit        timeout for one reading; default 10s
               shared            true if other hosts have the same source;
                                 each measurement is then recorded once
               token-file        for listen: the token's FILE, or none
             For input with named values, such as JSON:
               map               PATH:NAME records a value under NAME
-              only, drop        NAME,... selects the values to record
               dedup             D drops repeats within that time
               time-zone         the zone for times that have none"""),
     SENSOR_INTERVAL("--sensor-interval", "D", "15s", "Sampling interval of polled sensors; 0 = as fast as the group accepts readings."),

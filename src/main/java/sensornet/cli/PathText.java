@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public final class PathText {
     /** What Java makes of a letter that the locale does not have, such as the ö of /home/jörg with LC_ALL=C. Cron has such a locale. */
     private static final char LOST = '\uFFFD';
-    private static final String LOCALE = " has letters that the present locale does not have: set LC_ALL=C.UTF-8";
+    private static final String LOCALE = " has characters that the current locale does not support: set LC_ALL=C.UTF-8";
 
     private PathText() {
     }
@@ -32,7 +32,7 @@ public final class PathText {
     /** @param here the current directory, as Java has read its name */
     static Path of(String shown, String text, String here) throws UsageException {
         if (text.equals("~") || text.startsWith("~/")) {
-            throw new UsageException(shown + ": only a shell replaces ~, and only at the beginning of a word: write the whole path");
+            throw new UsageException(shown + ": only a shell expands ~, and only at the beginning of a word: use the full path");
         }
         checkLetters(shown, text);
         Path path;
@@ -43,7 +43,7 @@ public final class PathText {
         }
         // Java would go to another directory, /home/j??rg, and make it if it is not there.
         if (!path.isAbsolute() && here.indexOf(LOST) >= 0) {
-            throw new UsageException(shown + " is below the current directory, whose name" + LOCALE);
+            throw new UsageException(shown + " is relative to the current directory, whose name" + LOCALE);
         }
         return path;
     }

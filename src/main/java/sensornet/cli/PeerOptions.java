@@ -170,8 +170,8 @@ public final class PeerOptions {
         String peer = line.matchedOptionValue("--peer", null);
         if (peer != null) {
             if (!peer.matches("(https?://)?[A-Za-z0-9._\\[\\]:%-]+:\\d{1,5}/?")) {
-                throw new UsageException("--peer " + peer + " must be HOST:PORT, the address of a peer's page (the peer logs it at"
-                        + " its start)");
+                throw new UsageException("--peer " + peer
+                        + " must be HOST:PORT, the address of a peer's dashboard (the peer logs it at startup)");
             }
             return List.of(peer.replaceFirst("^http://", "").replaceFirst("/$", ""));
         }
@@ -186,7 +186,7 @@ public final class PeerOptions {
             throw new IOException(found.isEmpty() ? "no peer of group " + group + " answers on UDP port " + port
                     + ": " + advice(line, group, port)
                     : "the peers " + found.stream().map(f -> f.member().id()).toList()
-                    + " have no page that this machine can reach: start them with --http-bind, or run this command on their machines");
+                    + " have no dashboard that this machine can reach: start them with --http-bind, or run this command on their machines");
         }
         if (!isGiven(line, Opt.TLS_KEYSTORE) && !isGiven(line, Opt.KEY_FILE) && pages.stream().allMatch(p -> p.startsWith("https://"))) {
             Optional<ChangeAccess> local = ChangeOptions.keyedPeer(line).filter(here -> pages.contains("https://" + here.page()));
@@ -202,8 +202,8 @@ public final class PeerOptions {
 
     private static String advice(ParseResult line, String group, int port) throws UsageException {
         return ChangeOptions.localPeer(line).filter(here -> !here.group().equals(group) || here.broadcastPort() != port)
-                .map(here -> "for the one that runs on this host, add " + ChangeOptions.optionsOf(here))
-                .orElse("is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT)"
-                        + " or behind a firewall. On its own host, sudo or --data-dir finds it");
+                .map(here -> "for the peer that runs on this host, add " + ChangeOptions.optionsOf(here))
+                .orElse("is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT) or"
+                        + " behind a firewall. On the peer's own host, try sudo or --data-dir");
     }
 }

@@ -223,7 +223,7 @@ public final class RawOptions {
         }
         if (!option.startsWith("-")) {
             String usual = "a value must follow its option"
-                    + (spec.positionalParameters().isEmpty() ? "" : ", and a name or text with blanks needs quotes");
+                    + (spec.positionalParameters().isEmpty() ? "" : ", and a name or text with spaces needs quotes");
             return "unexpected argument '" + withoutSecrets(first) + "'" + place + ": "
                     + (isCommand.test(first) ? "a command must be the first word, before all options" : usual);
         }

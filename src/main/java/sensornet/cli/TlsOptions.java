@@ -35,8 +35,8 @@ record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> wa
         Tls tls = load(keystore, password, shown == null ? "" : shown.shown());
         List<GroupKey> keys = keys(path(raw, Opt.KEY_FILE), tls != null);
         if (token != null && tls == null && keys.isEmpty() && raw.value(Opt.HTTP_BIND) == null) {
-            throw new UsageException(raw.value(Opt.HTTP_TOKEN_FILE).shown() + " needs --tls-keystore or --http-bind: without them"
-                    + " only this machine is served");
+            throw new UsageException(raw.value(Opt.HTTP_TOKEN_FILE).shown()
+                    + " needs --tls-keystore or --http-bind: without them the dashboard is reachable only from this machine");
         }
         List<String> warnings = new ArrayList<>();
         if (token != null && tls == null) {
@@ -54,7 +54,8 @@ record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> wa
     /** @param file null: there are none */
     static List<GroupKey> keys(Path file, boolean hasKeystore) throws UsageException, TlsException {
         if (file != null && hasKeystore) {
-            throw new UsageException(Opt.KEY_FILE.flag + " and " + Opt.TLS_KEYSTORE.flag + " exclude each other: a group uses a key or keystores");
+            throw new UsageException(Opt.KEY_FILE.flag + " and " + Opt.TLS_KEYSTORE.flag
+                    + " cannot be combined: a group uses either a key or keystores");
         }
         return file == null ? List.of() : GroupKey.read(file);
     }
@@ -75,7 +76,7 @@ record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> wa
         }
         if (keystore == null || password == null) {
             throw new UsageException(shown + " needs " + (keystore == null ? Opt.TLS_KEYSTORE : Opt.TLS_PASSWORD_FILE).flag
-                    + ": use both, or none");
+                    + ": use both or neither");
         }
         return Tls.load(keystore, password);
     }

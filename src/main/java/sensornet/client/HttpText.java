@@ -237,7 +237,7 @@ public final class HttpText {
             stream.socket.setSoTimeout(limitMs);
         } catch (UnknownHostException e) {
             stream.close();
-            throw new IOException("the host name in " + base + " is unknown here: is it right? The address works, too", e);
+            throw new IOException("the host name in " + base + " is unknown: check its spelling, or use the IP address", e);
         } catch (IOException e) {
             stream.close();
             Untrusted untrusted = Untrusted.in(e);
@@ -264,7 +264,7 @@ public final class HttpText {
         String why = why(stream.body);
         stream.close();
         if (code == 401 && tls == null) {
-            throw new TokenNeeded(base + " asks other hosts for a token: run this command on its own host, or with the group's --key-file");
+            throw new TokenNeeded(base + " needs a token for remote access: run this command on that host, or with the group's --key-file");
         }
         if (code == 401 || tls != null && code == 403) {
             throw new IOException(base + " accepts only clients with a certificate from its group's CA");

@@ -156,7 +156,7 @@ public final class ReadingFeed {
             } else if (line.equals(IMPORTED) || line.equals(UNDONE)) {
                 mark = line;
             } else if (line.startsWith(Revision.BEGIN)) {
-                sink.revised(Revision.parse(line).orElseThrow(() -> new IOException(peer + " gives an undo that no peer has made")));
+                sink.revised(Revision.parse(line).orElseThrow(() -> new IOException(peer + " sent an invalid undo of an import")));
             } else if (line.startsWith(VIEW)) {
                 sink.view(line.substring(VIEW.length()));
             } else if (line.startsWith(FROM) && taker != noting) {
@@ -182,7 +182,7 @@ public final class ReadingFeed {
             return;
         }
         if (!Ids.isId(row.reading().sensor())) { // a stranger may answer, and the sink uses it as a name
-            throw new IOException(peer + " gives a reading that no sensor can have sent");
+            throw new IOException(peer + " sent an invalid reading");
         }
         if (taker.take(row.reading(), row.position()) && !row.position().isEmpty()) {
             reached(row.position(), peer);
@@ -212,7 +212,7 @@ public final class ReadingFeed {
     }
 
     private static IOException noIdentity(String peer) {
-        return new IOException(peer + " is of a release that gives no positions: update it, or ask another one with --peer");
+        return new IOException(peer + " runs a release without resumable positions: upgrade it, or choose another peer with --peer");
     }
 
     private boolean note(CommittedReading reading, String position) {

@@ -161,7 +161,7 @@ final class Cursor {
         if (limit == buf.length) {
             if (buf.length >= LONGEST_LINE) {
                 throw new IOException(file + ": line " + (lineNumber + 1) + " is longer than " + LONGEST_LINE
-                        + " bytes: this is not a file of a peer");
+                        + " bytes: this is not a peer's data file");
             }
             buf = Arrays.copyOf(buf, 2 * buf.length);
         }
@@ -170,7 +170,7 @@ final class Cursor {
             return false;
         }
         if (n <= 0) {
-            throw new IOException(file + " became shorter while it was read: its peer cut or cleared it; run verify again");
+            throw new IOException(file + " became shorter while it was read: its peer truncated or cleared it; run verify again");
         }
         limit += n;
         position += n;

@@ -180,7 +180,7 @@ public final class DirectoryRecord {
             }
             // Only at the first problem, because it reads the whole journal.
             if ((c == null || c.seq > expected) && running && problemCount == 0 && Inspection.of(path).before() >= expected) {
-                throw new IOException("the oldest rows of " + path + " have left while it was read (--keep-for): run verify again");
+                throw new IOException("the oldest rows of " + path + " expired while it was being read (--keep-for): run verify again");
             }
             if (c == null || c.seq > upTo) {
                 gap(upTo + 1);
@@ -265,11 +265,11 @@ public final class DirectoryRecord {
         }
         if (last < committedAtStart) {
             if (last == before) {
-                problem("the journal goes up to sequence " + committedAtStart + ", the CSV files hold no row; a start with "
-                        + "--keep-data writes them again");
+                problem("the journal goes up to sequence " + committedAtStart
+                        + ", the CSV files hold no row; starting the peer with --keep-data writes them again");
             } else {
                 remark = "the CSV files end at sequence " + last + ", the journal at " + committedAtStart
-                        + "; a start with --keep-data adds the rest";
+                        + "; starting the peer with --keep-data adds the rest";
             }
         }
         if (!running) {
@@ -278,7 +278,7 @@ public final class DirectoryRecord {
         long damaged = LogbookScan.of(path, event -> true).damagedLines();
         if (damaged > 0) {
             problem("the logbook has " + damaged + (damaged == 1 ? " damaged line" : " damaged lines")
-                    + "; a start with --keep-data moves the damage aside, and fetches the events from other peers");
+                    + "; starting the peer with --keep-data moves the damage aside, and fetches the events from other peers");
         }
     }
 
@@ -286,10 +286,11 @@ public final class DirectoryRecord {
     private void checkJournal() throws IOException {
         JournalCheck journal = JournalCheck.of(path);
         if (journal.isDamaged()) {
-            problem("the journal is damaged after sequence " + journal.last() + "; a start with --keep-data repairs it from the CSV files, or fetches "
-                    + "the rest from other peers");
+            problem("the journal is damaged after sequence " + journal.last()
+                    + "; starting the peer with --keep-data repairs it from the CSV files, or fetches the rest from other peers");
         } else if (journal.last() == 0 && rows > 0) {
-            remark = "there is no journal, so a start with --keep-data moves these rows to a file orphaned-rows-1 and begins anew";
+            remark = "there is no journal,"
+                    + " so starting the peer with --keep-data moves these rows to a file orphaned-rows-1 and begins a new history";
         }
     }
 

@@ -14,8 +14,9 @@ class PathTextTest {
     void aRelativePathIsRefusedWhereTheLocaleHidesTheNameOfTheCurrentDirectory() throws UsageException {
         Needs.unix("its paths and locales");
         String here = "/home/j\uFFFD\uFFFDrg";
-        assertEquals("--data-dir data is below the current directory, whose name has letters that the present locale does not have:"
-                + " set LC_ALL=C.UTF-8", assertThrows(UsageException.class, () -> PathText.of("--data-dir data", "data", here)).getMessage());
+        assertEquals("--data-dir data is relative to the current directory, whose name has characters that the current locale does not"
+                + " support: set"
+                + " LC_ALL=C.UTF-8", assertThrows(UsageException.class, () -> PathText.of("--data-dir data", "data", here)).getMessage());
         assertEquals(Path.of("/srv/data"), PathText.of("--data-dir /srv/data", "/srv/data", here));
         assertEquals(Path.of("data"), PathText.of("--data-dir data", "data", "/home/jörg"));
     }

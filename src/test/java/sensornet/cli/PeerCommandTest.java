@@ -113,13 +113,13 @@ class PeerCommandTest {
                 Map.entry("--quorum 0", "--quorum 0 must be a whole number from 1 to 10000"),
                 Map.entry("--quorum 99999999999999999999", "--quorum 99999999999999999999 must be a whole number from 1 to 10000"),
                 Map.entry("--heartbeat-interval 5s --heartbeat-timeout 5000ms", "--heartbeat-timeout 5000ms must be longer than"
-                        + " --heartbeat-interval 5s, otherwise healthy peers would be given up"),
-                Map.entry("--heartbeat-interval 1m", "--heartbeat-timeout 20s must be longer than --heartbeat-interval 1m, otherwise"
-                        + " healthy peers would be given up"),
-                Map.entry("--keep-for 0", "--keep-for 0 would keep nothing: leave it out to keep readings for ever"),
+                        + " --heartbeat-interval 5s, otherwise healthy peers would be considered failed"),
+                Map.entry("--heartbeat-interval 1m", "--heartbeat-timeout 20s must be longer than --heartbeat-interval 1m,"
+                        + " otherwise healthy peers would be considered failed"),
+                Map.entry("--keep-for 0", "--keep-for 0 would keep nothing: leave it out to keep readings forever"),
                 Map.entry("--keep-for 101y", "--keep-for 101y is not a duration such as 500ms, 5s, 2m or 30d"),
                 Map.entry("--keep-for 40000d", "--keep-for 40000d is longer than 100 years"),
-                Map.entry("--archive a", "--archive a needs --keep-for: without it no reading ever leaves"),
+                Map.entry("--archive a", "--archive a needs --keep-for: without it no reading ever expires"),
                 Map.entry("--join-timeout 0", "--join-timeout 0 must be at least 1ms"),
                 Map.entry("--election-timeout 5w", "--election-timeout 5w is not a duration such as 500ms, 5s, 2m or 30d"),
                 Map.entry("--sensor-interval -1", "--sensor-interval -1 is not a duration such as 500ms, 5s, 2m or 30d"),
@@ -187,20 +187,21 @@ class PeerCommandTest {
                 Map.entry("\u2014port 7", "unknown option \u2014port: did you mean --port?"),
                 Map.entry("tail --folow", "unknown option --folow: did you mean --follow?"),
                 Map.entry("instruct f1 Move boxes",
-                        "unexpected argument 'boxes': a value must follow its option, and a name or text with blanks needs quotes"),
+                        "unexpected argument 'boxes': a value must follow its option, and a name or text with spaces needs quotes"),
                 Map.entry("tail attic", "unexpected argument 'attic': a value must follow its option"),
                 Map.entry("bridge mqtt --brocker localhost", "unknown option --brocker: did you mean --broker?"),
                 Map.entry("bridge mqqt --broker localhost", "unknown command 'mqqt': the commands of bridge are mqtt, kafka"),
                 Map.entry("tail --resume=", "--resume is empty: name a file, or leave it out"),
                 Map.entry("tail --resume .", "--resume . is a directory: name a file in it"),
-                Map.entry("tail --resume K\uFFFDche", "--resume K\uFFFDche has letters that the present locale does not have: set LC_ALL=C.UTF-8"),
-                Map.entry("--sensor exec:/srv/K\uFFFDche/read", "--sensor exec:/srv/K\uFFFDche/read has letters that the present locale does not"
-                        + " have: set LC_ALL=C.UTF-8"),
-                Map.entry("--data-dir=~/data", "--data-dir ~/data: only a shell replaces ~, and only at the beginning of a word: write the"
-                        + " whole path"),
+                Map.entry("tail --resume K\uFFFDche",
+                        "--resume K\uFFFDche has characters that the current locale does not support: set LC_ALL=C.UTF-8"),
+                Map.entry("--sensor exec:/srv/K\uFFFDche/read",
+                        "--sensor exec:/srv/K\uFFFDche/read has characters that the current locale does not support: set LC_ALL=C.UTF-8"),
+                Map.entry("--data-dir=~/data",
+                        "--data-dir ~/data: only a shell expands ~, and only at the beginning of a word: use the full path"),
                 Map.entry("@no/such/file", "the argument file no/such/file cannot be read: is the name right?")));
         List.of("logs/%i", "${}/logs", "${user.home}", "a\\b").forEach(dir -> mistakes.put("--log-dir " + dir, "--log-dir " + dir
-                + " must be a directory without %, ${ or \\ in its name, and without blanks at its ends"));
+                + " must be a directory without %, ${ or \\ in its name, and without leading or trailing spaces"));
         mistakes.remove("--log-dir a" + File.separator + "b"); // no mistake on Windows
         return mistakes.entrySet().stream().map(m -> DynamicTest.dynamicTest(m.getKey(), () -> {
             Outcome outcome = run(Map.of("PEER_PEER_ID", "p"), m.getKey().split(" "));
@@ -287,7 +288,7 @@ class PeerCommandTest {
         assertEquals(List.of("", "z"), raw.values(Opt.ARCHIVE).stream().map(RawOptions.Value::text).toList());
 
         Files.writeString(file, "--port 7\n--sensor exec:it's\n");
-        assertEquals("peer: the argument file has an opening ' without a closing one in its line (@" + file + ":2). Try --help\n",
+        assertEquals("peer: the argument file has an opening ' that is not closed on the same line (@" + file + ":2). Try --help\n",
                 run(Map.of(), "@" + file).err);
     }
 
@@ -304,10 +305,11 @@ class PeerCommandTest {
         Path peer = Files.createDirectories(dir.resolve("data/p"));
         Files.writeString(peer.resolve("journal"), "");
         Path link = Files.createSymbolicLink(dir.resolve("link"), peer);
-        assertEquals("peer: " + peer + " is named twice: verify compares different ones. Try --help\n",
+        assertEquals("peer: " + peer + " is named twice: verify compares different directories. Try --help\n",
                 run(Map.of(), "verify", peer.toString(), peer.toString()).err);
         Outcome linked = run(Map.of(), "verify", peer.getParent().toString(), link.toString());
-        assertEquals("peer: " + peer + " and " + link + " are the same directory: verify compares different ones. Try --help\n", linked.err);
+        assertEquals("peer: " + peer + " and " + link
+                + " are the same directory: verify compares different directories. Try --help\n", linked.err);
         assertEquals(2, linked.code);
     }
 
@@ -330,7 +332,7 @@ class PeerCommandTest {
         assertEquals(0, run(Map.of(), "--data-dir", peer.getParent().toString()).code);
         Files.writeString(peer.resolve("journal"), "");
         assertEquals(0, run(Map.of(), "--data-dir", peer.getParent().toString()).code);
-        assertEquals("peer: --data-dir " + peer + " is the directory of one peer: give the one above it, in which each peer has its own."
+        assertEquals("peer: --data-dir " + peer + " is the directory of one peer: give its parent, which has a subdirectory for each peer."
                 + " Try --help\n", run(Map.of(), "--data-dir", peer.toString()).err);
         String found = run(Map.of(), "verify", peer.getParent().toString()).out;
         assertTrue(found.contains("\n" + peer + " "), found);
@@ -384,8 +386,8 @@ class PeerCommandTest {
         Map.of("--peer-id p\n\n--prot 1", "unknown option --prot (@F:3): did you mean --port? Try --help",
                 "# first\n--port 70000", "--port 70000 (@F:2) must be a whole number from 0 to 65535. Try --help",
                 "--fsync\n--port", "Missing required parameter for option '--port' (N) (@F:2). Try --help",
-                "--heartbeat-timeout 1s\n--heartbeat-interval=2s", "--heartbeat-timeout 1s (@F:1) must be longer than"
-                        + " --heartbeat-interval 2s (@F:2), otherwise healthy peers would be given up. Try --help",
+                "--heartbeat-timeout 1s\n--heartbeat-interval=2s", "--heartbeat-timeout 1s (@F:1) must be longer than --heartbeat-interval"
+                        + " 2s (@F:2), otherwise healthy peers would be considered failed. Try --help",
                 "--port 7\nloose", "unexpected argument 'loose' (@F:2): a value must follow its option. Try --help",
                 "\n@none", "the argument file none (@F:2) cannot be read: is the name right? Try --help").forEach((text, message) -> {
                     try {

@@ -25,7 +25,7 @@ import sensornet.tls.TestCa;
 class HttpTextTest {
     @Test
     void aNameThatNobodyKnowsIsNotTakenForAWrongPort() {
-        assertEquals("the host name in http://attic.invalid:8080 is unknown here: is it right? The address works, too",
+        assertEquals("the host name in http://attic.invalid:8080 is unknown: check its spelling, or use the IP address",
                 assertThrows(IOException.class, () -> new HttpText(null).get("attic.invalid:8080", "/", 5_000, 100)).getMessage());
     }
 

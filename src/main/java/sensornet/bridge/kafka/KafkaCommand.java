@@ -50,7 +50,7 @@ public final class KafkaCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         String topic = line.matchedOptionValue("--topic", DEFAULT_TOPIC);
         if (!topic.matches("[A-Za-z0-9._-]{1,240}") || topic.matches("\\.{1,2}")) {
-            throw new UsageException("--topic " + topic + " must be 1 to 240 of A-Z a-z 0-9 . _ -");
+            throw new UsageException("--topic " + topic + " must be 1 to 240 characters of A-Z a-z 0-9 . _ -");
         }
         boolean once = line.hasMatchedOption("--once");
         ProgressLine shown = new ProgressLine(err);
@@ -78,7 +78,7 @@ public final class KafkaCommand implements Subcommand {
                 .map(each -> each.matches("[^:]+|\\[.*]") ? each + ":" + PORT : each).toList();
         for (String each : brokers) {
             if (!each.matches("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.%]+]):\\d{1,5}") || Integer.parseInt(each.replaceAll(".*:", "")) > 65_535) {
-                throw new UsageException("--brokers " + text + " must be HOST or HOST:PORT, or several of them with commas between them");
+                throw new UsageException("--brokers " + text + " must be HOST or HOST:PORT, or a comma-separated list of them");
             }
         }
         return brokers;

@@ -63,7 +63,8 @@ final class KafkaTrouble {
                         + ": change its access rules (kafka-acls.sh)", true, e);
             }
             if (e instanceof SslAuthenticationException) {
-                return new TargetFailure("no TLS with the broker " + target + " (" + e.getMessage() + "): are the port and the ssl settings in"
+                return new TargetFailure("TLS failed with the broker "
+                        + target + " (" + e.getMessage() + "): are the port and the ssl settings in"
                         + " --kafka-config right?", true, e);
             }
             if (e instanceof AuthenticationException) {
@@ -75,7 +76,7 @@ final class KafkaTrouble {
                         true, e);
             }
             if (e instanceof RecordTooLargeException) {
-                return new TargetFailure("the broker " + target + " takes no message of that size (" + e.getMessage()
+                return new TargetFailure("the broker " + target + " rejects a message as too large (" + e.getMessage()
                         + "): raise max.message.bytes of the topics " + target.topic() + " and " + target.progressTopic(), true, e);
             }
             if (e instanceof ConfigException) {

@@ -166,8 +166,8 @@ final class MqttBridge {
             connected.check();
             listener.check();
             if (text == null) {
-                throw new TargetFailure("the broker " + broker + " does not let this user read the topic " + topics.progress() + ", which says how"
-                        + " far the readings were sent: allow it to read and write " + topics.prefix() + "/#", true, null);
+                throw new TargetFailure("the broker " + broker + " does not let this user read the topic " + topics.progress()
+                        + ", which stores the bridge's progress: allow it to read and write " + topics.prefix() + "/#", true, null);
             }
             retained.load(listener, topics, timing.retainedMs());
             return first ? null : text;

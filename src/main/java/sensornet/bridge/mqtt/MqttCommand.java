@@ -83,8 +83,8 @@ public final class MqttCommand implements Subcommand {
         }
         Topics topics = new Topics(line.matchedOptionValue("--topic", "sensornet/" + PeerOptions.group(line)));
         if (!Topics.isPrefix(topics.prefix())) {
-            throw new UsageException("--topic " + topics.prefix() + " must be the beginning of a topic, such as home/log, without +, #, blanks"
-                    + " and a slash at its ends");
+            throw new UsageException("--topic " + topics.prefix()
+                    + " must be a topic prefix such as home/log, without +, #, spaces, or a leading or trailing slash");
         }
         boolean once = line.hasMatchedOption("--once");
         MqttSettings settings = new MqttSettings(topics, discovery != null, once, rate(line), line.hasMatchedOption("--from-end"));

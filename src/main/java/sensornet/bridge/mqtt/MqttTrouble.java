@@ -57,7 +57,7 @@ final class MqttTrouble {
                 return new TargetFailure(broker + NO_BROKER, true, cause);
             }
             if (e instanceof SSLException) {
-                return new TargetFailure("no TLS with the broker " + broker + ": " + untrusted(e), true, cause);
+                return new TargetFailure("TLS failed with the broker " + broker + ": " + untrusted(e), true, cause);
             }
         }
         if (cause instanceof ConnectionFailedException && (cause.getCause() instanceof ConnectException
@@ -91,7 +91,7 @@ final class MqttTrouble {
                 return "its certificate is not valid yet: is the clock of this host right?";
             }
             if (e instanceof CertPathBuilderException) {
-                return "the authority in --broker-ca did not sign its certificate (without that option: none that Java trusts)";
+                return "the authority in --broker-ca did not sign its certificate (without that option, Java's trusted CAs are used)";
             }
             if (e instanceof CertificateException && e.getCause() == null) {
                 return "its certificate is for another name (" + e.getMessage() + "): use that name in --broker";
@@ -109,10 +109,11 @@ final class MqttTrouble {
         Mqtt5ConnAckReasonCode code = e.getMqttMessage().getReasonCode();
         return switch (code) {
             case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED, BANNED, BAD_AUTHENTICATION_METHOD -> new TargetFailure("the broker " + broker
-                    + (broker.user() == null ? " wants a user: add --user and --password-file"
+                    + (broker.user() == null ? " requires a login: add --user and --password-file"
                     : " refuses the user " + broker.user() + ": check --user and --password-file") + " (" + words(code) + ")", true, e);
             case UNSUPPORTED_PROTOCOL_VERSION -> new TargetFailure(broker + NO_BROKER, true, e);
-            case RETAIN_NOT_SUPPORTED, QOS_NOT_SUPPORTED -> new TargetFailure("the broker " + broker + " cannot keep messages ("
+            case RETAIN_NOT_SUPPORTED, QOS_NOT_SUPPORTED -> new TargetFailure("the broker " + broker
+                    + " does not support retained messages or QoS 1 ("
                     + words(code) + "), and the bridge needs that: use another broker", true, e);
             default -> new TargetFailure("the broker " + broker + " accepts no connection (" + words(code) + ")", false, e);
         };

@@ -117,7 +117,7 @@ public final class AlarmCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("alarm needs one more word: there are " + WORDS + "; see alarm --help");
+            throw new UsageException("alarm needs a subcommand: choose from " + WORDS + "; see alarm --help");
         }
         ParseResult line = all.subcommand();
         for (String word : line.originalArgs()) {
@@ -222,7 +222,7 @@ public final class AlarmCommand implements Subcommand {
                     .anyMatch(receipt -> SendProblem.parse(String.valueOf(receipt.get("problem"))).httpStatus() == 429);
             String remedy = isBusy ? "its server has had too many requests, so try again in five minutes"
                     : "check its --notify on the hosts that have it";
-            throw new IOException("not every channel has got the test message: " + remedy);
+            throw new IOException("the test message did not reach every channel: " + remedy);
         }
         if (receipts.size() > reached.size()) {
             throw new IOException("the test message was sent, but not every host could take over: check the network and the options of "

@@ -93,11 +93,11 @@ final class AlarmTables {
         Object at = told.get("at");
         return switch (String.valueOf(told.get("state"))) {
             case "sent" -> "Sent to " + who + " at " + time(at) + ".";
-            case "failing" -> "A message to " + who + " waits, because sending fails.";
+            case "failing" -> "A message to " + who + " is waiting because sending fails.";
             case "due" -> Instant.parse((String) at).isAfter(Instant.now())
-                    ? who + " is told at " + time(at) + " unless somebody acknowledges."
+                    ? who + " will be notified at " + time(at) + " unless somebody acknowledges."
                     : "A message to " + who + " is waiting to be sent.";
-            default -> "There was no need to tell " + who + ".";
+            default -> "There was no need to notify " + who + ".";
         };
     }
 
@@ -186,7 +186,7 @@ final class AlarmTables {
         alarms.forEach(alarm -> table.row(time(alarm.get("raised")), name(alarm.get("sensor"), answer), time(alarm.get("since")),
                 alarm.get("until") == null ? "still" : lasted(alarm), worst(alarm, answer.get("quantity"), answer)));
         String times = count == 1 ? "1 time" : count + " times";
-        String outcome = count == 0 ? "not have rung" : "have rung " + times;
+        String outcome = count == 0 ? "not have raised an alarm" : "have raised an alarm " + times;
         long readings = ((Number) answer.get("readings")).longValue();
         return Table.printable(String.valueOf(answer.get("text"))) + "\n"
                 + "It would " + outcome + " in " + readings + " readings since " + time(answer.get("from")) + ".\n"

@@ -69,8 +69,8 @@ final class Download {
         formats.stream().filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format))
                 .forEach(format -> values.putIfAbsent("format", List.of(format)));
         if (!values.containsKey("format") && file.matches(OTHER_FORMATS)) {
-            throw new UsageException("--output " + Texts.shown(file) + " would not be what its name says: end it in ."
-                    + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the page from a browser" : ""));
+            throw new UsageException("--output " + Texts.shown(file) + " has the extension of an unsupported format: use ."
+                    + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the HTML file from a browser" : ""));
         }
     }
 
@@ -123,7 +123,7 @@ final class Download {
                 } else {
                     out.writeBytes(Terminal.recoded(Arrays.copyOf(buffer, n), answer.body()));
                     if (out.checkError()) {
-                        throw new IOException("standard output takes no more, so the result is incomplete");
+                        throw new IOException("cannot write to standard output, so the result is incomplete");
                     }
                 }
             }
@@ -141,7 +141,7 @@ final class Download {
         try {
             return body.readNBytes(buffer, 0, buffer.length);
         } catch (IOException e) {
-            throw new IOException("the peer's answer broke off (" + e.getMessage() + "), so "
+            throw new IOException("the peer's response was interrupted (" + e.getMessage() + "), so "
                     + (output == null ? "the result is incomplete" : output + " was not written") + ": see its log, and try again", e);
         }
     }

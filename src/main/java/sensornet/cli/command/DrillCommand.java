@@ -29,7 +29,7 @@ final class DrillCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("drill needs one more word: there are set, show and off; see drill --help");
+            throw new UsageException("drill needs a subcommand: choose from set, show and off; see drill --help");
         }
         ParseResult line = all.subcommand();
         JsonWriter body = new JsonWriter().beginObject();
@@ -54,9 +54,9 @@ final class DrillCommand implements Subcommand {
         Table table = new Table("channel", "phone");
         phones.forEach(phone -> table.row(phone.text("name"), phone.text("text")));
         String plan = answer.text("schedule").isEmpty() ? "No drill is scheduled: see drill set --help."
-                : "The drill is " + answer.text("schedule") + ". The next comes at " + answer.text("next") + ". " + answer.text("waits");
+                : "The drill is " + answer.text("schedule") + ". The next one is at " + answer.text("next") + ". " + answer.text("waits");
         String hint = phones.stream().allMatch(phone -> phone.is("confirmed")) ? ""
-                : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap I hear it.\n";
+                : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap 'I hear it'.\n";
         return Table.printable(plan.strip()) + "\n"
                 + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table + hint);
     }

@@ -40,7 +40,7 @@ public final class ExportCommand implements Subcommand {
         Download download = new Download(line, ExportRequest.OPTIONS, FORMATS);
         try {
             if (ExportRequest.of(download.options()).isXlsx() && !download.isToFile() && System.console() != null) {
-                throw new UsageException("--format xlsx is not for a terminal: add --output FILE");
+                throw new UsageException("--format xlsx cannot be written to a terminal: add --output FILE");
             }
         } catch (RequestRefused e) {
             throw new UsageException(e.getMessage());

@@ -54,7 +54,7 @@ final class GroupTable {
         }
         text.append('\n').append(health).append('\n').append(peers(best, last)).append('\n');
         if (style.hasKey()) {
-            text.append("The pages ask for a token: 'peer link' prints a link that has it.\n");
+            text.append("The dashboard needs a token: 'peer link' prints a link that includes it.\n");
         }
         lastElection(text);
         text.append('\n').append(sensors(best));

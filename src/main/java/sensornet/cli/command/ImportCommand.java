@@ -141,7 +141,8 @@ public final class ImportCommand implements Subcommand {
             return importFiles(line, out, err);
         }
         if (line.hasMatchedOption(DRY_RUN) || line.hasMatchedOption(ImportOptions.SENSOR)) {
-            throw new UsageException("--undo takes back a whole import, without --dry-run or --sensor: --list shows what each one holds");
+            throw new UsageException("--undo undoes a whole import, so omit --dry-run and --sensor:"
+                    + " --list shows what each import contains");
         }
         String id = line.matchedOptionValue(UNDO, "");
         return AlarmCommand.change(line, ImportUndo.UNDO, new JsonWriter().beginObject().member("id", id), out);

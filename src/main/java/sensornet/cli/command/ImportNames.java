@@ -37,9 +37,9 @@ record ImportNames(Map<String, String> byId, List<String> recorded) {
         }
         if (ids.size() != 1) {
             throw new UsageException(ImportOptions.SENSOR + " '" + typed + "' " + (ids.isEmpty()
-                    ? "is no sensor's name, and cannot be a new id" + NearestWord.of(typed, byId.values())
+                    ? "is neither a sensor's name nor a valid new id" + NearestWord.of(typed, byId.values())
                             .map(near -> ": did you mean '" + near + "'?").orElse("")
-                    : "has had several probes: give the id of the one that measured then, " + String.join(" or ", ids)));
+                    : "has had several probes: give the id of the probe that took these readings, " + String.join(" or ", ids)));
         }
         return ids.get(0);
     }

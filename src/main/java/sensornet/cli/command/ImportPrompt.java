@@ -62,7 +62,7 @@ final class ImportPrompt {
             return "Which? ";
         }
         if (question.option().equals(ImportOptions.ZONE)) {
-            return "Zone of the logger's clock [" + ZoneId.systemDefault() + "]: ";
+            return "Time zone of the logger's clock [" + ZoneId.systemDefault() + "]: ";
         }
         return "(" + question.advice() + ") " + question.option() + ' ';
     }

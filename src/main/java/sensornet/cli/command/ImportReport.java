@@ -46,7 +46,7 @@ final class ImportReport {
         transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MOST_SENSORS).forEach(each ->
                 text.append("Warning: ").append(Table.printable(names.shown(each.getKey())))
                         .append(" already has other rows in that time (")
-                        .append(each.getValue().others()).append("). If the file is of another sensor, give --sensor\n"));
+                        .append(each.getValue().others()).append("). If the file is from another sensor, give --sensor\n"));
         long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();
         if (clashing > 0) {
             String first = transfer.sensors().entrySet().stream().filter(each -> each.getValue().clashing() > 0).map(Map.Entry::getKey)
@@ -58,7 +58,7 @@ final class ImportReport {
             text.append("Note: the group's --keep-for will expire ").append(rows(transfer.expiring())).append(" for being older than ")
                     .append(transfer.keepForMs() % 86_400_000 == 0 ? transfer.keepForMs() / 86_400_000 + "d"
                     : transfer.keepForMs() / 1000 + "s")
-                    .append(", at the latest with the readings of today. Only a peer with --archive keeps them\n");
+                    .append(", at the latest when today's readings expire. Only a peer with --archive keeps them\n");
         }
         return text.toString();
     }

@@ -72,7 +72,7 @@ final class ImportRun implements Closeable {
             out.print(plans);
             throw new UsageException((options.rules().contains(unused.get(0)) ? ImportOptions.MAP : ImportOptions.FACTOR)
                     + ": no column is called " + Texts.shown(unused.get(0).title())
-                    + "; --dry-run without it lists the titles and their numbers");
+                    + "; to list the column titles and numbers, use --dry-run without this option");
         }
         transfer = new Transfer(spool);
     }
@@ -104,7 +104,7 @@ final class ImportRun implements Closeable {
 
     void showWithoutPeer(String why) throws UsageException, IOException {
         show(null, ImportNames.NONE);
-        out.println("Dry run: nothing was recorded. Known rows could not be checked: " + why);
+        out.println("Dry run: nothing was recorded. Could not check for rows that the group already has: " + why);
     }
 
     /** @param desk null if there is no peer */
@@ -137,11 +137,11 @@ final class ImportRun implements Closeable {
             id = session.finish();
         } catch (IOException e) {
             throw new IOException("stopped after " + transfer.recorded() + " of " + ImportReport.rows(fresh) + ": " + e.getMessage()
-                    + "; the same command again adds the rest", e);
+                    + "; run the same command again to add the rest", e);
         } finally {
             bar.clear();
         }
-        id.ifPresent(own -> out.println("To take this import back: peer import --undo " + own));
+        id.ifPresent(own -> out.println("To undo this import: peer import --undo " + own));
         out.println("Recorded " + ImportReport.rows(sent.recorded()) + (sent.recorded() > 0 ? " on every member" : "") + "; skipped "
                 + (all - sent.recorded() - sent.refused()) + " that the group had already.");
         if (sent.refused() > 0) {

@@ -66,7 +66,7 @@ public final class LogbookCommand implements Subcommand {
             return "The logbook has no event of that kind.";
         }
         if (line.hasMatchedOption("--last")) {
-            return "The last events hold nothing to show: give a larger --last.";
+            return "The latest events are all bookkeeping or repeated failures: give a larger --last.";
         }
         return "The logbook is empty.";
     }
@@ -96,7 +96,7 @@ public final class LogbookCommand implements Subcommand {
                 failure = e;
             }
         }
-        throw new IOException("no peer gives its logbook, which release 0.2.0 and earlier do not have"
+        throw new IOException("no peer returned its logbook (releases up to 0.2.0 have none)"
                 + (failure == null ? "" : ": " + failure.getMessage()), failure);
     }
 
@@ -125,7 +125,7 @@ public final class LogbookCommand implements Subcommand {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0 || line.size() == MAX_LINE) {
-                throw new IOException("the peer's logbook is incomplete: see its log, and ask again");
+                throw new IOException("the peer's logbook is incomplete: see its log, and try again");
             }
             line.write(b);
         }

@@ -45,9 +45,9 @@ final class LogbookText {
                         what(event, fields))));
             }
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IOException("the answer is not a logbook: is that a peer's page?", e);
+            throw new IOException("the answer is not a logbook: is that a peer's HTTP port?", e);
         }
-        throw new IOException("the answer is not a logbook: is that a peer's page?");
+        throw new IOException("the answer is not a logbook: is that a peer's HTTP port?");
     }
 
     private static String what(Map<?, ?> event, Map<?, ?> fields) {

@@ -61,7 +61,7 @@ final class PersonCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("person needs one more word: there are add, set, remove, list, show and test; see person --help");
+            throw new UsageException("person needs a subcommand: choose from add, set, remove, list, show and test; see person --help");
         }
         ParseResult line = all.subcommand();
         for (String arg : line.originalArgs()) {
@@ -72,7 +72,7 @@ final class PersonCommand implements Subcommand {
             return GroupQuestion.show(line, "/people", AlarmCommand.ASK_MS, json -> list(new Answer(json)), out);
         }
         if (word.equals("set") && !line.hasMatchedOption(NEW_CODE) && (line.hasMatchedOption(BASE) || !line.hasMatchedOption(AFTER))) {
-            throw new UsageException("person set needs --after DURATION, or --new-code, which --base may go with");
+            throw new UsageException("person set needs --after DURATION or --new-code; --base works only with --new-code");
         }
         Answer answer = post(line, word, out);
         if (word.equals("test") && !answer.is("sent")) {
@@ -80,11 +80,11 @@ final class PersonCommand implements Subcommand {
         }
         if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
             post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
-            out.println("When the phone has subscribed, this rings it: peer person test " + Table.printable(answer.text("name")));
-            out.println("A tap on 'I hear it' in that message confirms the phone.");
+            out.println("Once the phone has subscribed, test it with: peer person test " + Table.printable(answer.text("name")));
+            out.println("Tap 'I hear it' in that message to confirm the phone.");
         }
         if (word.equals("add")) {
-            out.println("To let that phone open the page too, show it the read-only code: peer link");
+            out.println("To open the dashboard on that phone, scan the read-only QR code from: peer link");
         }
         return OK;
     }

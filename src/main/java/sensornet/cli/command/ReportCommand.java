@@ -47,7 +47,7 @@ public final class ReportCommand implements Subcommand {
         String beginning = download.run(ExportRoutes.REPORT, out);
         boolean hasPeriod = line.hasMatchedOption("--month") || line.hasMatchedOption("--from");
         if (!hasPeriod && SensorReport.isEmpty(beginning)) { // as in a new group's first weeks
-            err.println("This report is of last month, which has no readings. For this month so far, add --month "
+            err.println("This report covers last month, which has no readings. For this month so far, add --month "
                     + YearMonth.now(request.zone()) + ".");
         }
         return OK;

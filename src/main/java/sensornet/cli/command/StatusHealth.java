@@ -20,7 +20,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
     /** @param lists the answers of {@link FindingList#PATH}, in the order of the peers */
     FindingList findings(List<HttpText.Said> lists) {
         FindingList all = new FindingList(views().size() == 1 ? List.of() : List.of(Finding.trouble("several_views", "",
-                "they are not in one view: " + String.join(", ", views()), "if that lasts, repair the network between them")));
+                "the peers are not in one view: " + String.join(", ", views()), "if this persists, repair the network between them")));
         all = all.plus(peers.stream().flatMap(peer -> MemberFindings.withReasons(peer).stream()).toList());
         all = all.plus(missing().stream().map(Finding::hostMissing).toList());
         boolean hasList = lists.stream().anyMatch(list -> list.failure() == null);
@@ -34,7 +34,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
                 } else {
                     String id = peer.peer().id();
                     all = all.plus(MemberFindings.ofStatus(peer))
-                            .plus(List.of(Finding.trouble("no_answer", id, id + " does not say whether all is well", e.getMessage())));
+                            .plus(List.of(Finding.trouble("no_answer", id, id + " did not report its health", e.getMessage())));
                 }
             }
         }

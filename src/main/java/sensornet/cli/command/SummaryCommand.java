@@ -62,7 +62,7 @@ final class SummaryCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("summary needs one more word: there are add, list, remove, show and check; see summary --help");
+            throw new UsageException("summary needs a subcommand: choose from add, list, remove, show and check; see summary --help");
         }
         ParseResult line = all.subcommand();
         for (String word : line.originalArgs()) {

@@ -90,7 +90,7 @@ public final class TailCommand implements Subcommand {
         }
         String from = line.matchedOptionValue("--from", "1");
         if (!from.equals("end") && !from.matches("[1-9]\\d{0,17}")) {
-            throw new UsageException("--from " + from + " must be a sequence number from 1 on, or end");
+            throw new UsageException("--from " + from + " must be a sequence number (1 or higher), or end");
         }
         RowFilter ofAllSensors = filter(line);
         String resume = line.matchedOptionValue("--resume", null);
@@ -123,7 +123,7 @@ public final class TailCommand implements Subcommand {
                 if (output.hasFailed() || !follow && failures >= 2 * peers.size()) {
                     return ended(output, e);
                 }
-                tell(err, e.getMessage() + (output.isBegun() ? "; continuing behind the last reading" : "; trying again"));
+                tell(err, e.getMessage() + (output.isBegun() ? "; continuing after the last reading" : "; trying again"));
             }
             pause();
             peers = PeerOptions.findAgain(line, peers);
@@ -135,7 +135,7 @@ public final class TailCommand implements Subcommand {
         }
         if (!output.isBegun()) {
             tell(err, "there is no " + (filter.isAll() ? "" : "such ") + "reading "
-                    + (first == 0 ? "behind the last one" : "from sequence " + first + " on") + " yet");
+                    + (first == 0 ? "after the last one" : "from sequence " + first + " on") + " yet");
         }
         return first == 0 && output.hasMissed() ? MISSED : OK;
     }

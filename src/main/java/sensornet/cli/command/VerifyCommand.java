@@ -88,7 +88,7 @@ public final class VerifyCommand implements Subcommand {
         Path before = known.putIfAbsent(Files.exists(peer) ? peer.toRealPath() : peer, peer);
         if (before != null) {
             throw new UsageException((before.equals(peer) ? peer + " is named twice" : before + " and " + peer + " are the same directory")
-                    + ": verify compares different ones");
+                    + ": verify compares different directories");
         }
     }
 

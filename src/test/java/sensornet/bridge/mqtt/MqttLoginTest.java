@@ -122,7 +122,7 @@ class MqttLoginTest {
             String[] options = {"--broker", "127.0.0.1:" + broker.port(), "--broker-tls", "--broker-ca", authority, "--user", "ship"};
             assertRefused("refuses the user ship: check --user and --password-file", with(options, "--password-file", wrong));
             assertRefused("refuses the user ship", options);
-            assertRefused("wants a user: add --user", Arrays.copyOf(options, options.length - 2));
+            assertRefused("requires a login: add --user", Arrays.copyOf(options, options.length - 2));
             assertEquals(0, send(with(options, "--password-file", right)));
         }
     }

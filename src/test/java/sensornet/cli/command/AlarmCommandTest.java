@@ -123,8 +123,8 @@ class AlarmCommandTest {
             assertEquals(0, code);
             alarm("snooze", "a-f", "2h");
             has(alarm("list"), "1  a-f above -15", "snoozed: a-f until");
-            has(alarm("try", "a-f above -13"), "would have rung 1 time in 2 readings");
-            has(alarm("try", "a-f above -13", "--since", "2020-01-01"), "would have rung 1 time");
+            has(alarm("try", "a-f above -13"), "would have raised an alarm 1 time in 2 readings");
+            has(alarm("try", "a-f above -13", "--since", "2020-01-01"), "would have raised an alarm 1 time");
             has(alarm("suggest"), "a-f has too little history");
             reports("fridge", 24);
             has(alarm("list"), "0 within limits, 1 without a rule: a-fridge");

@@ -35,7 +35,7 @@ class AlarmTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, not have rung", "1, have rung 1 time", "2, have rung 2 times"})
+    @CsvSource({"0, not have raised an alarm", "1, have raised an alarm 1 time", "2, have raised an alarm 2 times"})
     void aTrialCountsInWords(int count, String outcome) {
         assertHas(AlarmTables.trial(Map.of("text", "", "count", count, "readings", 9, "from", TIME)), "It would " + outcome + " in 9");
     }

@@ -146,7 +146,7 @@ class ExportCommandTest {
 
     @Test
     void aFileNameThatPromisesAnotherFormatIsRefused() {
-        assertTrue(refusal("--output", dir.resolve("old.XLS").toString()).contains("end it in .csv or .xlsx"));
+        assertTrue(refusal("--output", dir.resolve("old.XLS").toString()).contains("unsupported format: use .csv or .xlsx"));
     }
 
     @Test

@@ -124,7 +124,7 @@ class GroupTableTest {
         PeerStatus b = read(alone.replace('X', 'b'));
         assertFalse(new StatusHealth(List.of(a), AlarmStatus.NONE).fails());
         assertTrue(new StatusHealth(List.of(a, b), AlarmStatus.NONE).fails());
-        assertTrue(shown(a, b).contains("1 problem.\n! they are not in one view"), shown(a, b));
+        assertTrue(shown(a, b).contains("1 problem.\n! the peers are not in one view"), shown(a, b));
     }
 
     @Test

@@ -217,7 +217,7 @@ class ImportCommandTest {
         dies = 2;
         assertThrows(IOException.class, () -> run(file, "--dry-run"), "a peer that fails is not the same as none");
         desk = null;
-        assertHas(run(file, "--dry-run"), "Known rows could not be checked");
+        assertHas(run(file, "--dry-run"), "Could not check for rows that the group already has");
         assertThrows(IOException.class, () -> run(file));
     }
 
@@ -235,7 +235,8 @@ class ImportCommandTest {
     @Test
     void theQuestionForTheZoneOffersThatOfThisHost() throws IOException, UsageException {
         answers = "UTC\n";
-        assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")), "Zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
+        assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")),
+                "Time zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
     }
 
     @Test

@@ -100,7 +100,7 @@ class TailOutputTest {
         answer = HEADER + "\n1,2026-01-01T00:00:00Z,s,1,,\n";
         try (ResumeFile file = new ResumeFile(dir.resolve("sent"))) {
             String message = assertThrows(IOException.class, () -> tail(new ByteArrayOutputStream(), file)).getMessage();
-            assertTrue(message.contains("is of a release that gives no positions"), message);
+            assertTrue(message.contains("runs a release without resumable positions"), message);
         }
     }
 
