@@ -14,8 +14,8 @@ import sensornet.cli.UsageException;
 /** What the commands of all bridges have in common. */
 public final class BridgeOptions {
     /** The last line of the help of each bridge. */
-    public static final String EXIT_CODES = "Exit codes:"
-            + " 0 all sent (--once), 1 rejected by the broker, or no broker or peer answers (--once), 2 bad usage.";
+    public static final String EXIT_CODES =
+            "Exit codes: 0 all sent (--once), 1 rejected by the broker, or no broker or peer answers (--once), 2 bad usage.";
 
     private BridgeOptions() {
     }

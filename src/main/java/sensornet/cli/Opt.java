@@ -10,8 +10,8 @@ import sensornet.notify.channel.NotificationService;
 /** Every option: its name, its default and its help text. */
 @Internal
 public enum Opt {
-    PEER_ID("--peer-id", "ID", null, "The id of this peer and of its first sensor: 1-64 characters of A-Z a-z 0-9 ."
-            + " _ -, starting with a letter or digit. Default: a random UUID, reused from --data-dir if an earlier run left one;"
+    PEER_ID("--peer-id", "ID", null, "The id of this peer and of its first sensor: 1-64 characters of A-Z a-z 0-9 . _ -,"
+            + " starting with a letter or digit. Default: a random UUID, reused from --data-dir if an earlier run left one;"
             + " with a keystore, the name in the certificate."),
     GROUP("--group", "NAME", "sensors", "The group to join. Peers of other groups on the same network are ignored."),
     BIND("--bind", "ADDRESS or INTERFACE", "127.0.0.1", "The interface for all traffic; its address is advertised to other peers."
@@ -46,7 +46,7 @@ public enum Opt {
               none                       no sensor
             The default does not apply with --keep-data, or with a --bind that other machines can reach."""),
     SENSOR_OPTION("--sensor-option", "[ID:]KEY=VALUE", null, """
-            A setting for the sensor ID, or for all sensors. Repeatable. KEY is one of:
+            A setting for one sensor (ID), or for all sensors. Repeatable. KEY is one of:
               temperature-offset, humidity-offset, pressure-offset
                                 a number that is added to each value
               temperature-range, humidity-range, pressure-range
@@ -74,8 +74,8 @@ public enum Opt {
             + " notices when all hosts are down. Give it to two or more hosts: one of them calls it."),
     PING_INTERVAL("--ping-interval", "D", "60s", "How often --ping is called."),
     PRIORITY("--priority", "NAME", "id", "Who wins elections: id = peer ids compared as strings; numeric = numeric ids compared by value."),
-    QUORUM("--quorum", "N", "1", "How many peers a group needs to record. With fewer, readings are queued until enough peers are back."
-            + " Use it with --keep-data."),
+    QUORUM("--quorum", "N", "1", "How many peers a group needs before it records."
+            + " With fewer, readings are queued until enough peers are back. Use it with --keep-data."),
     KEEP_DATA("--keep-data", null, "false", "Keep the data of this --peer-id across restarts, and fetch only missed readings."
             + " Without this option, the peer clears its data directory at startup,"
             + " or refuses to start if the directory was ever used with --keep-data."),

@@ -39,8 +39,7 @@ public final class PeerOptions {
                 .description("The peers' UDP discovery port; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
-                .description("The data directory of a peer running on this host."
-                        + " Anyone who can read it can make changes without the key. Also "
+                .description("The --data-dir of a peer running on this host. Anyone who can read it can make changes without the key. Also "
                         + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + ChangeOptions.OF_SERVICE + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.KEY_FILE.flag).type(String.class).paramLabel(Opt.KEY_FILE.label)

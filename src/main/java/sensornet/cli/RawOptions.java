@@ -237,8 +237,8 @@ public final class RawOptions {
         for (Opt opt : Opt.values()) {
             spec.addOption(option(opt).build());
         }
-        spec.addOption(OptionSpec.builder("--print-config").description("Show each option's value and where it came from,"
-                + " and exit.").build());
+        spec.addOption(OptionSpec.builder("--print-config")
+                .description("Show each option's value and where it came from, and exit.").build());
         spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help and exit.").build());
         spec.addOption(OptionSpec.builder("-V", "--version").versionHelp(true).description("Show the version and exit.").build());
         return spec;

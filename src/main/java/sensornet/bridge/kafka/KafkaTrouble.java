@@ -63,9 +63,8 @@ final class KafkaTrouble {
                         + ": change its access rules (kafka-acls.sh)", true, e);
             }
             if (e instanceof SslAuthenticationException) {
-                return new TargetFailure("TLS failed with the broker "
-                        + target + " (" + e.getMessage() + "): are the port and the ssl settings in"
-                        + " --kafka-config right?", true, e);
+                return new TargetFailure("TLS failed with the broker " + target + " (" + e.getMessage()
+                        + "): are the port and the ssl settings in --kafka-config right?", true, e);
             }
             if (e instanceof AuthenticationException) {
                 return new TargetFailure("the broker " + target + " refuses the login (" + e.getMessage() + "): check the sasl settings in"

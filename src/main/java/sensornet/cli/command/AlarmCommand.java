@@ -70,8 +70,8 @@ public final class AlarmCommand implements Subcommand {
                                 + " the snooze ends early if the sensor leaves its range and recovers.").build());
         add(spec, reading("try",
                 "Tests a rule against the history, and shows when it would have raised an alarm.").addOption(OptionSpec.builder("--since")
-                .type(String.class).paramLabel("WHEN").description("Where to start: a date, a time, or a duration such as 7d (ago)."
-                        + " Default: 30d.")
+                .type(String.class).paramLabel("WHEN")
+                        .description("Where to start: a date, a time, or a duration such as 7d (ago). Default: 30d.")
                 .build()), "RULE", "The rule, in quotes.")
                 .usageMessage().footer(grammar());
         add(spec, changing("test", "Sends a test message through every channel, and checks that each host could take over sending."));

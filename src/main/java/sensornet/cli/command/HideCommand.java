@@ -16,8 +16,8 @@ public final class HideCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("hide"));
         spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "A sensor's id or name, or a pattern with *, in quotes."));
-        spec.addOption(OptionSpec.builder("--stop-recording").description("Also stop recording these sensors."
-                + " New readings are rejected and counted.").build());
+        spec.addOption(OptionSpec.builder("--stop-recording")
+                .description("Also stop recording these sensors. New readings are rejected and counted.").build());
         spec.addOption(OptionSpec.builder("--undo").description("Show and record the sensors again.").build());
         ChangeOptions.addTo(spec);
         spec.usageMessage().header("Hides sensors from the dashboard, exports, Home Assistant and patterns in rules.", "",

@@ -141,7 +141,7 @@ public final class ImportCommand implements Subcommand {
             return importFiles(line, out, err);
         }
         if (line.hasMatchedOption(DRY_RUN) || line.hasMatchedOption(ImportOptions.SENSOR)) {
-            throw new UsageException("--undo undoes a whole import, so omit --dry-run and --sensor:"
+            throw new UsageException("--undo applies to a whole import, so omit --dry-run and --sensor:"
                     + " --list shows what each import contains");
         }
         String id = line.matchedOptionValue(UNDO, "");

@@ -23,8 +23,8 @@ public final class LinkCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("link");
         ChangeOptions.addTo(spec);
-        spec.addOption(OptionSpec.builder("--change").description("Print a link that also allows changes:"
-                + " acknowledge alarms, add rules, name sensors.").build());
+        spec.addOption(OptionSpec.builder("--change")
+                .description("Print a link that also allows changes: acknowledge alarms, add rules, name sensors.").build());
         spec.usageMessage().header("Shows the dashboard's URL with its token, and a QR code for a phone.", "",
                 "  java -jar peer.jar link --key-file group.key", "      a read-only link",
                 "  java -jar peer.jar link --key-file group.key --change", "      a link that also allows changes", "");

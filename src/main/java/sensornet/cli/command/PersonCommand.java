@@ -31,8 +31,8 @@ final class PersonCommand implements Subcommand {
         named(spec, "add", "Adds a person, prints their topic for the ntfy app, and sends a test to it.")
                 .addOption(after(" Default: 30m.")).addOption(base());
         named(spec, "set", "Changes a person's delay, or gives them a new topic.").addOption(after("")).addOption(base())
-                .addOption(OptionSpec.builder(NEW_CODE).description("Replace the person's topic."
-                        + " Their phone must subscribe again.").build());
+                .addOption(OptionSpec.builder(NEW_CODE)
+                        .description("Replace the person's topic. Their phone must subscribe again.").build());
         named(spec, "remove", "Removes a person. They get no more messages, and their buttons stop working.");
         SummaryCommand.add(spec, "list", "Shows the people, when each is notified, and whether their phone has answered.")
                 .addOption(Format.option("table", "json"));

@@ -39,8 +39,8 @@ final class SummaryCommand implements Subcommand {
         add(spec, "remove", "Removes a schedule.").addPositional(words("N", "The schedule, or its number in the list."));
         add(spec, "show", "Prints the summary of the last 24 hours.").addOption(Format.option("table", "json"));
         add(spec, "check", "Records that somebody has looked at the sensors; the report shows it for each day.").addOption(
-                OptionSpec.builder("--by").type(String.class).paramLabel("NAME").description("Who did the check. Default:"
-                        + " your user name.").build());
+                OptionSpec.builder("--by").type(String.class).paramLabel("NAME")
+                        .description("Who did the check. Default: your user name.").build());
         return spec;
     }
 

@@ -182,7 +182,7 @@ class ImportCommandTest {
     void anInterruptedImportIsCompletedByTheSameCommand() throws Exception {
         String file = minutes("a-sensor-with-a-name-so-long-that-its-rows-need-two-requests.csv", 0, 8_000);
         dies = 4;
-        assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; the same command");
+        assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; run the same command");
         int first = record.rows().size();
         assertTrue(first > 0);
         assertHas(run(file), "Recorded " + (8_000 - first) + " rows on every member; skipped " + first);
