@@ -38,10 +38,10 @@ public final class KafkaCommand implements Subcommand {
         BridgeOptions.addTo(spec);
         spec.usageMessage().header("Sends every reading to a Kafka topic, exactly once.", "",
                         "  java -jar peer-bridges.jar bridge kafka --brokers localhost --topic readings",
-                        "      all readings, and from then on each new one", "")
-                .footer("", "The key is the sensor's id, the value is JSON, and the headers origin and n name the reading. The progress is",
-                        "kept in the topic NAME-progress. Several groups can use one topic if their names differ. Of several bridges",
-                        "of a group, one sends, and the others stand by.",
+                        "      sends all recorded readings, then each new one", "")
+                .footer("", "The key is the sensor's id, the value is JSON, and the headers origin and n identify the reading. Progress is",
+                        "kept in the topic NAME-progress. Several groups can use one topic if their names differ. If a group has",
+                        "several bridges, one sends and the others stand by.",
                         BridgeOptions.EXIT_CODES);
         return spec;
     }
@@ -50,7 +50,7 @@ public final class KafkaCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         String topic = line.matchedOptionValue("--topic", DEFAULT_TOPIC);
         if (!topic.matches("[A-Za-z0-9._-]{1,240}") || topic.matches("\\.{1,2}")) {
-            throw new UsageException("--topic " + topic + " must be 1 to 240 of A-Z a-z 0-9 . _ -");
+            throw new UsageException("--topic " + topic + " must be 1 to 240 characters of A-Z a-z 0-9 . _ -");
         }
         boolean once = line.hasMatchedOption("--once");
         ProgressLine shown = new ProgressLine(err);
@@ -78,7 +78,7 @@ public final class KafkaCommand implements Subcommand {
                 .map(each -> each.matches("[^:]+|\\[.*]") ? each + ":" + PORT : each).toList();
         for (String each : brokers) {
             if (!each.matches("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.%]+]):\\d{1,5}") || Integer.parseInt(each.replaceAll(".*:", "")) > 65_535) {
-                throw new UsageException("--brokers " + text + " must be HOST or HOST:PORT, or several of them with commas between them");
+                throw new UsageException("--brokers " + text + " must be HOST or HOST:PORT, or a comma-separated list of them");
             }
         }
         return brokers;

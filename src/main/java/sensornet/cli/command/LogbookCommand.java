@@ -33,14 +33,14 @@ public final class LogbookCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("logbook");
         PeerOptions.addTo(spec);
         spec.addOption(OptionSpec.builder("--kind").type(List.class).auxiliaryTypes(String.class).paramLabel("KIND")
-                .description("Only events of this kind, as the third column shows it. Repeatable.").build());
+                .description("Only events of this kind, as shown in the third column. Repeatable.").build());
         spec.addOption(OptionSpec.builder("--last").type(Integer.class).paramLabel("N")
                 .description("Only the last N events, at most " + LogbookHandler.MAX_LAST + ".").build());
         spec.addOption(Format.option("text", "json"));
         spec.usageMessage().header("Prints every change and alarm event: when, who, and what.", "",
                         "  java -jar peer.jar logbook --last 20", "")
-                .footer("", "Events come in the order in which the asked peer got them, each with the time of the host that wrote it.",
-                        "The text leaves out bookkeeping and repeated failures of a channel, which --last still counts.",
+                .footer("", "Events are listed in the order in which the queried peer received them. Times are from the originating host.",
+                        "Text output omits bookkeeping and repeated failures of a channel, which --last still counts.",
                         "With --kind or --format json nothing is left out.",
                         "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
         return spec;
@@ -66,7 +66,7 @@ public final class LogbookCommand implements Subcommand {
             return "The logbook has no event of that kind.";
         }
         if (line.hasMatchedOption("--last")) {
-            return "The last events hold nothing to show: give a larger --last.";
+            return "The latest events are all bookkeeping or repeated failures: give a larger --last.";
         }
         return "The logbook is empty.";
     }
@@ -96,7 +96,7 @@ public final class LogbookCommand implements Subcommand {
                 failure = e;
             }
         }
-        throw new IOException("no peer gives its logbook, which release 0.2.0 and earlier do not have"
+        throw new IOException("no peer returned its logbook (releases up to 0.2.0 have none)"
                 + (failure == null ? "" : ": " + failure.getMessage()), failure);
     }
 
@@ -125,7 +125,7 @@ public final class LogbookCommand implements Subcommand {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0 || line.size() == MAX_LINE) {
-                throw new IOException("the peer's logbook is incomplete: see its log, and ask again");
+                throw new IOException("the peer's logbook is incomplete: see its log, and try again");
             }
             line.write(b);
         }

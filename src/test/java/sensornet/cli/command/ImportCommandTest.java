@@ -182,7 +182,7 @@ class ImportCommandTest {
     void anInterruptedImportIsCompletedByTheSameCommand() throws Exception {
         String file = minutes("a-sensor-with-a-name-so-long-that-its-rows-need-two-requests.csv", 0, 8_000);
         dies = 4;
-        assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; the same command");
+        assertHas(assertThrows(IOException.class, () -> run(file)).getMessage(), " of 8000 rows: connection reset; run the same command");
         int first = record.rows().size();
         assertTrue(first > 0);
         assertHas(run(file), "Recorded " + (8_000 - first) + " rows on every member; skipped " + first);
@@ -217,7 +217,7 @@ class ImportCommandTest {
         dies = 2;
         assertThrows(IOException.class, () -> run(file, "--dry-run"), "a peer that fails is not the same as none");
         desk = null;
-        assertHas(run(file, "--dry-run"), "Known rows could not be checked");
+        assertHas(run(file, "--dry-run"), "Could not check for rows that the group already has");
         assertThrows(IOException.class, () -> run(file));
     }
 
@@ -235,7 +235,8 @@ class ImportCommandTest {
     @Test
     void theQuestionForTheZoneOffersThatOfThisHost() throws IOException, UsageException {
         answers = "UTC\n";
-        assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")), "Zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
+        assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")),
+                "Time zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
     }
 
     @Test
