@@ -35,23 +35,12 @@ function add() {
       commit('summary/add', {schedule: `${period} ${time} ${zoneId || 'UTC'}${to}`})});
 }
 
-/**
- * The parts of the message. Its last line that ends with a colon stands above the sensors.
- *
- * @type {(text: string) => {verdict: string, remarks: string[], period: string, sensors: string[][]}}
- */
-export function partsOf(text) {
-  const [verdict, ...lines] = text.split('\n'), heading = lines.findLastIndex(line => line.endsWith(':'));
-  if (heading < 0) return {verdict, remarks: lines, period: '', sensors: []};
-  const sensors = lines.slice(heading + 1).map(line => /^(.*): (.*)$/.exec(line)?.slice(1) ?? [line, '']); // a name may have a colon too
-  return {verdict, remarks: lines.slice(0, heading), period: lines[heading].slice(0, -1), sensors};
-}
-
 async function lastDay() {
-  const {verdict, remarks, period, sensors} = partsOf((await ask('summary/text')).text);
-  const rows = sensors.map(([name, figures]) => make('tr', {}, make('th', {scope: 'row'}, name), make('td', {}, figures)));
-  return [make('b', {}, verdict), make('ul', {class: 'remarks'}, ...remarks.map(line => make('li', {}, line))),
-    make('table', {class: 'figures', hidden: !period}, make('caption', {}, period), make('tbody', {}, ...rows))];
+  /** @type {{title: string, remarks: string[], period: string, sensors: {name: string, figures: string}[]}} */
+  const {title, remarks, period, sensors} = await ask('summary/text');
+  const rows = sensors.map(({name, figures}) => make('tr', {}, make('th', {scope: 'row'}, name), make('td', {}, figures)));
+  return [make('b', {}, title + '.'), make('ul', {class: 'remarks'}, ...remarks.map(line => make('li', {}, line))),
+    make('table', {class: 'figures', hidden: !rows.length}, make('caption', {}, period), make('tbody', {}, ...rows))];
 }
 
 export function listen() {

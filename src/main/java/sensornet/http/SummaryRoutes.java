@@ -69,7 +69,11 @@ final class SummaryRoutes {
         } finally {
             readers.release();
         }
-        Answers.json(exchange, new JsonWriter().beginObject().member("title", summary.title()).member("text", summary.text()).endObject()
-                .toString());
+        JsonWriter json = new JsonWriter().beginObject().member("title", summary.title()).member("text", summary.text())
+                .member("period", summary.period()).name("remarks").beginArray();
+        summary.head().stream().skip(1).forEach(json::value);
+        json.endArray().name("sensors").beginArray();
+        summary.sensors().forEach(row -> json.beginObject().member("name", row.name()).member("figures", row.figures()).endObject());
+        Answers.json(exchange, json.endArray().endObject().toString());
     }
 }

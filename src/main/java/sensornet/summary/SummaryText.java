@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Notice;
@@ -28,15 +29,34 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
 import sensornet.summary.SummaryFacts.Watched;
 
-/** A summary for people. A phone shows only its beginning, and some services cut its end, so trouble comes first. Pure. */
+/**
+ * A summary for people. A phone shows only its beginning, and some services cut its end, so trouble comes first. Pure.
+ *
+ * @param head the verdict, followed by the remarks
+ * @param period the caption of the sensors' rows
+ * @param alarmSubjects see {@link Memo}
+ */
 @Internal
-public record SummaryText(String title, String text) {
+public record SummaryText(String title, List<String> head, String period, List<Row> sensors, List<String> alarmSubjects) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
     /** Of each kind of line, so that one flapping sensor does not push out all others. */
     private static final int MAX_LINES = 5;
     private static final int MAX_NAMES = 10;
     private static final int MAX_LINE = 240;
     private static final int SHORT_NAME = 20;
+
+    /** The figures of one sensor. */
+    public record Row(String name, String figures) {
+    }
+
+    SummaryText(String title, String text) {
+        this(title, List.of(text), "", List.of(), List.of(""));
+    }
+
+    public String text() {
+        String rows = sensors.stream().map(row -> "\n" + row.name() + ": " + row.figures()).collect(Collectors.joining());
+        return String.join("\n", head) + (sensors.isEmpty() ? "" : "\n" + period + ":" + rows);
+    }
 
     static String moment(long time, ZoneId zone) {
         return MOMENT.format(Instant.ofEpochMilli(time).atZone(zone));
@@ -59,10 +79,17 @@ public record SummaryText(String title, String text) {
                 .map(advice -> "Advice: " + advice.text()).toList());
         String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
-        String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId() + ":";
-        String text = withSensors(lines, period, facts, zone, scale, Integer.MAX_VALUE);
-        return new SummaryText(first, text.getBytes(StandardCharsets.UTF_8).length <= Memo.MAX_BYTES ? text
-                : withSensors(lines, period, facts, zone, scale, SHORT_NAME));
+        lines.names("Unwatched (no rule)", facts.unwatched());
+        // The open alarms directly follow the verdict, which shows none.
+        List<String> subjects = Stream.concat(Stream.of(""), openAlarms(facts).limit(MAX_LINES).map(Finding::subject)).toList();
+        String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId();
+        SummaryText full = new SummaryText(first, lines.all, period, rows(facts, zone, scale, Integer.MAX_VALUE), subjects);
+        return full.text().getBytes(StandardCharsets.UTF_8).length <= Memo.MAX_BYTES ? full
+                : new SummaryText(first, lines.all, period, rows(facts, zone, scale, SHORT_NAME), subjects);
+    }
+
+    private static Stream<Finding> openAlarms(SummaryFacts facts) {
+        return facts.findings().unplanned().of(Finding.Severity.ALARM).stream();
     }
 
     /** @param troubles such as "2 alarms" and "1 sensor with gaps" */
@@ -87,8 +114,7 @@ public record SummaryText(String title, String text) {
     }
 
     private static void alarms(SummaryFacts facts, ZoneId zone, Lines lines) {
-        lines.trouble("open alarm", facts.findings().unplanned().of(Finding.Severity.ALARM).stream()
-                .map(open -> "Open: " + open.text()).toList());
+        lines.trouble("open alarm", openAlarms(facts).map(open -> "Open: " + open.text()).toList());
         lines.trouble("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
                 .sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
                 .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "nobody has looked at it"
@@ -103,21 +129,13 @@ public record SummaryText(String title, String text) {
     }
 
     /** Those with trouble come first. What a service cuts off is then healthy. */
-    private static String withSensors(Lines head, String period, SummaryFacts facts, ZoneId zone, TemperatureScale scale, int maxName) {
-        Lines lines = new Lines();
-        lines.all.addAll(head.all);
-        lines.names("Unwatched (no rule)", facts.unwatched());
-        if (!facts.watched().isEmpty()) {
-            lines.all.add(period);
-        }
+    private static List<Row> rows(SummaryFacts facts, ZoneId zone, TemperatureScale scale, int maxName) {
         Map<String, List<Watched>> bySensor = facts.watched().stream()
                 .collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList()));
         Comparator<List<Watched>> troubledFirst =
                 Comparator.comparing(sensor -> sensor.stream().noneMatch(each -> each.hasGaps() || !each.hasOnlyToleratedPeaks()));
-        bySensor.values().stream().sorted(troubledFirst)
-                .forEach(sensor -> lines.all.add(shortened(sensor.get(0).sensor(), maxName) + ": " + figures(sensor, scale)
-                        + recordedSince(sensor.get(0).figures(), zone)));
-        return String.join("\n", lines.all);
+        return bySensor.values().stream().sorted(troubledFirst).map(sensor -> new Row(shortened(sensor.get(0).sensor(), maxName),
+                figures(sensor, scale) + recordedSince(sensor.get(0).figures(), zone))).toList();
     }
 
     /** Names mostly differ at their end. */

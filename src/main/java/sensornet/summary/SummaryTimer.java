@@ -210,7 +210,7 @@ final class SummaryTimer {
         String report = schedule.frequency() == SummarySchedule.Frequency.MONTHLY
                 ? YearMonth.from(day).minusMonths(1) + " " + schedule.zone().getId() : "";
         List<Edit> edits = new ArrayList<>(List.of(new Memo(SummaryBook.key(schedule, day), schedule.text(), text.title(), text.text(),
-                String.join(",", schedule.channels()), true, report).edit(), book.markSent(schedule, day)));
+                String.join(",", schedule.channels()), true, report, text.alarmSubjects()).edit(), book.markSent(schedule, day)));
         logbook.all(CLOCK).stream().filter(clock -> !keepers.contains(clock.key()))
                 .forEach(gone -> edits.add(Edit.remove(CLOCK, gone.key())));
         logbook.append("", edits, outcome -> { });

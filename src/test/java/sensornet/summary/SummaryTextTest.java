@@ -42,6 +42,16 @@ class SummaryTextTest {
     }
 
     @Test
+    void theDashboardGetsTheRemarksAndARowForEachSensor() {
+        Finding open = new Finding("alarm_limit", Finding.Severity.ALARM, "A", "A is warm", "");
+        SummaryText summary = text(List.of(freezer("Lab: A", 0, 0)), open);
+        assertEquals(List.of("Day: 1 open alarm.", "Open: A is warm"), summary.head());
+        assertEquals("Minimum to maximum, Mon 1 Mar 08:00 to Tue 2 Mar 08:00 UTC", summary.period());
+        assertEquals(List.of(new SummaryText.Row("Lab: A", "-21.5 to -18 °C")), summary.sensors());
+        assertEquals(summary.head(), text(List.of(), open).head(), "no line is lost without a monitored sensor");
+    }
+
+    @Test
     void allIsWellOnlyWithCompleteDataWithinTheLimits() {
         assertEquals("Day: all is well", text(List.of(freezer("F", 0, 60_000))).title());
         assertEquals("Day: 1 sensor with gaps", text(List.of(freezer("F", 60_000, 0))).title());

@@ -115,6 +115,14 @@ class SummaryTimerTest {
     }
 
     @Test
+    void theMemoCarriesTheSubjectsOfTheSummary() {
+        start("a");
+        add(DAILY);
+        run(DAY);
+        assertEquals(List.of(""), memos("a").get(0).alarmSubjects());
+    }
+
+    @Test
     void aLoneClockThatLeapsNeitherRepeatsAPeriodNorBlocksLaterOnes() {
         start("a");
         add(DAILY);

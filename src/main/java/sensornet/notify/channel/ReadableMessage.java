@@ -104,21 +104,27 @@ final class ReadableMessage {
                 .forEach(end -> lines.add(new Line(News.OUTAGE, end.details().outage(), List.of(), SensorLabel.NONE)));
     }
 
-    /**
-     * The button of a summary acknowledges the alarms of the sensors that its sentences name. Its list of all sensors does not count:
-     * there a colon follows each name, and not a blank.
-     */
+    /** The button of a summary acknowledges the alarms of the sensors and hosts that it lists with an open alarm. */
     ReadableMessage(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {
-            List<String> named = open.keySet().stream().filter(id -> line.contains(" " + open.get(id).name() + " ")).toList();
+            int index = lines.size();
+            List<String> named = open.keySet().stream().filter(id -> showsAlarm(memo, index, line, open.get(id).name())).toList();
             lines.add(new Line(newsOf(memo), line, memo.isDrill() ? List.of(memo.key()) : named, SensorLabel.NONE));
             named.forEach(open::remove);
         }
         textRepeatsTitle = memo.isWatchedAgain() || memo.text().startsWith(memo.title());
         key = memo.key();
         heading = List.of(memo.title());
+    }
+
+    private static boolean showsAlarm(Memo summary, int index, String line, String name) {
+        List<String> subjects = summary.alarmSubjects();
+        if (subjects.isEmpty()) { // Hosts up to release 0.10.0 write only the text. In its list of all sensors, a colon follows each name.
+            return line.contains(" " + name + " ");
+        }
+        return !name.isEmpty() && index < subjects.size() && subjects.get(index).equals(name);
     }
 
     /** To its reader, a drill is a test that nobody had to start. */
