@@ -27,7 +27,7 @@ function check() {
 }
 
 function add() {
-  const receivers = [['', 'All who get alarms at once'], ...board.channels.map(({name}) => [' to ' + name, 'Only ' + name])];
+  const receivers = [['', 'Everyone who gets alarms without a delay'], ...board.channels.map(({name}) => [' to ' + name, 'Only ' + name])];
   form({title: 'Add a summary', action: 'Add',
     about: 'A quiet message with the lowest and highest values, gaps, alarms and weak batteries.',
     fields: [scheduleFields(SUMMARY_PERIODS, 'daily', '08:00'), field('To', select('to', receivers, ''))],

@@ -60,7 +60,7 @@ final class SummaryRoutes {
     private void text(HttpExchange exchange) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         if (!readers.tryAcquire()) {
-            Answers.text(exchange, 503, "this peer is reading its record for two other summaries: ask again in a moment\n");
+            Answers.text(exchange, 503, "this peer is busy with two other summaries: try again in a moment\n");
             return;
         }
         SummaryText summary;

@@ -61,22 +61,22 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
     @Internal
     public String receiver() {
         if (kind.equals("ping")) {
-            return "the service that notices a power cut";
+            return "the service that detects power failures";
         }
         return person.isEmpty() ? ChannelSpec.spoken(name) : person;
     }
 
     private String meaning() {
-        String lack = receiver() + (kind.equals("ping") ? " gets no sign of life" : " gets no alarms");
+        String lack = receiver() + (kind.equals("ping") ? " gets no pings" : " gets no alarms");
         if (faults.keySet().containsAll(hosts)) {
             return lack;
         }
         if (problem.isEmpty()) {
-            return lack + " when " + hosts.get(0) + " dies";
+            return lack + " if " + hosts.get(0) + " fails";
         }
         return switch (SendProblem.parse(problem).task()) {
             case SendProblem.LISTENING -> "buttons such as Acknowledge may not work for " + receiver();
-            case SendProblem.DARK -> "you may not hear of a power cut";
+            case SendProblem.DARK -> "you may not be notified of a power failure";
             default -> "messages may not reach " + receiver();
         };
     }
@@ -85,18 +85,18 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         String what = "channel " + name;
         if (hosts.isEmpty()) {
             return Optional.of(Finding.trouble("channel_gone", name, "no running host has " + what,
-                    person.isEmpty() ? "give its --" + option() + " to more hosts" : newCode(person)));
+                    person.isEmpty() ? "add its --" + option() + " option to more hosts" : newCode(person)));
         }
         if (!problem.isEmpty()) {
             return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy()));
         }
         boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
-                "only " + hosts.get(0) + " has " + what, "give its --" + option() + " to a second host"));
+                "only " + hosts.get(0) + " has " + what, "add its --" + option() + " option to a second host"));
     }
 
     private String remedy() {
-        String usual = person.isEmpty() ? "check the service and its --" + option() + ", and then try it with peer alarm test"
+        String usual = person.isEmpty() ? "check the service and its --" + option() + " option, and then try it with peer alarm test"
                 : "check the ntfy server, and then try it with peer person test " + person;
         // A proxy that buffers passes messages on, but holds back the stream of taps, which never ends.
         SendProblem failure = SendProblem.parse(problem);

@@ -55,7 +55,7 @@ public record NotifySettings(List<Destination> destinations) {
             }
         }
         if (sorted.size() > MAX_DESTINATIONS) {
-            throw new IllegalArgumentException("these are " + sorted.size() + " destinations, and a host can have " + MAX_DESTINATIONS
+            throw new IllegalArgumentException("found " + sorted.size() + " destinations, but the limit per host is " + MAX_DESTINATIONS
                     + ": use a mailing list, a shared topic or a group chat");
         }
         List<Destination> all = new ArrayList<>();

@@ -83,13 +83,13 @@ public final class PeopleDesk {
         checkReleases();
         String name = PersonText.name(typed);
         if (takenNames().anyMatch(name::equalsIgnoreCase)) {
-            throw new IllegalArgumentException("the group already has a channel " + name + ": add the surname");
+            throw new IllegalArgumentException("the group already has a channel " + name + ": choose another name, or add a surname");
         }
         if (people().size() >= MAX_PEOPLE) {
-            throw new IllegalArgumentException("a group can have " + MAX_PEOPLE + " people: remove one before you add " + name);
+            throw new IllegalArgumentException("a group can have at most " + MAX_PEOPLE + " people: remove one before you add " + name);
         }
         Person person = new Person(name, after.orElse(USUAL_DELAY).toMillis(), salts.get(), bases.choose(base));
-        String summary = "Added " + name + ", who is told " + PersonText.when(person.afterMs());
+        String summary = "Added " + name + ", who is notified " + PersonText.when(person.afterMs());
         return new Decision(name, explained(summary, person), List.of(person.edit(summary)), Optional.of(bases.topic(person)));
     }
 
@@ -98,7 +98,7 @@ public final class PeopleDesk {
         List<Person> changed = entries(typed).stream()
                 .map(old -> new Person(old.name(), after.toMillis(), old.salt(), old.base())).toList();
         Person person = newest(changed);
-        String summary = person.name() + " is now told " + PersonText.when(person.afterMs());
+        String summary = person.name() + " is now notified " + PersonText.when(person.afterMs());
         List<Edit> edits = changed.stream().map(each -> each.edit(summary)).toList();
         return new Decision(person.name(), explained(summary, person), edits, Optional.empty());
     }
@@ -109,7 +109,7 @@ public final class PeopleDesk {
         List<Person> entries = entries(typed);
         Person old = newest(entries);
         Person person = new Person(old.name(), after.map(Duration::toMillis).orElse(old.afterMs()), salts.get(), bases.choose(base));
-        String summary = person.name() + " has a new code, and is told " + PersonText.when(person.afterMs());
+        String summary = person.name() + " has a new code, and is notified " + PersonText.when(person.afterMs());
         List<Edit> edits = new ArrayList<>(List.of(person.edit(summary)));
         entries.forEach(each -> edits.add(each.removal("The old code of " + each.name() + " no longer works")));
         return new Decision(person.name(), explained(summary, person), edits, Optional.of(bases.topic(person)));
@@ -121,14 +121,14 @@ public final class PeopleDesk {
         entries.forEach(this::checkRules);
         String name = newest(entries).name();
         List<Edit> edits = entries.stream().map(each -> each.removal("Removed " + name)).toList();
-        String text = "Removed " + name + ", who gets no more alarms. A link to the page works until the group has a new key.";
+        String text = "Removed " + name + ", who gets no more alarms. Dashboard links stay valid until the group key is changed.";
         return new Decision(name, text, edits, Optional.empty());
     }
 
     /** Changes nothing. */
     public Decision show(String typed) {
         Person person = newest(entries(typed));
-        String text = person.name() + " is told " + PersonText.when(person.afterMs()) + ".";
+        String text = person.name() + " is notified " + PersonText.when(person.afterMs()) + ".";
         return new Decision(person.name(), text, List.of(), Optional.of(bases.topic(person)));
     }
 
@@ -140,7 +140,7 @@ public final class PeopleDesk {
             return found;
         }
         if (takenNames().anyMatch(name::equalsIgnoreCase)) {
-            throw new IllegalArgumentException("channel " + name + " is an option of its hosts: change it there with peer setup");
+            throw new IllegalArgumentException("channel " + name + " is not a person: change it with peer setup on its hosts");
         }
         String hint = NearestWord.of(name, people().stream().map(Person::name).toList()).map(near -> "did you mean " + near + "?")
                 .orElse("see peer person list");
@@ -177,8 +177,8 @@ public final class PeopleDesk {
     /** About the members of an older release that have joined since people were added. */
     public static List<Finding> findings(Logbook logbook) {
         List<String> older = logbook.all(Person.KIND).isEmpty() ? List.of() : logbook.roster().withoutPeople();
-        return older.stream().map(host -> Finding.trouble("old_release", host, host + " runs a release before 0.8.0, which does not know"
-                + " the group's people, so they may miss alarms or get them twice", "upgrade " + host)).toList();
+        return older.stream().map(host -> Finding.trouble("old_release", host, host + " runs a release before 0.8.0, which does not support"
+                + " people as recipients, so they may miss alarms or get them twice", "upgrade " + host)).toList();
     }
 
     private String explained(String summary, Person person) {

@@ -38,17 +38,17 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
     String choose(String chosen) {
         List<Destination> options = ntfyOptions();
         if (options.isEmpty()) {
-            throw notHere(entry -> entry.spec().kind() == ChannelSpec.Kind.NTFY, "a person's topic is made from your own ntfy channel,"
-                    + " and no running host has one: add it with peer setup, or with --notify ntfy://TOPIC");
+            throw notHere(entry -> entry.spec().kind() == ChannelSpec.Kind.NTFY, "a person's topic is derived from your ntfy channel,"
+                    + " but no running host has one: add it with peer setup, or with --notify ntfy://TOPIC");
         }
         List<Destination> found = chosen.isEmpty() ? candidates() : options.stream().filter(o -> o.spec().id().equals(chosen)).toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException(PersonText.quoted(chosen) + " is no ntfy channel of this host: choose among "
+            throw new IllegalArgumentException(PersonText.quoted(chosen) + " is not an ntfy channel of this host: choose one of "
                     + String.join(", ", ids(options)));
         }
         if (found.size() > 1) {
-            throw new IllegalArgumentException("a person's topic is made from your own ntfy channel: say once with --base which of "
-                    + String.join(", ", ids(found)) + " that is");
+            throw new IllegalArgumentException("a person's topic is derived from your ntfy channel, and there are several ("
+                    + String.join(", ", ids(found)) + "): choose yours once with --base");
         }
         return target(found.get(0));
     }
@@ -65,7 +65,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
         List<String> hosts = logbook.all(ChannelOffer.KIND).stream().filter(offer -> ChannelOffer.entries(offer).anyMatch(isBase))
                 .map(LogbookEvent::key).filter(roster.members()::contains).toList();
         return new IllegalArgumentException(hosts.isEmpty() ? ifNowhere : roster.self() + " does not have the ntfy channel that the"
-                + " topic is made from: use the page or the command on " + String.join(" or ", hosts));
+                + " topic is derived from: use the dashboard or the command on " + String.join(" or ", hosts));
     }
 
     private List<Destination> ntfyOptions() {

@@ -24,7 +24,7 @@ public final class PersonText {
     public static String name(String typed) {
         String name = UserText.composed(typed.strip().replaceAll("['’\\p{Cf}]", "").replaceAll("[\\h・·]+", "-"));
         if (!ChannelOption.isName(name)) {
-            throw new IllegalArgumentException(quoted(typed) + " cannot be a name: type a name of up to 32 letters, such as Anna");
+            throw new IllegalArgumentException(quoted(typed) + " is not a valid name: use up to 32 letters, such as Anna");
         }
         return name;
     }
@@ -40,7 +40,7 @@ public final class PersonText {
             return Duration.ZERO;
         }
         return DurationText.withUnit(text).filter(after -> after.compareTo(DurationText.YEAR) < 0).orElseThrow(() ->
-                new IllegalArgumentException(quoted(typed) + " cannot be a delay: type now, or a time with its unit, such as 30m or 2h"));
+                new IllegalArgumentException(quoted(typed) + " is not a valid delay: type now, or a duration such as 30m or 2h"));
     }
 
     static String quoted(String typed) {
@@ -53,10 +53,11 @@ public final class PersonText {
     }
 
     public static String whatSheMisses(String name, long afterMs) {
-        String always = name + " will not get \"The site is dark\", the message that all hosts are gone, nor alarms whose rule names only"
-                + " other channels.";
-        return afterMs == 0 ? always : always + "\nNor will " + name + " get summaries, or hear of an alarm that ends or is acknowledged"
-                + " within " + DurationText.words(afterMs) + ". If a rule names only people, the earliest is told at once.";
+        String always = name + " will not get \"The site is dark\" (sent when all hosts are offline), or alarms whose rule names"
+                + " only other channels.";
+        return afterMs == 0 ? always : always + "\n" + name + " will also not get summaries, or alarms that end or are acknowledged"
+                + " within " + DurationText.words(afterMs)
+                + ". If a rule names only people, the one with the shortest delay is notified at once.";
     }
 
     /** Takes the numbers of topics on ntfy.sh that are told at once, before and after a change. */
@@ -64,8 +65,8 @@ public final class PersonText {
         if (after <= Math.max(1, before)) {
             return Optional.empty();
         }
-        return Optional.of("Warning: " + after + " topics on ntfy.sh are told at once. They share its quota of 250 messages a day,"
-                + " and a message counts once for each.\nLet further people be told only later, or use a server of your own."
-                + " With upstream-base-url, which iPhones need, that has the same quota.");
+        return Optional.of("Warning: " + after + " topics on ntfy.sh are notified at once. They share its quota of 250 messages a day,"
+                + " and a message counts once for each topic.\nGive additional people a delay, or use your own server."
+                + " The quota still applies if your server uses upstream-base-url, which iPhones need.");
     }
 }

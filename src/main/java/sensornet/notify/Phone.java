@@ -66,7 +66,7 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
         }
         String names = overdue.stream().map(Phone::name).collect(Collectors.joining(", "));
         return List.of(new Finding(FINDING, severity, "", "alarms may not reach " + names + ", whose phones have not answered a drill",
-                "check the app ntfy on those phones, run peer alarm test, and tap I hear it"));
+                "check the ntfy app on those phones, run peer alarm test, and tap \"I hear it\""));
     }
 
     private Finding finding(Finding.Severity severity, long now, ZoneId zone) {
@@ -74,7 +74,7 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
                 + day(asked.orElseThrow().waitsSince(), now, zone);
         String test = isPerson ? "peer person test " + name : "peer alarm test";
         return new Finding(FINDING, severity, name, text,
-                "check the app ntfy on that phone, run " + test + ", and tap I hear it");
+                "check the ntfy app on that phone, run " + test + ", and tap \"I hear it\"");
     }
 
     private static String day(long time, long now, ZoneId zone) {

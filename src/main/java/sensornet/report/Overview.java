@@ -77,7 +77,7 @@ record Overview(Writer out, ReportPeriod period) {
     }
 
     void limitChanges(List<QuantityText> all) throws IOException {
-        limitTable("Changes of limits", all, false);
+        limitTable("Limit changes", all, false);
     }
 
     /** A sensor's first rule also judges the time before it, so its limits never changed. That need not be on the first sheet. */
@@ -96,7 +96,7 @@ record Overview(Writer out, ReportPeriod period) {
                 // A first rule that came after the period has no term of its own.
                 boolean isChange = i > 0 || (terms.size() == 1 && term.isBeforeFirstRule());
                 if (isChange && earlier.isBeforeFirstRule() == ofFirstRules) {
-                    String before = ofFirstRules ? "none; judged by the first rule" : text.limits(earlier);
+                    String before = ofFirstRules ? "none; the first rule applies retroactively" : text.limits(earlier);
                     sensors.computeIfAbsent(new LimitChange(term.set(), text.summary().meaning().label(), before, text.limits(term),
                             term.by()), change -> new ArrayList<>()).add(isolated(text.summary().sensor().name()));
                 }
@@ -132,7 +132,7 @@ record Overview(Writer out, ReportPeriod period) {
             past.undone().filter(undo -> !names.isEmpty()).ifPresent(
                     undo -> rows.add(List.of(period.moment(undo.timeMs()), names, isolated(past.summary()), isolated(undo.author()))));
         }
-        HtmlTable.titled(out, "Imports that were undone", List.of(Column.time("When"), Column.text("Sensor"), Column.text("Left out"),
+        HtmlTable.titled(out, "Imports that were undone", List.of(Column.time("When"), Column.text("Sensor"), Column.text("Omitted import"),
                 Column.text("By")), rows);
     }
 
@@ -167,7 +167,7 @@ record Overview(Writer out, ReportPeriod period) {
             }
             sensor.life().probes().stream().filter(probe -> probe.stint().overlaps(period.from(), period.to()))
                     .forEach(probe -> changes.add(new Change(probe.named(), name, "Named " + probe.stint().id()
-                            + ", which counts from when its predecessor fell silent", "")));
+                            + ", whose readings count from when the previous probe fell silent", "")));
         }
         Stream<Change> later = changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE);
         List<List<String>> rows = later.filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))

@@ -65,7 +65,7 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
     }
 
     static void write(Writer out, List<PastDrill> drills, ReportPeriod period) throws IOException {
-        HtmlTable.titled(out, "Alarm drills", List.of(Column.time("When"), Column.text("Who was asked, and how soon they answered")),
+        HtmlTable.titled(out, "Alarm drills", List.of(Column.time("When"), Column.text("Recipients and response times")),
                 drills.stream().map(drill -> List.of(period.moment(drill.at), drill.outcome())).toList());
     }
 
@@ -77,7 +77,7 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
 
     private String answerOf(String target) {
         if (!tappedAt.containsKey(target)) {
-            return marked(takenAt.containsKey(target) ? "no answer" : "could not be asked");
+            return marked(takenAt.containsKey(target) ? "no answer" : "could not be sent");
         }
         if (!takenAt.containsKey(target)) {
             return "answered"; // its sender died before it had recorded the time

@@ -23,14 +23,14 @@ final class ReportPage {
     private static final String METHOD = """
             <h2 class="front">How to read this report</h2>
             <ul class="method">
-            <li>A reading stands for its value until the next one, and means are weighted by that time. If the next one takes more than
-            three usual intervals and a minute, or than a rule <i>silent</i> allows, the reading stands for one interval, and the rest is
-            <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
-            <li><b>Limits</b> are those of the alarm rules that held at each moment. Every reading beyond them is <b>out of range</b>, also
-            if it was too short for an alarm.</li>
-            <li>A sensor with <b>several probes</b> is out of range while any of them is, and has data while any has.</li>
-            <li><b>Excluded</b> stretches are left out of all other figures. They are counted, and listed with their author.</li>
-            <li>Later commands change no figure, except for those that are listed. Readings that arrive late are not listed.</li>
+            <li>Each reading counts until the next one, and means are weighted by that time. A pause is a gap if it exceeds three usual
+            intervals (at least a minute), or the time that a <i>silent</i> rule allows. The last reading then counts for one interval,
+            and the rest is time <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
+            <li><b>Limits</b> come from the alarm rules in force at each moment. Every reading beyond them is <b>out of range</b>, even
+            if the excursion was too short for an alarm.</li>
+            <li>A sensor with <b>several probes</b> is out of range while any probe is, and has data while any probe reports.</li>
+            <li><b>Excluded</b> periods are left out of all other figures. They are counted, and listed with their author.</li>
+            <li>If a later command changed a figure, this report lists it. Readings that arrived late are not listed.</li>
             <li><b>MKT</b> is the mean kinetic temperature, for an activation energy of 83.144 kJ/mol.</li>
             <li>Charts show the mean as a line, and the range from the lowest to the highest value as a band. Dashed lines are limits, and
             numbers refer to notes.</li>
@@ -75,7 +75,7 @@ final class ReportPage {
                 : new ReportVerdict(new VerdictLines(period, source.record().catalog(), alarms, snoozes)).html(sheets, devices));
         if (expiredBefore > period.from()) {
             out.write("<p class=\"bad\">Readings before " + full(expiredBefore) + " have expired. They count as time without data, and a"
-                    + " sensor that has no others in this period is missing.</p>\n");
+                    + " sensor with no other readings in this period is omitted.</p>\n");
         }
         out.write(SIGNATURE);
         Overview overview = new Overview(out, period);
@@ -129,7 +129,7 @@ final class ReportPage {
         }
         out.write("<header><h1>" + (groupTitle.isEmpty() ? what : isolated(groupTitle) + " <small>" + what + "</small>")
                 + "</h1>\n<p>Group " + html(source.group()) + ", from " + span + ". All times are in "
-                + html(period.zone().getId()) + ". Made on " + full(source.now()) + " by host "
+                + html(period.zone().getId()) + ". Generated on " + full(source.now()) + " by host "
                 + html(String.valueOf(source.directory().getFileName())) + " with Sensornet " + html(ThisRelease.version())
                 + ".</p></header>\n<main>\n");
     }

@@ -47,11 +47,11 @@ public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone
             throw options.refuse("from", options.has("to") ? "must be before --to, which is not included" : "is in the future");
         }
         if (to - from > MAX_DAYS * Intervals.DAY) {
-            throw options.refuse("from", "makes a report of more than ten years: choose a shorter time");
+            throw options.refuse("from", "gives a period of more than ten years: choose a shorter one");
         }
         boolean isCsv = options.choice("format", "html", "csv").equals("csv");
         if (isCsv && options.fahrenheit().orElse(false)) {
-            throw options.refuse("unit", "is for the page, and a report as CSV is in °C: use export --every 1d --unit F");
+            throw options.refuse("unit", "applies only to HTML, and a CSV report is always in °C: use export --every 1d --unit F");
         }
         return new ReportRequest(SensorChoice.of(options), from, to, zone, isCsv, options.flag("full-hash"), options.fahrenheit());
     }

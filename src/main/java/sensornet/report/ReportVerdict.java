@@ -27,7 +27,7 @@ record ReportVerdict(VerdictLines lines) {
         List<QuantitySummary> own = summaries(measured).stream().filter(each -> !unnamed.contains(each.sensor().name())).toList();
         String others = others(own, sensors(excursions), sensors(silences), summaries(devices));
         if (!unnamed.isEmpty()) {
-            others += " Not judged: " + BluetoothIds.countUnnamed(unnamed.size()) + ".";
+            others += " Not checked: " + BluetoothIds.countUnnamed(unnamed.size()) + ".";
         }
         return "<div class=\"verdict" + (isGrave ? " out" : "") + "\">"
                 + all.stream().map(line -> "<p>" + line.html() + "</p>\n").collect(Collectors.joining())
@@ -62,18 +62,19 @@ record ReportVerdict(VerdictLines lines) {
         List<String> parts = new ArrayList<>();
         add(parts, unfinished, "had not come back within limits by the last reading");
         // A door with a rule opens every day, and so does a freezer. Neither must bury a thaw in hundreds of excursions.
-        add(parts, without(Set.copyOf(unfinished), without(broken, out)), "passed a limit, but never for long enough to break a rule");
+        add(parts, without(Set.copyOf(unfinished), without(broken, out)), "crossed a limit, but never for long enough to break a rule");
         if (out.isEmpty() && silent.isEmpty()) {
-            parts.add(within.isEmpty() ? "Nothing could be judged" : "The readings of " + some(within) + " stayed within their limits");
+            parts.add(within.isEmpty() ? "No limits could be checked"
+                    : "The readings of " + some(within) + " stayed within their limits");
         } else {
             add(parts, within, "stayed within limits");
         }
         addNewSensors(parts, measured);
-        add(parts, without(silent, names(measured, each -> each.total().gapsMs() > 0)), "had time without data");
+        add(parts, without(silent, names(measured, each -> each.total().gapsMs() > 0)), "had gaps in the data");
         add(parts, names(measured, each -> each.total().excludedMs() > 0), "had readings excluded");
         add(parts, names(measured, each -> !limited.contains(each.sensor().name())), "had no limits");
         add(parts, names(measured, each -> each.range().hasLimits()
-                && each.range().terms().stream().anyMatch(term -> term.bounds().isEmpty())), "had no limits for a time");
+                && each.range().terms().stream().anyMatch(term -> term.bounds().isEmpty())), "had no limits for part of the period");
         add(parts, names(devices, isOut), "had a battery or signal beyond its limit");
         return parts.stream().map(part -> part + ".").collect(Collectors.joining(" "));
     }

@@ -49,7 +49,7 @@ final class RowsHash {
     /** @param why this is not the hash of {@code verify} */
     Fingerprint fingerprint(String why) {
         return new Fingerprint("this report's rows up to sequence " + record.lastSequence(), HexFormat.of().formatHex(digest.digest()),
-                why + " In the data directory of any host of the group, or of a backup, this prints the same:",
+                why + " In the data directory of any host of the group, or of a backup, this command prints the same hash:",
                 "awk -F, '$1 <= " + record.lastSequence() + " && $2 >= \"" + minute(from) + "\" && $2 < \"" + minute(to) + "\"'" + files
                         + " | sed 's/,*$//' | sha256sum");
     }

@@ -58,11 +58,11 @@ public final class SensorReport {
         }
         charts = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (!request.isCsv() && (charts > MAX_CHARTS || (long) charts * period.days().size() > MAX_DAY_ROWS)) {
-            throw new RequestRefused("the page would have " + charts + " charts of " + period.days().size()
-                    + " days: choose fewer with --sensor or --quantity, a shorter time, or --format csv");
+            throw new RequestRefused("the report would have " + charts + " charts of " + period.days().size()
+                    + " days: choose fewer with --sensor or --quantity, a shorter period, or --format csv");
         }
         if (sensors.stream().anyMatch(sensor -> sensor.quantities().size() * period.days().size() > MAX_DAY_ROWS)) {
-            throw new RequestRefused("a sensor has too many quantities for so many days: use --quantity, or a shorter time");
+            throw new RequestRefused("a sensor has too many quantities for a report this long: use --quantity, or a shorter period");
         }
     }
 

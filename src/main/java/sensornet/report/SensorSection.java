@@ -81,7 +81,7 @@ final class SensorSection {
                     + isolated(one.text(scale)) + " (from " + period.moment(each.from())
                     + (each.to() < period.to() ? " to " + period.moment(each.to()) : "") + ", by " + isolated(each.put().author())
                     + ")." + (isIdle ? " " + ReportText.marked("The offset applies only to " + html(one.column())
-                            + ", and has corrected nothing.") : "") + "</p>\n");
+                            + ", so it corrected no readings.") : "") + "</p>\n");
         }
     }
 
@@ -104,13 +104,13 @@ final class SensorSection {
             facts += "It has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
         }
         if (!summary.probeBands().isEmpty()) {
-            facts += "Its probes ran side by side: each can make an excursion, and means are those of their average. ";
-            facts += total.excludedMs() > 0 ? "An exclusion leaves out all of them, also if its note names only one. " : "";
+            facts += "Its probes ran side by side. An excursion of any probe counts, and means use the probes' average. ";
+            facts += total.excludedMs() > 0 ? "An exclusion applies to all probes, even if its note names only one. " : "";
         }
         facts += summary.range().hasLimits() ? "Limits: " + html(text.limits(summary.range().terms())) + ". " : "No limits. ";
         AllowedRange.Term first = summary.range().at(period.from());
         if (first.isBeforeFirstRule()) {
-            facts += "The time before the first rule (" + period.moment(first.set()) + ") is judged by that rule. ";
+            facts += "The time before the first rule (" + period.moment(first.set()) + ") is checked against that rule. ";
         }
         facts += total.readings() == 0 ? ReportText.marked("No readings in this period.")
                 : "Readings: " + ReportText.count(total.readings()) + ".";
@@ -161,7 +161,7 @@ final class SensorSection {
     }
 
     private String handling(PastAlarm past) {
-        String raised = past.raised() == 0 ? "held back" : "raised " + period.moment(past.raised());
+        String raised = past.raised() == 0 ? "notification suppressed" : "raised " + period.moment(past.raised());
         if (past.acknowledgements().isEmpty()) {
             return raised + ", not acknowledged";
         }
@@ -179,7 +179,7 @@ final class SensorSection {
                 Column.text("Alarm")));
         for (PastAlarm past : otherAlarms) {
             table.row(List.of(period.moment(PeriodAlarms.start(past.alarm())),
-                    past.ending() == null ? "not over" : DurationText.words(past.ending().lastedMs()), isolated(past.alarm().text()),
+                    past.ending() == null ? "still open" : DurationText.words(past.ending().lastedMs()), isolated(past.alarm().text()),
                     handling(past)));
         }
         table.end();
@@ -190,7 +190,7 @@ final class SensorSection {
             return;
         }
         heading("Snoozes", "");
-        HtmlTable table = new HtmlTable(out, List.of(Column.time("From"), Column.time("To"), Column.text("Held back"), Column.text("By")));
+        HtmlTable table = new HtmlTable(out, List.of(Column.time("From"), Column.time("To"), Column.text("Applied to"), Column.text("By")));
         for (Snooze snooze : snoozes) {
             table.row(List.of(period.moment(snooze.from()), period.moment(snooze.to()), snooze.isOfOneAlarm() ? "one alarm" : "all alarms",
                     isolated(snooze.author()) + (snooze.comment().isEmpty() ? "" : ": “" + isolated(snooze.comment()) + "”")));

@@ -96,7 +96,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         String howFar = worst.isState() ? "" : "; the peak was " + html(peak);
         String howOften = count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ";
         boolean isBeforeRules = rung.isEmpty() && summary.hadNoRuleDuring(excursion);
-        String response = isBeforeRules ? "It came before the first rule, so there was no alarm."
+        String response = isBeforeRules ? "No rule existed yet, so there was no alarm."
                 : handling(rung, SnoozedTime.of(snoozes, summary.sensor(), excursion.start(), excursion.end()));
         return what + when + howFar + howOften + response;
     }
@@ -137,7 +137,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         boolean hadMore = together.stream().anyMatch(each -> each.summary.silences().count() > 1);
         return ReportText.listed(together.stream().map(each -> subject(each.summary)).toList()) + " had no data"
                 + when(first.gap.from(), length(together)) + cause.map(VerdictLines::because).orElse("") + ". "
-                + (hadMore ? "There were further gaps beyond the silence limit. " : "") + handling(rung, snoozed);
+                + (hadMore ? "Other gaps also exceeded the silence limit. " : "") + handling(rung, snoozed);
     }
 
     /** The sensors of one host may come back at different times. The longest gap is the first. */
@@ -173,7 +173,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
             return snoozed.sentence() + " " + handling(rung);
         }
         return snoozed.sentence() + (snoozed.isWhole() ? ""
-                : " There was no alarm in the other " + DurationText.words(snoozed.restMs()) + ", which lay outside the snooze.");
+                : " There was no alarm in the other " + DurationText.words(snoozed.restMs()) + ", which the snooze did not cover.");
     }
 
     /** Of the first acknowledgement. The sensor's sheet has all, with their comments. */

@@ -71,8 +71,8 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         DrillSchedule schedule = DrillSchedule.parse(typed);
         Plan plan = plan().filter(old -> old.schedule().equals(schedule)).orElse(new Plan(schedule, now));
         String summary = "Set the drill to " + schedule.text();
-        String next = "The next comes on " + SummaryText.moment(next(plan, now), schedule.days().zone()) + ".";
-        String warning = lastingObstacle().map(obstacle -> "\nWarning: it waits while " + obstacle + ".").orElse("");
+        String next = "The next drill is on " + SummaryText.moment(next(plan, now), schedule.days().zone()) + ".";
+        String warning = lastingObstacle().map(obstacle -> "\nWarning: drills are paused while " + obstacle + ".").orElse("");
         return new Decision(summary + ". " + next + warning, List.of(Edit.put(KIND, KEY,
                 Map.of("schedule", schedule.text(), "since", Long.toString(plan.since()), Edit.SUMMARY, summary))));
     }
@@ -128,7 +128,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     private Optional<String> lastingObstacle() {
         List<String> older = logbook.roster().withoutDrills();
         if (!older.isEmpty()) {
-            return Optional.of(Notice.line("an older release than 0.9.0 runs on " + String.join(", ", older), Edit.MAX_KEY));
+            return Optional.of(Notice.line("a release before 0.9.0 runs on " + String.join(", ", older), Edit.MAX_KEY));
         }
         return phones.get().isEmpty() ? Optional.of("no channel has buttons (ntfy with reply=yes)") : Optional.empty();
     }
@@ -137,7 +137,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     String delay(Plan plan, long now) {
         Optional<String> obstacle = lastingObstacle();
         if (obstacle.isPresent()) {
-            return "It waits while " + obstacle.get() + ".";
+            return "Drills are paused while " + obstacle.get() + ".";
         }
         List<String> names = outstanding(plan, now).stream().map(Phone::name).toList();
         if (names.isEmpty()) {
@@ -146,10 +146,10 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         long lastTry = plan.schedule().daily().dueAt(plan.schedule().daily().lastDay(now));
         Optional<Drill> drill = Drill.newest(logbook).filter(last -> isBetween(last.at(), lastTry, now));
         if (drill.isEmpty()) {
-            return "The last one has not been sent: the hosts have to run at its time.";
+            return "The last drill has not been sent: the hosts must be running at the scheduled time.";
         }
-        return drill.get().isPutOff() ? "The last one was put off, since " + drill.get().obstacle() + "."
-                : "The last one has not reached " + String.join(", ", names) + ": it needs a working server, and half of the day's quota."
-                        + " Phones get it a minute apart.";
+        return drill.get().isPutOff() ? "The last drill was postponed because " + drill.get().obstacle() + "."
+                : "The last drill has not reached " + String.join(", ", names) + ". A drill is sent only if the server works"
+                        + " and half of the daily quota is left. Phones get it a minute apart.";
     }
 }

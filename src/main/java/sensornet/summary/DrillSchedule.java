@@ -23,7 +23,7 @@ public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
         boolean isOnlyFirst = text.toLowerCase(Locale.ROOT).matches("monthly (?!at )[a-z].*");
         String ofDays = isOnlyFirst ? "weekly" + text.substring("monthly".length()) : text;
         SummarySchedule days = SummarySchedule.read(ofDays)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no schedule: write " + FORMS));
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a valid schedule: use " + FORMS));
         if (!days.channels().isEmpty()) {
             throw new IllegalArgumentException("a drill rings every phone: leave out 'to " + String.join(",", days.channels()) + "'");
         }

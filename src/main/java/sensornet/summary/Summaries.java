@@ -116,8 +116,8 @@ public class Summaries implements SummaryHooks, AutoCloseable {
             if (stopping) {
                 throw new CancellationException("the next host writes it");
             }
-            return new SummaryText(heading + ": not available", logbook.roster().self() + " could not read its record (" + e.getMessage()
-                    + "): see the page, and run peer doctor there.");
+            return new SummaryText(heading + ": not available", logbook.roster().self() + " could not read its history (" + e.getMessage()
+                    + "): see the dashboard, and run peer doctor on that host.");
         }
     }
 

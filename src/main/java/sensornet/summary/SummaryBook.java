@@ -65,7 +65,7 @@ public record SummaryBook(Logbook logbook) {
         SummarySchedule schedule = SummarySchedule.parse(typed);
         String text = schedule.text();
         if (logbook.get(SCHEDULE, text).isPresent()) {
-            return new Decision("The group has the summary '" + text + "' already.", List.of());
+            return new Decision("The group already has the summary '" + text + "'.", List.of());
         }
         if (logbook.all(SCHEDULE).size() >= MAX_SCHEDULES) {
             throw new IllegalArgumentException("the group has " + MAX_SCHEDULES + " summaries, which is the limit: remove one");
@@ -78,9 +78,9 @@ public record SummaryBook(Logbook logbook) {
         }
         boolean isRead = !schedule.channels().isEmpty() || channels.stream()
                 .anyMatch(channel -> channel.afterMs() == 0 && !List.of("webhook", "run", "ping").contains(channel.kind()));
-        return new Decision("Added the summary '" + text + "'. The first comes on "
+        return new Decision("Added the summary '" + text + "'. The first one is due on "
                 + SummaryText.moment(schedule.next(now), schedule.zone()) + "."
-                + (isRead ? "" : "\nNo channel gets it yet: a webhook, a command or an escalation has to be named with 'to CHANNEL'."),
+                + (isRead ? "" : "\nNo channel gets it yet: to send it to a webhook, command or escalation, add 'to CHANNEL'."),
                 List.of(Edit.put(SCHEDULE, text,
                         Map.of("after", schedule.lastDay(now).toString(), Edit.SUMMARY, "Added the summary " + text))));
     }
@@ -91,8 +91,8 @@ public record SummaryBook(Logbook logbook) {
         int index = which.strip().matches("-?\\d{1,9}") ? Integer.parseInt(which.strip()) - 1
                 : all.indexOf(SummarySchedule.parse(which).text());
         if (index < 0 || index >= all.size()) {
-            throw new IllegalArgumentException("there is no summary " + UserText.line(which) + " among the " + all.size()
-                    + " of the group: see summary list");
+            throw new IllegalArgumentException("there is no summary " + UserText.line(which) + " (the group has " + all.size()
+                    + "): see peer summary list");
         }
         String text = all.get(index);
         String done = "Removed the summary " + text;
@@ -103,7 +103,7 @@ public record SummaryBook(Logbook logbook) {
     public static Decision check(String typed, long now) {
         String by = UserText.line(typed);
         if (by.matches("[\\p{Cf}\\p{Z}]*") || by.length() > MAX_NAME) {
-            throw new IllegalArgumentException("the name has " + by.length() + " characters: give one of 1 to " + MAX_NAME);
+            throw new IllegalArgumentException("the name has " + by.length() + " characters: use 1 to " + MAX_NAME);
         }
         return new Decision("Checked by " + by + ".", List.of(new DailyCheck(now, by).edit()));
     }

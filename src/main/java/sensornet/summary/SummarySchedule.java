@@ -54,8 +54,8 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
     /** @throws IllegalArgumentException with one line */
     public static SummarySchedule parse(String typed) {
         String text = tidy(typed);
-        return read(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no schedule: write 'daily 08:00 ZONE',"
-                + " 'weekly Mon 08:00 ZONE' or 'monthly 08:00 ZONE', and perhaps 'to CHANNEL'"));
+        return read(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a valid schedule: use 'daily 08:00 ZONE',"
+                + " 'weekly Mon 08:00 ZONE' or 'monthly 08:00 ZONE', optionally followed by 'to CHANNEL'"));
     }
 
     static String tidy(String typed) {
@@ -73,7 +73,7 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
         }
         List<String> channels = form.group("to") == null ? List.of() : List.of(form.group("to").split(",", -1));
         if (channels.contains("")) {
-            throw new IllegalArgumentException("'to " + form.group("to") + "' lacks a channel beside a comma: write such as to anna,bob");
+            throw new IllegalArgumentException("'to " + form.group("to") + "' has an empty channel name: use the form 'to anna,bob'");
         }
         return Optional.of(new SummarySchedule(Frequency.valueOf(form.group("how").split(" ")[0].toUpperCase(Locale.ROOT)),
                 form.group("day") == null ? DayOfWeek.MONDAY : weekday(form.group("day")), time(form.group("time")),
@@ -82,21 +82,21 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
 
     private static DayOfWeek weekday(String word) {
         return Weekdays.day(word)
-                .orElseThrow(() -> new IllegalArgumentException("'" + word + "' is no weekday: write Mon, Tue ... or Sun"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + word + "' is not a day of the week: use Mon, Tue ... or Sun"));
     }
 
     private static LocalTime time(String word) {
         if (!word.matches("([01]?\\d|2[0-3]):[0-5]\\d")) {
-            throw new IllegalArgumentException("'" + word + "' is no time of day: write it as 08:00, from 00:00 to 23:59");
+            throw new IllegalArgumentException("'" + word + "' is not a valid time of day: use HH:MM, from 00:00 to 23:59");
         }
         return LocalTime.parse(word.length() == 4 ? "0" + word : word);
     }
 
     private static ZoneId zone(String word) {
         if (word == null) {
-            throw new IllegalArgumentException("the time needs its zone, since the hosts may differ: add such as Europe/Berlin or UTC");
+            throw new IllegalArgumentException("a time zone is required, since hosts may differ: add one such as Europe/Berlin or UTC");
         }
-        return ZoneNames.parse(word).orElseThrow(() -> new IllegalArgumentException("'" + word + "' is no time zone: write such as "
+        return ZoneNames.parse(word).orElseThrow(() -> new IllegalArgumentException("'" + word + "' is not a valid time zone: try "
                 + NearestWord.completing(word, ZoneId.getAvailableZoneIds().stream().filter(id -> id.contains("/")).sorted().toList())
                         .orElse("Europe/Berlin") + " or UTC"));
     }

@@ -79,7 +79,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
                 .map(advice -> "Advice: " + advice.text()).toList());
         String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
-        lines.names("Unwatched (no rule)", facts.unwatched());
+        lines.names("Unmonitored (no rule)", facts.unwatched());
         // The open alarms directly follow the verdict, which shows none.
         List<String> subjects = Stream.concat(Stream.of(""), openAlarms(facts).limit(MAX_LINES).map(Finding::subject)).toList();
         String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId();
@@ -117,7 +117,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         lines.trouble("open alarm", openAlarms(facts).map(open -> "Open: " + open.text()).toList());
         lines.trouble("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
                 .sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
-                .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "nobody has looked at it"
+                .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "not acknowledged"
                         : acknowledged(past.acknowledgements().get(past.acknowledgements().size() - 1))) + ": " + past.ending().text())
                 .toList());
         lines.trouble("network outage", AlarmRecords.outages(facts.ended()).stream()
@@ -147,7 +147,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
     private static String figures(List<Watched> sensor, TemperatureScale scale) {
         String ranges = sensor.stream().map(each -> range(each, scale)).collect(Collectors.joining("; "));
         return ranges + longest(sensor, sensor.stream().allMatch(Watched::hasOnlyToleratedPeaks) ? "tolerated peaks" : "out of range",
-                Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::gapsMs) + longest(sensor, "left out", Figures::excludedMs);
+                Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::gapsMs) + longest(sensor, "excluded", Figures::excludedMs);
     }
 
     private static String recordedSince(Figures figures, ZoneId zone) {
@@ -193,7 +193,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         void some(List<String> lines) {
             lines.stream().limit(MAX_LINES).forEach(line -> all.add(Notice.line(line, MAX_LINE)));
             if (lines.size() > MAX_LINES) {
-                all.add("... and " + (lines.size() - MAX_LINES) + " more: see the page");
+                all.add("... and " + (lines.size() - MAX_LINES) + " more: see the dashboard");
             }
         }
 

@@ -38,30 +38,30 @@ class NotifySettingsTest {
             workflows://h/a                         | WORKFLOW/SIGNATURE
             ntfy://a?dark=29s                       | from 30s to 3d
             ntfy://a?dark=45                        | from 30s to 3d
-            tgram://1:a/2?reply=yes                 | unknown, reply=
-            mailto://u:p@h?pgp=yes                  | unknown, pgp=
-            mailto://h?user=u&pass=one&two=three    | unknown: mailto
+            tgram://1:a/2?reply=yes                 | unknown parameter reply=
+            mailto://u:p@h?pgp=yes                  | unknown parameter pgp=
+            mailto://h?user=u&pass=one&two=three    | unknown parameter: mailto
             my phone=ntfy://a                       | the name must be
-            ntfy://                                 | a topic is
-            ntfy://h.example                        | a topic is
-            ntfy://h:8080                           | names no topic
+            ntfy://                                 | a topic must be
+            ntfy://h.example                        | a topic must be
+            ntfy://h:8080                           | has no topic
             ntfy://h:99999/a                        | port from 1 to 65535
-            ntfy://a?afer=30m                       | a parameter is unknown
+            ntfy://a?afer=30m                       | unknown parameter
             ntfy://a?after=soon                     | must be a duration
             ntfy://a?after=999d                     | longer than a year
             ntfy://a?after=1m&after=2m              | given twice
             ntfy://a?tags=x%0D%0AX-Email:y          | control character
             ntfys://h/a?verify=no                   | always checked
-            tgram://123:abc                         | names no chat
+            tgram://123:abc                         | has no chat
             tgram://abc/1                           | BOT_TOKEN
             pover://token                           | USER_KEY@APP_TOKEN
             pover://u@t?priority=2&retry=20         | from 30 to 10800
-            mailto://h.example                      | names no receiver
+            mailto://h.example                      | has no recipient
             mailto://u:pa/ss@h.example              | write / as %2F
-            mailto://u:p@h.example?to=anna          | a mail address is not like
-            http://                                 | no valid URL
-            http://h/a b                            | no valid URL
-            run:                                    | names no command
+            mailto://u:p@h.example?to=anna          | an email address is not of the form
+            http://                                 | not a valid URL
+            http://h/a b                            | not a valid URL
+            run:                                    | has no command
             """)
     void aWrongValueSaysWhatToDo(String value, String words) {
         String message = assertThrows(IllegalArgumentException.class, () -> settings(value)).getMessage();

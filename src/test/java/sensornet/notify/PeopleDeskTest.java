@@ -73,7 +73,7 @@ class PeopleDeskTest {
         assertRefused("already has a channel", () -> add(Normalizer.normalize("ZOË", Normalizer.Form.NFD)));
         assertRefused("already has a channel", () -> add("Owner"));
         IntStream.rangeClosed(2, 12).forEach(n -> add("p" + n));
-        assertRefused("can have 12 people", () -> add("p13"));
+        assertRefused("can have at most 12 people", () -> add("p13"));
     }
 
     @Test
@@ -84,7 +84,7 @@ class PeopleDeskTest {
         assertRefused("names Anna", () -> desk.remove("anna"));
         apply(desk.remove("Ann"));
         assertRefused("did you mean Anna?", () -> desk.remove("Ann"));
-        assertRefused("is an option of its hosts", () -> desk.remove("owner"));
+        assertRefused("is not a person: change it with peer setup", () -> desk.remove("owner"));
     }
 
     @Test
@@ -93,8 +93,8 @@ class PeopleDeskTest {
         assertEquals(List.of("owner"), deskWith(OWNER, BEN + "?after=30m").bases());
         desk = deskWith(OWNER, BEN);
         assertEquals("", desk.obstacle());
-        assertRefused("--base which of ben, owner", () -> add("Anna"));
-        assertRefused("choose among ben, owner", () -> desk.add("Anna", AT_ONCE, "ownr"));
+        assertRefused("(ben, owner): choose yours once with --base", () -> add("Anna"));
+        assertRefused("choose one of ben, owner", () -> desk.add("Anna", AT_ONCE, "ownr"));
         apply(desk.add("Anna", AT_ONCE, "owner"));
         assertEquals("http://127.0.0.1:1", add("Cleo").server());
     }
@@ -106,7 +106,7 @@ class PeopleDeskTest {
         logbook.append("", Edit.put(ChannelOffer.KIND, "a", Map.of("c0", "hook hook webhook 0 0 webhook 654321 false 0")));
         logbooks.view("a", "b");
         logbooks.settle();
-        assertTrue(desk.obstacle().endsWith("use the page or the command on b"), desk.obstacle());
+        assertTrue(desk.obstacle().endsWith("use the dashboard or the command on b"), desk.obstacle());
         logbooks.view("a");
         assertTrue(desk.obstacle().contains("add it with peer setup"), desk.obstacle());
     }
@@ -165,9 +165,9 @@ class PeopleDeskTest {
     @Test
     void saysWhenSheIsToldAndWhatSheMisses() {
         String later = apply(desk.add("Anna", Optional.empty(), "")).text();
-        assertTrue(later.matches("Added Anna, who is told if nobody .* 30 min.\n.*The site is dark.*\n.*summaries.*"), later);
+        assertTrue(later.matches("Added Anna, who is notified if nobody .* 30 min.\n.*The site is dark.*\n.*summaries.*"), later);
         String atOnce = desk.setDelay("Anna", Duration.ZERO).text();
-        assertTrue(atOnce.matches("Anna is now told at once.\n.*The site is dark.*"), atOnce);
+        assertTrue(atOnce.matches("Anna is now notified at once.\n.*The site is dark.*"), atOnce);
     }
 
     @Test
@@ -175,9 +175,9 @@ class PeopleDeskTest {
         List.of("प्रिया", "สมศักดิ์", "مُحَمَّد", "王芳", "Ольга")
                 .forEach(name -> assertEquals(UserText.composed(name), PersonText.name(name)));
         assertEquals("Mary-ONeil", PersonText.name(" Mary O’Neil "));
-        List.of("", "a,b", "<b>", "=1", "a".repeat(33)).forEach(bad -> assertRefused("cannot be a name", () -> PersonText.name(bad)));
+        List.of("", "a,b", "<b>", "=1", "a".repeat(33)).forEach(bad -> assertRefused("is not a valid name", () -> PersonText.name(bad)));
         List.of("0", "0s", "None", "now").forEach(none -> assertEquals(Duration.ZERO, PersonText.delay(none)));
-        List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused(bad + "' cannot be a delay", () -> PersonText.delay(bad)));
+        List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused(bad + "' is not a valid delay", () -> PersonText.delay(bad)));
     }
 
     @Test

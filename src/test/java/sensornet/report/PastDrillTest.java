@@ -42,7 +42,7 @@ class PastDrillTest {
         tap("b", "2", 99 * MINUTE);
         tap("c", "2", 2 * MINUTE);
         tap("e", KEY, 2 * MINUTE);
-        assertEquals(List.of("Anna: within a minute; ben: after 1 h 15 min; Cleo: no answer; Dan: could not be asked; Eve: answered"),
+        assertEquals(List.of("Anna: within a minute; ben: after 1 h 15 min; Cleo: no answer; Dan: could not be sent; Eve: answered"),
                 outcomes(0, 200));
     }
 
@@ -52,6 +52,6 @@ class PastDrillTest {
                 new Drill("2".repeat(16), 100, "", Map.of("a", "in")).edit(),
                 new Drill("3".repeat(16), 150, "an alarm", Map.of("a", "put-off")).edit(),
                 new Drill("4".repeat(16), 200, "", Map.of("a", "after")).edit());
-        assertEquals(List.of("in: could not be asked"), outcomes(100, 200));
+        assertEquals(List.of("in: could not be sent"), outcomes(100, 200));
     }
 }

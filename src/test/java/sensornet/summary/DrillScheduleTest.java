@@ -25,8 +25,8 @@ class DrillScheduleTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"monthly Mon 12:00 UTC to anna | leave out 'to anna'", "monthly Mon 12:00 | needs its zone",
-        "monthly Mon | monthly Mon' is no schedule", "monthly Moon 12:00 UTC | Moon' is no weekday"})
+    @CsvSource(delimiter = '|', value = {"monthly Mon 12:00 UTC to anna | leave out 'to anna'", "monthly Mon 12:00 | time zone is required",
+        "monthly Mon | monthly Mon' is not a valid schedule", "monthly Moon 12:00 UTC | Moon' is not a day of the week"})
     void aRefusalQuotesWhatWasTyped(String typed, String reason) {
         String said = assertThrows(IllegalArgumentException.class, () -> DrillSchedule.parse(typed)).getMessage();
         assertTrue(said.contains(reason), said);

@@ -23,9 +23,9 @@ class SummaryScheduleTest {
 
     @Test
     void aRefusalNamesWhatIsWrong() {
-        Map.of("daily 08:00", "needs its zone", "daily 08:00 to anna", "needs its zone", "daily 24:00 UTC", "'24:00'",
-                "daily 08:00 Europe/Wienna", "Europe/Vienna", "weekly Mo 08:00 UTC", "'Mo'", "weekly 08:00 UTC", "no schedule",
-                "daily 08:00 UTC to", "no schedule", "daily 08:00 UTC to a,", "lacks a channel", "x".repeat(9_000), "shorten")
+        Map.of("daily 08:00", "time zone is required", "daily 08:00 to anna", "time zone is required", "daily 24:00 UTC", "'24:00'",
+                "daily 08:00 Europe/Wienna", "Europe/Vienna", "weekly Mo 08:00 UTC", "'Mo'", "weekly 08:00 UTC", "not a valid schedule",
+                "daily 08:00 UTC to", "not a valid schedule", "daily 08:00 UTC to a,", "empty channel name", "x".repeat(9_000), "shorten")
                 .forEach((text, words) -> {
                     String refusal = assertThrows(IllegalArgumentException.class, () -> SummarySchedule.parse(text)).getMessage();
                     assertTrue(refusal.contains(words), refusal);

@@ -48,7 +48,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         String url = form.group(2);
         NotificationService service = NotificationService.of(form.group(3));
         boolean command = service.isCommand();
-        require(command || url.chars().noneMatch(Character::isISOControl), "holds a control character: type it again");
+        require(command || url.chars().noneMatch(Character::isISOControl), "contains a control character: type it again");
         Pattern pattern = command ? AFTER_COMMAND : AFTER;
         Matcher after = pattern.matcher(url);
         String delay = "";

@@ -141,7 +141,7 @@ final class ChannelUrl {
     /** Where the requests to a hosted service go: {@code server=} names a relay, or a server of one's own. */
     String api(String hosted) {
         String given = parameter("server").replaceFirst("/$", "");
-        require(given.isEmpty() || given.matches("https?://[^/@?#]+(/[A-Za-z0-9._/-]*)?"), "server= must be like https://HOST:PORT");
+        require(given.isEmpty() || given.matches("https?://[^/@?#]+(/[A-Za-z0-9._/-]*)?"), "server= must have the form https://HOST:PORT");
         return given.isEmpty() ? hosted : web(given).toString();
     }
 
@@ -152,8 +152,8 @@ final class ChannelUrl {
         known.add("after");
         List<String> unknown = query.keySet().stream().filter(key -> !isAllowed(key)).toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("a parameter is unknown" + (isNoSecret(unknown) ? ", " + unknown.get(0) + "=" : "") + ": "
-                    + scheme + ":// has " + String.join(", ", known) + "; " + ESCAPES);
+            throw new IllegalArgumentException("unknown parameter" + (isNoSecret(unknown) ? " " + unknown.get(0) + "=" : "") + ": "
+                    + scheme + ":// accepts " + String.join(", ", known) + "; " + ESCAPES);
         }
     }
 
@@ -191,7 +191,7 @@ final class ChannelUrl {
             Server.of(uri.getRawAuthority() == null ? "" : uri.getRawAuthority());
             return uri;
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("is no valid URL: write a blank as %20; " + ESCAPES);
+            throw new IllegalArgumentException("is not a valid URL: write a space as %20; " + ESCAPES);
         }
     }
 
@@ -214,7 +214,7 @@ final class ChannelUrl {
             }
         }
         String decoded = out.toString(UTF_8);
-        require(decoded.chars().noneMatch(Character::isISOControl), "holds an escaped control character; " + ESCAPES);
+        require(decoded.chars().noneMatch(Character::isISOControl), "contains an escaped control character; " + ESCAPES);
         return decoded;
     }
 }

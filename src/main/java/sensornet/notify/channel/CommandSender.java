@@ -41,7 +41,7 @@ final class CommandSender implements Sender {
     }
 
     CommandSender(String command, boolean isText, long limitMs) {
-        ChannelUrl.require(!command.isBlank() && command.indexOf('\0') < 0, "names no command: write run:COMMAND, or text:COMMAND");
+        ChannelUrl.require(!command.isBlank() && command.indexOf('\0') < 0, "has no command: write run:COMMAND, or text:COMMAND");
         this.command = command;
         this.isText = isText;
         this.limitMs = limitMs;

@@ -72,7 +72,7 @@ final class MailAccount {
         require(password.isEmpty() || !user.isEmpty(), "has a password but no user: write mailtos://USER:PASSWORD@DOMAIN");
         String own = ownAddress(user, domain.host());
         login = wantsAddressAsLogin(host, domain.host()) ? own : user;
-        require(!url.parameter("reply").equalsIgnoreCase("yes"), "only ntfy has buttons: for mail, reply= is the address for answers");
+        require(!url.parameter("reply").equalsIgnoreCase("yes"), "only ntfy has buttons: for mail, reply= is the Reply-To address");
         replyTo = ChannelUrl.list(url.parameter("reply")).stream().map(MailAccount::address).toList();
 
         String sender = url.parameter("from");
@@ -134,8 +134,8 @@ final class MailAccount {
     static String address(String text) {
         Matcher named = NAMED.matcher(text);
         String address = (named.matches() ? named.group(2) : text).strip();
-        require(ADDRESS.matcher(address).matches(), "a mail address is not like anna@example.org: check the user, from= and the receivers;"
-                + " in a password, write / as %2F and ? as %3F");
+        require(ADDRESS.matcher(address).matches(), "an email address is not of the form anna@example.org: check the user, from= and"
+                + " the recipients; in a password, write / as %2F and ? as %3F");
         return address;
     }
 }

@@ -39,7 +39,7 @@ final class MailSender extends ReadableSender {
                 account.from), same -> new MailLogin());
         List<String> receivers = new ArrayList<>(url.targets());
         if (receivers.isEmpty()) {
-            ChannelUrl.require(!account.anonymous, "names no receiver: add ?to=ADDRESS");
+            ChannelUrl.require(!account.anonymous, "has no recipient: add ?to=ADDRESS");
             receivers.add(account.from);
         }
         receivers.addAll(ChannelUrl.list(url.parameter("cc")));

@@ -30,8 +30,8 @@ public enum NotificationService {
             byParts(TeamsSender::of), new WebUrl(TeamsSender.WEB_URL, TeamsSender::new)),
     /** Its address is not hidden, since it looks like that of a sensor or of a peer, which an error has to name. */
     WEBHOOK("http[s]://... (a JSON webhook)", List.of("http://", "https://"), Secret.only(), (url, logins) -> List.of(webSender(url))),
-    RUN("run:COMMAND (gets that JSON)", List.of("run:"), Secret.only(), command(false)),
-    TEXT("text:COMMAND (gets what people read, as for an SMS)", List.of("text:"), Secret.only(), command(true));
+    RUN("run:COMMAND (gets the same JSON)", List.of("run:"), Secret.only(), command(false)),
+    TEXT("text:COMMAND (gets plain text, such as for an SMS)", List.of("text:"), Secret.only(), command(true));
 
     /** A fragment is never sent, so it can say that a flow of one's own wants the JSON, and not the message of a chat. */
     private static final String WANTS_JSON = "#json";

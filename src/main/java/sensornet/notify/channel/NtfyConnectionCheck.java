@@ -73,18 +73,18 @@ final class NtfyConnectionCheck {
         boolean isLoopback = LOOPBACK.matcher(host).matches();
         if (refusesButtons) {
             found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
-                    + ", which send no login (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")
+                    + ", which send no credentials (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")
                     .meaning("alarms to " + ChannelSpec.spoken(channel) + " cannot be acknowledged with their button"));
         }
         if (traits.hasButtons() && isLoopback) {
             found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
-                    + " phone is the phone itself", "with peer setup, give the server the address that the phone uses")
+                    + " phone is the phone itself", "run peer setup, and enter the server address that the phone uses")
                     .meaning("the buttons in messages to " + ChannelSpec.spoken(channel) + ", such as Acknowledge, may not work"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
             found.add(Finding.advice(Finding.DARK_LOCAL, channel, "the server of channel " + channel + " is in the local network,"
-                    + " so a power cut stops it too", "put dark= on a server outside the building, or use --ping")
-                    .meaning("you may not hear of a power cut"));
+                    + " so a power failure stops it too", "put dark= on a server outside the building, or use --ping")
+                    .meaning("you may not be notified of a power failure"));
         }
         return found;
     }

@@ -23,7 +23,8 @@ final class NtfyEndpoint {
     private final String authorization;
 
     NtfyEndpoint(ChannelUrl url, String base, String topic) {
-        require(topic.matches("[A-Za-z0-9_-]{1,64}"), "a topic is 1-64 of A-Z a-z 0-9 _ -: write ntfy://TOPIC, or ntfy://HOST/TOPIC");
+        require(topic.matches("[A-Za-z0-9_-]{1,64}"),
+                "a topic must be 1-64 characters from A-Z a-z 0-9 _ -: write ntfy://TOPIC, or ntfy://HOST/TOPIC");
         this.topic = topic;
         uri = ChannelUrl.web(base + "/" + topic);
         String auth = url.choice("auth", "basic", "token");
@@ -33,7 +34,7 @@ final class NtfyEndpoint {
         if (token.isEmpty() && loginIsToken) {
             token = url.password.isEmpty() ? url.user : url.password;
         }
-        require(token.matches("[!-~]*"), "the token must be ASCII without blanks");
+        require(token.matches("[!-~]*"), "the token must be ASCII without spaces");
         secret = token.isEmpty() ? url.password : token;
         authorization = token.isEmpty() ? WebCall.basic(url.user, url.password) : "Bearer " + token;
     }

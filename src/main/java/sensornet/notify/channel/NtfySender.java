@@ -54,7 +54,7 @@ final class NtfySender extends ReadableSender {
         traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), hasButtons,
                 NtfySchedule.parse(url.parameter("dark")));
         check = new NtfyConnectionCheck(topic, traits);
-        require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and 400 characters together at most");
+        require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and at most 400 characters in total");
     }
 
     /** She gets only the server and the login of the base. Its {@code click=} may be the owner's link, which changes things. */
@@ -86,7 +86,7 @@ final class NtfySender extends ReadableSender {
         } else if (!hosted) {
             topics.add(0, url.authority);
         }
-        require(!topics.isEmpty(), "names no topic: write ntfy://TOPIC, or ntfy://HOST/TOPIC");
+        require(!topics.isEmpty(), "has no topic: write ntfy://TOPIC, or ntfy://HOST/TOPIC");
         List<Sender> senders = new ArrayList<>();
         for (String topic : topics) {
             senders.add(new NtfySender(url, base, topic));
@@ -130,7 +130,7 @@ final class NtfySender extends ReadableSender {
         List<Finding> found = new ArrayList<>(check.findings(channel));
         if (!priority.matches("max|urgent|5")) {
             found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5",
-                    "write priority=5 into its URL, and allow that in the app")
+                    "set priority=5 in its URL, and let the ntfy app override Do Not Disturb")
                     .meaning("alarms to " + ChannelSpec.spoken(channel) + " do not ring during Do Not Disturb"));
         }
         return found;
@@ -230,7 +230,7 @@ final class NtfySender extends ReadableSender {
         button(json, "Status", ButtonTap.Button.STATUS.body(List.of()));
         // ntfy refuses a message with more than three buttons, and such a summary has three already.
         if (hasAnsweringButton(shown) && !isSummary && !link.isEmpty()) {
-            json.beginObject().member("action", "view").member("label", "Open page").member("url", link).endObject();
+            json.beginObject().member("action", "view").member("label", "Dashboard").member("url", link).endObject();
         }
         return json.endArray().toString();
     }

@@ -68,7 +68,7 @@ final class PushoverSender extends ReadableSender {
             if (target.startsWith("#")) {
                 senders.add(new PushoverSender(url, target.substring(1), ""));
             } else if (!target.equals("ALL_DEVICES")) {
-                require(target.matches("[A-Za-z0-9_-]{1,25}"), "a device is 1-25 of A-Z a-z 0-9 _ -");
+                require(target.matches("[A-Za-z0-9_-]{1,25}"), "a device name must be 1-25 characters from A-Z a-z 0-9 _ -");
                 devices.add(target);
             }
         }

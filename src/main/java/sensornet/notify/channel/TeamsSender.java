@@ -23,12 +23,12 @@ final class TeamsSender extends ChatSender {
         parts.addAll(url.targets());
         parts.addAll(ChannelUrl.list(url.parameter("sig", "signature")));
         require(parts.size() == 2 && parts.stream().allMatch(part -> part.matches("[\\w-]{1,200}")),
-                "must be workflows://HOST[:PORT]/WORKFLOW/SIGNATURE, or the https:// URL that Teams hands out");
+                "must be workflows://HOST[:PORT]/WORKFLOW/SIGNATURE, or the https:// URL that Teams provides");
         String route = url.parameter("route");
-        require(route.matches("[\\w-]{0,40}"), "route= must be what follows /cu/ in the URL that Teams hands out");
+        require(route.matches("[\\w-]{0,40}"), "route= must be what follows /cu/ in the URL that Teams provides");
         boolean isPowerAutomate = url.readFlag("pa") || url.readFlag("powerautomate") || !route.isEmpty();
         String version = url.parameter("ver", "api-version");
-        require(version.matches("[\\w.-]{0,40}"), "ver= must be like 2016-06-01");
+        require(version.matches("[\\w.-]{0,40}"), "ver= must be a version such as 2016-06-01");
         if (version.isEmpty()) {
             version = isPowerAutomate ? "2022-03-01-preview" : "2016-06-01";
         }
@@ -47,7 +47,7 @@ final class TeamsSender extends ChatSender {
         message.text(MAX_BYTES).lines().forEach(line -> line(json, line, "Default"));
         json.endArray();
         if (!link.isEmpty()) {
-            json.name("actions").beginArray().beginObject().member("type", "Action.OpenUrl").member("title", "Open the page")
+            json.name("actions").beginArray().beginObject().member("type", "Action.OpenUrl").member("title", "Open dashboard")
                     .member("url", link).endObject().endArray();
         }
         return new WebCall(uri, "application/json", json.endObject().endObject().endArray().endObject().toString())

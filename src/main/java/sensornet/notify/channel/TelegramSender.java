@@ -31,7 +31,7 @@ final class TelegramSender extends ReadableSender {
         Matcher token = TOKEN.matcher(url.authority);
         require(token.matches(), "must be tgram://BOT_TOKEN/CHAT_ID, with a token such as 123456789:AbC-dEf");
         Matcher to = CHAT.matcher(target);
-        require(to.matches(), "a chat is a number or @name, and may end with :TOPIC");
+        require(to.matches(), "a chat must be a number or @name, and may end with :TOPIC");
         bot = token.group(1);
         secret = token.group(2);
         uri = ChannelUrl.web(url.api("https://api.telegram.org") + "/bot" + bot + ":" + secret + "/sendMessage");
@@ -44,7 +44,7 @@ final class TelegramSender extends ReadableSender {
 
     static List<Sender> of(ChannelUrl url) {
         // Apprise would take whoever has written to the bot, and anybody can do that.
-        require(!url.targets().isEmpty(), "names no chat: write tgram://BOT_TOKEN/CHAT_ID");
+        require(!url.targets().isEmpty(), "has no chat id: write tgram://BOT_TOKEN/CHAT_ID");
         return url.targets().stream().<Sender>map(target -> new TelegramSender(url, target)).toList();
     }
 

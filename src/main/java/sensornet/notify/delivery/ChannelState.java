@@ -247,8 +247,8 @@ final class ChannelState {
         String sides = byTopic.values().stream().map(hosts -> String.join(", ", new TreeSet<>(hosts))).sorted()
                 .collect(Collectors.joining(" and another on "));
         return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " has one topic or server on "
-                + sides, "take the join line of a host that has the right one, and give it to peer setup --join on the others")
-                .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go where nobody listens"));
+                + sides, "run peer setup --join on the hosts with the wrong one, using a correct host's join line")
+                .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go to the wrong destination"));
     }
 
     Receipt receipt(Notice notice) {

@@ -77,9 +77,9 @@ final class DarkMessageTask implements BackgroundTask {
     /** What the owner should know if the message would come later than asked. */
     Optional<Finding> delay(LocalChannel local) {
         return on(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
-                "dark_stretched", local.spec.id(), "the daily quota of channel " + local.spec.id() + " is short, so dark= is stretched",
-                "keep dark= on one topic only; the quota is back at midnight UTC")
-                .meaning("you would hear of a power cut only after up to 3 h"));
+                "dark_stretched", local.spec.id(), "channel " + local.spec.id() + " is low on daily quota, so its dark= delay is longer",
+                "keep dark= on one topic only; the quota resets at midnight UTC")
+                .meaning("it may take up to 3 h to notify you of a power failure"));
     }
 
     @Override
@@ -173,7 +173,7 @@ final class DarkMessageTask implements BackgroundTask {
             if (renew.last() != null && !renew.last().id().equals(message.id())) {
                 edits.add(Edit.remove(KIND, target + " " + renew.last().id()));
                 edits.add(Memo.brief(Notice.digest(target + message.id()), "back " + target, "The site is back",
-                        "The group records and can send again. Alarms of the meantime are told separately.", local.spec.id()).edit());
+                        "The group is recording and can send again. Alarms from the outage are sent separately.", local.spec.id()).edit());
             }
         }
         return edits;

@@ -47,7 +47,7 @@ final class DeliveryCleanup {
             for (Seen<Notice> message : alarm.messages()) {
                 if (expired && lost) {
                     edits.add(Edit.remove(Notice.KIND, message.key(),
-                            Map.of(Edit.SUMMARY, "given up, not every channel got it: " + message.value().text())));
+                            Map.of(Edit.SUMMARY, "gave up on a message that some channels did not get: " + message.value().text())));
                 } else if (expired || alarm.isStale(message)) {
                     edits.add(Edit.remove(Notice.KIND, message.key()));
                 }

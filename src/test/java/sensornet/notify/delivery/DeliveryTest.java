@@ -190,9 +190,9 @@ class DeliveryTest {
     void aMessageWaitsForTheOnlyHostOfItsChannelAndANewChannelGetsNoOldNews() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.start("d", PHONE);
-        assertEquals(List.of("only d has channel phone: give its --notify to a second host"), group.warnings());
+        assertEquals(List.of("only d has channel phone: add its --notify option to a second host"), group.warnings());
         group.kill("d");
-        assertEquals(List.of("no running host has channel phone: give its --notify to more hosts"), group.warnings());
+        assertEquals(List.of("no running host has channel phone: add its --notify option to more hosts"), group.warnings());
         group.hand(raised("f"), cleared("f"), raised("g"), new Notice("h", State.RAISED, 0, "r", "h", "", null, 0, "h", "hook"));
         group.run(DAY);
         group.start("d", PHONE, ChannelSpec.of("new", Kind.WEBHOOK, 0));

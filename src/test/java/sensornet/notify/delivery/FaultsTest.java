@@ -186,6 +186,6 @@ class FaultsTest {
         start(PHONE, PING);
         group.run(HOUR);
         group.service = (host, send) -> send.channel().equals(PING) ? NO_WAY : SendResult.SENT;
-        assertEquals(List.of("no host can reach the service that notices a power cut"), headlines());
+        assertEquals(List.of("no host can reach the service that detects power failures"), headlines());
     }
 }
