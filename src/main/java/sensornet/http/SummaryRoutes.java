@@ -60,7 +60,7 @@ final class SummaryRoutes {
     private void text(HttpExchange exchange) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         if (!readers.tryAcquire()) {
-            Answers.text(exchange, 503, "this peer is reading its record for two other summaries: ask again in a moment\n");
+            Answers.text(exchange, 503, "this peer is busy with two other summaries: try again in a moment\n");
             return;
         }
         SummaryText summary;
@@ -69,7 +69,11 @@ final class SummaryRoutes {
         } finally {
             readers.release();
         }
-        Answers.json(exchange, new JsonWriter().beginObject().member("title", summary.title()).member("text", summary.text()).endObject()
-                .toString());
+        JsonWriter json = new JsonWriter().beginObject().member("title", summary.title()).member("text", summary.text())
+                .member("period", summary.period()).name("remarks").beginArray();
+        summary.head().stream().skip(1).forEach(json::value);
+        json.endArray().name("sensors").beginArray();
+        summary.sensors().forEach(row -> json.beginObject().member("name", row.name()).member("figures", row.figures()).endObject());
+        Answers.json(exchange, json.endArray().endObject().toString());
     }
 }
