@@ -66,16 +66,19 @@ final class RuleWarnings {
             List<String> kept = watched.stream().filter(id -> is.selects(rule.subject(), id) && !before.isHidden(id) && after.isHidden(id))
                     .map(after::name).filter(name -> !stopped.contains(name)).distinct().sorted().toList();
             if (!kept.isEmpty()) {
-                lines.add("\nThe rule '" + rule.text() + "' goes on watching " + CatalogDesk.listed(kept) + ": remove it if that is over.");
+                lines.add("\nWarning: the rule '" + rule.text() + "' still monitors " + CatalogDesk.listed(kept)
+                        + ": remove the rule if you no longer need it.");
             }
             if (!lost.isEmpty()) {
                 lines.add("\nWarning: the rule '" + rule.text() + "' no longer watches " + CatalogDesk.listed(lost) + ".");
             }
             if (!stopped.isEmpty()) {
-                lines.add("\nThe rule '" + rule.text() + "' will report " + CatalogDesk.listed(stopped) + " as silent: remove it.");
+                lines.add("\nWarning: the rule '" + rule.text() + "' will report " + CatalogDesk.listed(stopped)
+                        + " as silent: remove the rule.");
             }
         }
         return String.join("", lines.subList(0, Math.min(MAX_LINES, lines.size())))
-                + (lines.size() > MAX_LINES ? "\nThe same holds for " + (lines.size() - MAX_LINES) + " more: see alarm list." : "");
+                + (lines.size() > MAX_LINES
+                        ? "\nWarning: this list omits " + (lines.size() - MAX_LINES) + " more: check the rules with peer alarm list." : "");
     }
 }

@@ -125,7 +125,8 @@ public final class AlarmDesk {
     }
 
     private String cautionIfUnsent(Alarm snoozed) {
-        return book.raised.has(snoozed.id()) ? "" : ". If it is still bad when its snooze ends, that alarm needs a new acknowledgement";
+        return book.raised.has(snoozed.id()) ? ""
+                : "\nWarning: if the problem remains when the snooze ends, the alarm needs a new acknowledgement.";
     }
 
     /** An alarm that is named by its id may be acknowledged again. */
@@ -157,8 +158,8 @@ public final class AlarmDesk {
         double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
                 .findFirst().orElse(value);
         fields.putAll(Map.of("value", Double.toString(seen), Worsening.PRESENT, Double.toString(value)));
-        return !rule.value().isWorseBy(Worsening.steps(open), value, seen) ? "" : ". You were told that it is "
-                + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ", so a new alarm follows";
+        return !rule.value().isWorseBy(Worsening.steps(open), value, seen) ? "" : "\nWarning: you last saw the sensor "
+                + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ". It has got worse, so a new alarm follows.";
     }
 
     /**

@@ -23,14 +23,14 @@ final class CoverageWarnings {
 
     /** The effects of a change, the most serious first. Each format takes the affected names, and then a detail. */
     private enum Effect {
-        UNMONITORED("Warning: no longer monitored: %s."),
-        SNOOZED("Warning: snoozed, and so not monitored %2$s: %1$s."),
-        LIMIT_MOVED("Warning: the limit of %s moved to %s."),
-        CHECK_LOST("Warning: now without %2$s: %1$s."),
-        RULE_LOST("Warning: the rule '%2$s' no longer watches %1$s."),
-        STILL_SNOOZED("Warning: another snooze (%2$s) still applies to %1$s."),
-        STOPPED("The rule '%2$s' will report %1$s as silent: remove it."),
-        HIDDEN("The rule '%2$s' goes on watching %1$s: remove it if that is over.");
+        UNMONITORED("no longer monitored: %s."),
+        SNOOZED("snoozed, and so not monitored %2$s: %1$s."),
+        LIMIT_MOVED("the limit of %s moved to %s."),
+        CHECK_LOST("now without %2$s: %1$s."),
+        RULE_LOST("the rule '%2$s' no longer watches %1$s."),
+        STILL_SNOOZED("another snooze (%2$s) still applies to %1$s."),
+        STOPPED("the rule '%2$s' will report %1$s as silent: remove the rule."),
+        HIDDEN("the rule '%2$s' still monitors %1$s: remove the rule if you no longer need it.");
 
         private final String format;
 
@@ -70,9 +70,9 @@ final class CoverageWarnings {
     /** Hosts have a section of their own, so that many lines about sensors cannot crowd them out. */
     private String section(boolean isAboutHosts) {
         List<Line> all = lines.keySet().stream().filter(line -> line.isAboutHosts() == isAboutHosts).toList();
-        String text = all.stream().limit(MAX_LINES).map(line -> "\n" + words(line)).collect(Collectors.joining());
+        String text = all.stream().limit(MAX_LINES).map(line -> "\nWarning: " + words(line)).collect(Collectors.joining());
         int more = all.size() - MAX_LINES;
-        return more > 0 ? text + "\nThe same holds for " + more + " more: see alarm list." : text;
+        return more > 0 ? text + "\nWarning: this list omits " + more + " more: check the rules with peer alarm list." : text;
     }
 
     /** Sensors are followed by id, since a change may rename them. A probe that is out of service matters only if it keeps the name. */

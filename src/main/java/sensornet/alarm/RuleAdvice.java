@@ -129,7 +129,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 + (rule.isAboutHosts() && rule.forMs() > RuleParser.MISSING_MS
                         ? "\nWatched sensors that go with the host still ring at their own time, which a rule \"silent for\" sets." : "")
                 + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules in newer spellings.")
-                + (hasChannel ? "" : "\nAn alarm shows only on the page and in status, since no host has --notify.")
+                + (hasChannel ? "" : "\nWarning: no host has --notify, so alarms appear only on the dashboard and in peer status.")
                 + delay(rule)
                 + (watcher.own.keepsData || !watcher.book.permanent.keys().isEmpty() ? ""
                         : "\nWarning: " + who + " a power cut erases this rule.");

@@ -37,8 +37,8 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
                 "retired", "true",
                 "stop-recording", watcher.logbook.get(HIDE, each).map(hiding -> hiding.field("stop-recording")).orElse("false")))));
         own.forEach(rule -> edits.add(book.rules.remove(rule, "Removed the rule " + quoted(rule))));
-        return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and rings no more. Its readings and past reports stay."
-                + lines("Removed", own), Set.of(name));
+        return new AlarmDesk.Accepted(edits, "Retired " + name + ": it is hidden, and no longer raises alarms."
+                + "\nIts readings and past reports are kept." + lines("Removed", own), Set.of(name));
     }
 
     /** The same with the command that takes it back. */

@@ -45,8 +45,8 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
             fields.put(AlarmBook.SENSOR_ONLY, "true");
             warnings += warnOfOlderMembers(List.of(key));
         }
-        return new Accepted(List.of(put(key, fields, ms, text, comment)), text + ". If it is still bad then, a message comes." + warnings,
-                Set.of(names.name(key)));
+        return new Accepted(List.of(put(key, fields, ms, text, comment)),
+                text + ".\nYou are notified if there is still a problem when the snooze ends." + warnings, Set.of(names.name(key)));
     }
 
     private void checkKnown(Selector selector, boolean isSensorOnly) throws RuleException {
@@ -96,7 +96,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         String length = " for at most " + Spans.words(ms);
         List<Edit> edits = new ArrayList<>();
         keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
-        return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ". "
+        return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ".\n"
                 + (keys.size() == 1 ? "It" : "Each") + " is not watched until it has been beyond a limit and has recovered, or until that"
                 + " time. If it is still bad then, a message comes. After an open door or a silence, the snooze ends once the sensor has"
                 + " been in range for " + Spans.words(DefrostProgress.SETTLED_MS) + "."

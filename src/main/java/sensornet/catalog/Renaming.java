@@ -35,7 +35,7 @@ record Renaming(Catalog catalog, List<String> renamed, List<String> others, Stri
     }
 
     private Stream<String> retiredNamesakes() {
-        return others.stream().filter(catalog::isRetired).map(id -> "The probe " + id + " stays retired, and raises no alarm."
+        return others.stream().filter(catalog::isRetired).map(id -> "Warning: the probe " + id + " stays retired, and raises no alarm."
                 + " If it still reports, unplug it, or its readings will count in the charts, summaries and reports of " + name + ".");
     }
 

@@ -81,8 +81,8 @@ final class CalibrationRoutes {
         if (!hasNewOffset) {
             return summary + warnings(after);
         }
-        return summary + ". New temperatures get this offset, in place of any earlier one"
-                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are"
+        return summary + ".\nNew temperatures get this offset, in place of any earlier one"
+                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are."
                 + "\nThe offset corrects " + corrected(after) + "." + warnings(after);
     }
 

@@ -30,7 +30,8 @@ class CommandSequenceTest {
     private static final List<String> PATTERNS = List.of("Freezer*", "lab*", "lab1*", "*");
     private static final List<String> CONDITIONS = List.of("above -15", "below -30", "outside -35..-10", "outside -25..-17", "silent");
     /** Matches the lines in which a response says that something is not monitored. */
-    private static final Pattern EXCUSE = Pattern.compile("^(Snoozed |Retired |Warning: (no longer|snoozed|now without|the rule))");
+    private static final Pattern EXCUSE = Pattern.compile(
+            "^(Snoozed |Retired |Warning: (no longer|snoozed|now without|the rule '.*' no longer))");
 
     private enum Kind { TOO_WARM, TOO_COLD, HOST_DOWN }
 

@@ -239,7 +239,23 @@ class CoverageTest {
 
     @Test
     void hidingSaysWhichRulesRemain() {
-        assertTrue(lab.care(desk -> desk.hide("Vaccines", false)).endsWith("goes on watching Vaccines: remove it if that is over."));
+        assertWarns(lab.care(desk -> desk.hide("Vaccines", false)),
+                "the rule 'Vaccines outside -30..-15' still monitors Vaccines: remove the rule if you no longer need it.");
+    }
+
+    @Test
+    void stoppingTheRecordingWarnsOfTheSilenceAlarm() {
+        String response = lab.care(desk -> desk.hide("Vaccines", true));
+        assertTrue(response.startsWith("Vaccines is hidden and no longer recorded\n"), response);
+        assertWarns(response, "the rule 'Vaccines outside -30..-15' will report Vaccines as silent: remove the rule.");
+    }
+
+    @Test
+    void theCountOfOmittedWarningsIsAWarningToo() {
+        IntStream.range(0, 22).forEach(i -> lab.add("Vaccines above " + (10 + i)));
+        String response = lab.care(desk -> desk.hide("Vaccines", true));
+        assertTrue(response.lines().skip(1).allMatch(line -> line.startsWith("Warning: ")), response);
+        assertTrue(response.endsWith("omits 3 more: check the rules with peer alarm list."), response);
     }
 
     @Test

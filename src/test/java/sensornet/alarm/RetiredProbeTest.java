@@ -20,7 +20,7 @@ class RetiredProbeTest {
     private void replace() {
         lab.retire("Vaccines");
         lab.reads("lab1-2", 21);
-        assertTrue(lab.name("lab1-3", "Vaccines").contains("lab1-2 stays retired"));
+        assertTrue(lab.name("lab1-3", "Vaccines").contains("\nWarning: the probe lab1-2 stays retired"));
         lab.add("Vaccines above -15");
     }
 
