@@ -70,7 +70,7 @@ final class RuleWarnings {
                         + ": remove the rule if you no longer need it.");
             }
             if (!lost.isEmpty()) {
-                lines.add("\nWarning: the rule '" + rule.text() + "' no longer watches " + CatalogDesk.listed(lost) + ".");
+                lines.add("\nWarning: the rule '" + rule.text() + "' no longer monitors " + CatalogDesk.listed(lost) + ".");
             }
             if (!stopped.isEmpty()) {
                 lines.add("\nWarning: the rule '" + rule.text() + "' will report " + CatalogDesk.listed(stopped)

@@ -97,7 +97,7 @@ public final class AlarmDesk {
         if (chosen.isEmpty()) {
             Alarm ended = lastEndedUnseen(subject, isMeant).orElseThrow(() -> noAlarm(selector, nearestOpen(subject, open)));
             if (comment.isEmpty() && !ended.id().equals(subject)) {
-                throw noAlarm(selector, "give a --comment to acknowledge the one that has ended");
+                throw noAlarm(selector, "to acknowledge the alarm that has ended, add --comment");
             }
             chosen = List.of(ended);
         }
@@ -139,7 +139,7 @@ public final class AlarmDesk {
 
     private String nearestOpen(String subject, List<Alarm> open) {
         return Nearest.of(subject, open.stream().map(alarm -> AlarmBook.subject(alarm.source(), names)).toList())
-                .map(name -> "did you mean " + new Selector(name) + "?").orElse("none is open at all");
+                .map(name -> "did you mean " + new Selector(name) + "?").orElse("the group has no open alarms");
     }
 
     private static RuleException noAlarm(Selector selector, String advice) {
@@ -203,7 +203,7 @@ public final class AlarmDesk {
         // A missed channel comes first, so that the remedy of its finding never retires a host or sensor of the same name.
         List<Edit> forgotten = forgetLostChannel(selector.text());
         if (!undo && !forgotten.isEmpty()) {
-            return new Accepted(forgotten, "Channel " + selector.text() + " is no longer missed.");
+            return new Accepted(forgotten, "Channel " + selector.text() + " is no longer reported as missing.");
         }
         Set<String> known = undo ? book.retired.keys() : watcher.presence.known();
         List<String> hosts = known.stream().filter(selector::matches).toList();
@@ -220,7 +220,8 @@ public final class AlarmDesk {
                 edits.add(Edit.remove(AlarmBook.CHANNELS, id)); // no message waits for its channels any more
             }
         }
-        return new Accepted(edits, (undo ? "No longer retired: " : "Retired, and so never missed: ") + Sentences.some(hosts));
+        return new Accepted(edits, undo ? "No longer retired: " + Sentences.some(hosts)
+                : "Retired " + Sentences.some(hosts) + ". A retired host raises no alarm when it is missing.");
     }
 
     /** Unlike {@link #retire}, it never takes a host or a channel of the same name. */
@@ -257,7 +258,7 @@ public final class AlarmDesk {
             return ids.get(selector.text());
         }
         if (ids.keySet().stream().anyMatch(selector::matches)) {
-            throw new RuleException("no " + kindOfHost + " matches " + selector + ", and sensors are retired one by one: give a name");
+            throw new RuleException("no " + kindOfHost + " matches " + selector + ": to retire a sensor, give its name, not a pattern");
         }
         List<String> all = Stream.concat(hosts.stream(), ids.keySet().stream()).toList();
         boolean isSensor = Nearest.of(selector.text(), all).filter(near -> !hosts.contains(near)).isPresent();
@@ -267,7 +268,7 @@ public final class AlarmDesk {
     /** The quotes that a name needs in a rule do no harm here. */
     static Selector selector(String text) throws RuleException {
         if (text.isBlank() || text.length() > RuleParser.MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
-            throw new RuleException("a sensor or host is named with 1 to " + RuleParser.MAX_LENGTH + " characters on one line");
+            throw new RuleException("a sensor or host name must have 1 to " + RuleParser.MAX_LENGTH + " characters on one line");
         }
         return new Selector(text.matches("\".+\"") ? text.substring(1, text.length() - 1) : text);
     }

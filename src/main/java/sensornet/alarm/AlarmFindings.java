@@ -42,8 +42,9 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         board.rules().stream().filter(listed -> listed.sensors() == 0).forEach(listed -> found.add(withoutSensor(listed.rule())));
         watched.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
             if (!sensor.hasLimits() && sensor.series().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
-                found.add(Finding.trouble("no_limit", sensor.name, sensor.name + " has rules, but no limit, so no temperature rings",
-                        "add one with peer alarm add (peer alarm suggest has some)"));
+                found.add(Finding.trouble("no_limit", sensor.name,
+                        sensor.name + " has rules but no limit, so it raises no alarm if it gets too warm or too cold",
+                        "add a limit with peer alarm add (see peer alarm suggest)"));
             }
             sensor.series().forEach(series -> farLimit(sensor.name, series).ifPresent(found::add));
             longSilenceLimit(sensor).ifPresent(found::add);
@@ -55,13 +56,13 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();
         if (!unwatched.isEmpty()) {
             found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched),
-                    "no rule watches " + Sentences.some(unwatched) + ", so no value there rings an alarm",
-                    "add limits with peer alarm add (peer alarm suggest has some), or peer hide what does not matter"));
+                    "no rule monitors " + Sentences.some(unwatched) + ", so those readings cannot raise an alarm",
+                    "add limits with peer alarm add (see peer alarm suggest), or hide unneeded sensors with peer hide"));
         }
         int unnamed = board.unwatched().size() - unwatched.size();
         if (unnamed > 0) {
-            found.add(Finding.advice(Finding.UNNAMED, "", "the group has heard " + BluetoothIds.countUnnamed(unnamed),
-                    "on the page, press 'Name it' for your own, and 'Not mine' for the others"));
+            found.add(Finding.advice(Finding.UNNAMED, "", "the group has detected " + BluetoothIds.countUnnamed(unnamed),
+                    "on the dashboard, press 'Name it' for your own, and 'Not mine' for the others"));
         }
         return found;
     }
@@ -83,23 +84,24 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     }
 
     private Finding withoutSensor(Rule rule) {
-        return Finding.trouble("rule_without_sensor", rule.text(), "the rule '" + rule.text() + "' watches no sensor",
+        return Finding.trouble("rule_without_sensor", rule.text(), "the rule '" + rule.text() + "' monitors no sensor",
                 "connect the sensor, or correct the rule with peer alarm edit")
-                .meaning("a rule for " + rule.subject().presentName(result.names) + " cannot ring, since it watches no sensor");
+                .meaning("a rule for " + rule.subject().presentName(result.names) + " monitors no sensor, so it cannot raise an alarm");
     }
 
     private Finding snoozed(AlarmBoard.Snooze snooze) {
-        String end = MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone)) + (snooze.untilRecovered() ? " at most" : "");
+        String end = MOMENT.format(Instant.ofEpochMilli(snooze.until()).atZone(result.zone))
+                + (snooze.untilRecovered() ? " at the latest" : "");
         return Finding.trouble(Finding.SNOOZED, snooze.name(), snooze.name() + " is snoozed until " + end,
-                "wait, or end that with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")
+                "wait, or end the snooze with peer alarm snooze \"" + result.names.name(snooze.subject()) + "\" 0")
                 .explainedBy(snooze.untilRecovered() ? board.maintenanceOf(snooze.name()) : List.of());
     }
 
     private List<Finding> silences(List<AlarmBoard.QuietSensor> quiet) {
         Map<Boolean, List<AlarmBoard.QuietSensor>> hasOtherProbe = quiet.stream()
                 .collect(Collectors.partitioningBy(AlarmBoard.QuietSensor::hasOtherProbe));
-        return Stream.of(silence("silent, and so not watched: ", hasOtherProbe.get(false)),
-                silence("one probe is silent, and the other still watches: ", hasOtherProbe.get(true))).flatMap(Optional::stream).toList();
+        return Stream.of(silence("silent, and therefore not monitored: ", hasOtherProbe.get(false)),
+                silence("one probe is silent, but the other still reports: ", hasOtherProbe.get(true))).flatMap(Optional::stream).toList();
     }
 
     private Optional<Finding> silence(String what, List<AlarmBoard.QuietSensor> quiet) {
@@ -108,7 +110,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         }
         String some = Sentences.some(quiet.stream().map(AlarmBoard.QuietSensor::name).sorted().toList());
         List<Maintenance> windows = quiet.stream().flatMap(one -> board.maintenanceOf(result.names.name(one.id())).stream()).toList();
-        return Optional.of(Finding.trouble(Finding.QUIET, some, what + some, "check power, cable or radio")
+        return Optional.of(Finding.trouble(Finding.QUIET, some, what + some, "check the power, cable or radio link")
                 .explainedBy(windows.size() == quiet.size() ? windows : List.of()));
     }
 
@@ -124,8 +126,10 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     private static Finding adviceOnPauses(String sensor, SilenceLimit limit) {
         String wait = Spans.words(DurationText.rounded(limit.millis()));
         long hours = limit.usualMs() * 5 / 4 / Spans.HOUR + 1; // a rule that its usual interval keeps
-        return Finding.advice("silence_limit_long", sensor, sensor + " has long pauses, so it rings only after " + wait + " of silence",
-                "let it report more often, or set the time with peer alarm add '" + new Selector(sensor) + " silent for " + hours + "h'");
+        return Finding.advice("silence_limit_long", sensor,
+                sensor + " has long pauses between readings, so it raises an alarm only after " + wait + " of silence",
+                "make it report more often, or set its silence limit with peer alarm add '"
+                        + new Selector(sensor) + " silent for " + hours + "h'");
     }
 
     /** An acknowledgement ends the reminders, and not the thaw. */
@@ -137,8 +141,8 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
             handling += " (acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : ": " + ack.comment()) + ")";
         }
         return new Finding("alarm_" + open.alarm().source().kind().word(), Finding.Severity.ALARM, subject, open.alarm().text() + handling,
-                handling.isEmpty() ? "see to it, and say so with peer alarm ack \"" + subject + "\""
-                        : "the alarm stays until its cause is mended, or its rule is removed")
+                handling.isEmpty() ? "check it, and then run peer alarm ack \"" + subject + "\""
+                        : "the alarm stays open until its cause is fixed or its rule is removed")
                 .explainedBy(board.isMaintenance(open) ? board.maintenanceOf(open.name()) : List.of());
     }
 
@@ -164,8 +168,8 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
             return Optional.empty();
         }
         return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
-                name + " can hardly ring, since it is far from its limit: "
+                name + " is unlikely to raise an alarm, because it is far from its limit: "
                         + Sentences.some(rules.stream().map(rule -> Sentences.limit(rule, result.scale)).toList()),
-                "check sign and unit with peer alarm edit, or add a nearer limit"));
+                "check the sign and the unit with peer alarm edit, or add a closer limit"));
     }
 }

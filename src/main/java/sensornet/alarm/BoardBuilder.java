@@ -146,9 +146,9 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
     List<Finding> troubles(Set<String> channels) {
         List<Finding> troubles = new ArrayList<>();
         if (result.withoutRoom() > 0 || watched.isFull()) {
-            troubles.add(Finding.trouble("too_many_alarms", "", "more is wrong than can be raised, which is "
-                    + Assessment.MAX_OPEN_PER_RULE + " alarms for a rule and " + Assessment.MAX_OPEN + " in all", "narrow the rules")
-                    .meaning("some alarms do not ring, since too many are open"));
+            troubles.add(Finding.trouble("too_many_alarms", "", "the maximum is "
+                    + Assessment.MAX_OPEN_PER_RULE + " open alarms per rule and " + Assessment.MAX_OPEN + " in total", "narrow the rules")
+                    .meaning("some alarms are not raised, because too many are open"));
         }
         book.ruleList().forEach(rule -> rule.channels().stream().filter(name -> !channels.contains(name)).forEach(name -> troubles
                 .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel of the rule '" + rule.text() + "'",

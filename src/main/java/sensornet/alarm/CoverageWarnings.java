@@ -24,10 +24,10 @@ final class CoverageWarnings {
     /** The effects of a change, the most serious first. Each format takes the affected names, and then a detail. */
     private enum Effect {
         UNMONITORED("no longer monitored: %s."),
-        SNOOZED("snoozed, and so not monitored %2$s: %1$s."),
+        SNOOZED("snoozed and unmonitored %2$s: %1$s."),
         LIMIT_MOVED("the limit of %s moved to %s."),
         CHECK_LOST("now without %2$s: %1$s."),
-        RULE_LOST("the rule '%2$s' no longer watches %1$s."),
+        RULE_LOST("the rule '%2$s' no longer monitors %1$s."),
         STILL_SNOOZED("another snooze (%2$s) still applies to %1$s."),
         STOPPED("the rule '%2$s' will report %1$s as silent: remove the rule."),
         HIDDEN("the rule '%2$s' still monitors %1$s: remove the rule if you no longer need it.");

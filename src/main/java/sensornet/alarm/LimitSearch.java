@@ -94,12 +94,12 @@ final class LimitSearch {
     RuleSuggestion suggest() {
         List<Slot> all = series.stream().flatMap(List::stream).toList();
         if (all.isEmpty()) {
-            return new RuleSuggestion(id, name, null, name + " has no temperature: write its rule yourself.");
+            return new RuleSuggestion(id, name, null, name + " has no temperature readings: add its rule manually.");
         }
         long[] times = all.stream().mapToLong(Slot::from).sorted().toArray();
         if (times[times.length - 1] - times[0] < LEAST_MS || all.size() < LEAST_SLOTS) {
-            return new RuleSuggestion(id, name, null, name + " has too little history: it needs 2 days and " + LEAST_SLOTS
-                    + " readings. Ask again later, or import its logger's file.");
+            return new RuleSuggestion(id, name, null, name + " has too little history: a suggestion needs 2 days and " + LEAST_SLOTS
+                    + " readings. Try again later, or import a file from its data logger.");
         }
         return propose(IntStream.range(1, times.length).mapToLong(i -> Math.min(GAP_MS, times[i] - times[i - 1])).sum(),
                 (long) Math.floor(all.stream().mapToDouble(Slot::min).min().orElseThrow()),
@@ -132,9 +132,9 @@ final class LimitSearch {
         String limits = (hasLow ? "outside " + low + unit + ".." : "above ") + high + unit;
         return new RuleSuggestion(id, name, new Selector(name.contains("*") ? id : name) + " " + limits + " for " + delay + "m",
                 name + " was between " + min + " and " + max + " " + meaning.symbol(scale) + " for " + Spans.words(historyMs)
-                        + (excursions(low, high, delay) == 0 ? ", and this rule would not have rung."
-                                : ". This rule would have rung, since not all of that looks healthy: alarm try shows when.")
-                        + (isTrusted ? "" : " That history is too short to trust: ask again when it has a week."));
+                        + (excursions(low, high, delay) == 0 ? ", and this rule would not have raised an alarm."
+                                : ". This rule would have raised an alarm, because some readings look abnormal: peer alarm try shows when.")
+                        + (isTrusted ? "" : " That history is too short to trust: try again with a week of readings."));
     }
 
     /** The least number for which it holds. It does for {@code most}. */

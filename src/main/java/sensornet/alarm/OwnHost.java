@@ -28,7 +28,7 @@ public final class OwnHost {
         List<Edit> edits = new ArrayList<>();
         if (keepsData != book.permanent.has(self)) {
             edits.add(keepsData ? book.permanent.put(self,
-                    Map.of(Edit.SUMMARY, "Host " + self + " keeps its data, and is missed if it goes"))
+                    Map.of(Edit.SUMMARY, "Host " + self + " keeps its data, and raises an alarm if it goes missing"))
                     : book.permanent.remove(self, "Host " + self + " runs without --keep-data now"));
         }
         String warning = diskWarning.get();

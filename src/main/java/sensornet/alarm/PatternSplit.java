@@ -25,7 +25,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         Map<String, String> others = sensorsUnder(pattern);
         if (!pattern.subject().isPattern() || !others.containsKey(name)) {
             throw new RuleException("'" + pattern.text() + "' is not a pattern rule that monitors " + AlarmDesk.selector(name)
-                    + ": see alarm list");
+                    + ": see peer alarm list");
         }
         others.remove(name);
         Rule own = changes.read(text, seen).forSensor(name);

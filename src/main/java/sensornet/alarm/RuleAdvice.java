@@ -59,10 +59,11 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         }
         lacking.removeAll(watched);
         broken.removeAll(watched);
-        return listed("\nIt now matches ", rule.subject().isPattern() ? watched : Set.of(), ".")
-                + listed("\nIt judges ", shown(judged, scale), ".") + listed("\nIt does not judge ", shown(others, scale), ".")
-                + listed("\nWarning: it does not watch ", lacking, ": no " + spoken(rule.quantity()) + ".")
-                + listed("\nWarning: no " + spoken(rule.quantity()) + " comes from ", broken, ", which will ring as silent.")
+        return listed("\nThe pattern currently matches ", rule.subject().isPattern() ? watched : Set.of(), ".")
+                + listed("\nMonitoring ", shown(judged, scale), ".")
+                + listed("\nThis rule does not monitor ", shown(others, scale), ".")
+                + listed("\nWarning: this rule does not monitor ", lacking, ": no " + spoken(rule.quantity()) + " readings.")
+                + listed("\nWarning: no " + spoken(rule.quantity()) + " readings from ", broken, ", which will be reported as silent.")
                 + distance(rule, values);
     }
 
@@ -104,18 +105,18 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             return "";
         }
         if (limits.allowEveryPercent(rule.quantity())) {
-            return "\nWarning: it can hardly ring, since all from 0 to 100 % is within its limits.";
+            return "\nWarning: this rule is unlikely to raise an alarm, because every value from 0 to 100 % is within its limits.";
         }
         double nearest = limits.worse(values.getMin(), values.getMax());
         if (!meaning.isCelsius()) {
             return "";
         }
-        String warning = "\nWarning: it can hardly ring, since the limit is far from the present ";
+        String warning = "\nWarning: this rule is unlikely to raise an alarm, because its limit is far from the current ";
         TemperatureScale scale = watcher.scale();
         if (limits.lackMinus(values.getMin())) {
             return warning + meaning.amount(values.getMin(), scale) + ". Did you mean " + meaning.amount(-limits.high(), scale) + "?";
         }
-        return limits.areFarFrom(nearest) ? warning + meaning.amount(nearest, scale) + ". Check sign and unit." : "";
+        return limits.areFarFrom(nearest) ? warning + meaning.amount(nearest, scale) + ". Check the sign and the unit." : "";
     }
 
     /** What keeps the rule itself from ringing, or from being heard. */
@@ -125,19 +126,21 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         String who = hasChannel || watcher.logbook.roster().members().size() < 2 ? "no host has --keep-data, so"
                 : "unless another host has --keep-data,";
         return (rule.due(now.steady(), rule.forMs(), now) == Long.MAX_VALUE
-                ? "\nWarning: it can never ring, since \"for\" is longer than its hours, or as long." : "")
+                ? "\nWarning: this rule can never raise an alarm: its delay (\"for\") must be shorter than its hours (\"during\")." : "")
                 + (rule.isAboutHosts() && rule.forMs() > RuleParser.MISSING_MS
-                        ? "\nWatched sensors that go with the host still ring at their own time, which a rule \"silent for\" sets." : "")
-                + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules in newer spellings.")
+                        ? "\nThe host's monitored sensors still raise an alarm at their own silence limit."
+                                + " To change that limit, add a \"silent for\" rule." : "")
+                + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules that use newer syntax.")
                 + (hasChannel ? "" : "\nWarning: no host has --notify, so alarms appear only on the dashboard and in peer status.")
                 + delay(rule)
                 + (watcher.own.keepsData || !watcher.book.permanent.keys().isEmpty() ? ""
-                        : "\nWarning: " + who + " a power cut erases this rule.");
+                        : "\nWarning: " + who + " a power failure erases this rule.");
     }
 
     private String delay(Rule rule) {
         long ms = watcher.firstDelayMs(rule);
-        return ms == 0 ? "" : "\nWarning: nobody is told at once, since a channel keeps its after=. An alarm that ends within "
+        return ms == 0 ? "" : "\nWarning: nobody is notified immediately, because a channel's after= delay still applies."
+                + " An alarm that ends within "
                 + Spans.words(ms) + " reaches nobody.";
     }
 
@@ -180,6 +183,6 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 gaps.add(form.format(Instant.ofEpochMilli(from)) + " to " + form.format(Instant.ofEpochMilli(time)));
             }
         }
-        return listed("\nWarning: nobody is told about " + Sentences.some(List.copyOf(sensors)) + " from ", gaps, ".");
+        return listed("\nWarning: nobody is notified about " + Sentences.some(List.copyOf(sensors)) + " from ", gaps, ".");
     }
 }

@@ -26,10 +26,10 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         Rule same = sameAs(rule);
         if (same != null) {
             if (!replacesDuplicate(old, rule, same)) {
-                return new AlarmDesk.Accepted(List.of(), words + "\nThe group has this rule already.");
+                return new AlarmDesk.Accepted(List.of(), words + "\nThis rule already exists.");
             }
             old = same;
-            words += "\nThe group has this rule already. It now names its field.";
+            words += "\nThis rule already exists, and now names its field explicitly.";
         }
         if (old != null && old.subject().text().equals(rule.subject().text())) {
             rule = rule.withBearer(old.subject().bearer()); // its sensor may have been renamed
@@ -50,7 +50,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     /** Naming the field settles a reading in doubt, so that spelling replaces one that relies on the default. */
     private boolean replacesDuplicate(Rule old, Rule rule, Rule same) throws RuleException {
         if (old != null && !old.means(rule) && !shown(old).means(rule)) {
-            throw new RuleException("the group has the rule '" + rule.text() + "' already: remove the other one instead");
+            throw new RuleException("the rule '" + rule.text() + "' already exists: remove the rule that you are editing instead");
         }
         return rule.choosesField() && !same.choosesField() && (old != null || hasSeveralTemperatures(same));
     }
@@ -88,7 +88,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         if (!rule.isAboutHosts()) {
             return advice.sensors(rule, ids, scale);
         }
-        return rule.subject().isPattern() ? "\nIt now matches " + Sentences.some(ids) + "." : "";
+        return rule.subject().isPattern() ? "\nThe pattern currently matches " + Sentences.some(ids) + "." : "";
     }
 
     Rule read(String text, TemperatureScale seen) throws RuleException {
@@ -122,7 +122,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
             throw RuleSubjects.unknown("host", selector, known);
         }
         if (book.retired.keys().containsAll(hosts)) {
-            throw new RuleException("host " + hosts.get(0) + " is retired, and so is never missed: first run retire " + hosts.get(0)
+            throw new RuleException("host " + hosts.get(0) + " is retired, so it raises no alarm: first run peer retire " + hosts.get(0)
                     + " --undo");
         }
         return hosts;
@@ -148,7 +148,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         if (which.strip().matches("\\d{1,9}")) {
             int number = Integer.parseInt(which.strip());
             if (number < 1 || number > rules.size()) {
-                throw new RuleException("there is no rule " + number + " among the " + rules.size() + " of the group: see alarm list");
+                throw new RuleException("there is no rule " + number + " (the group has " + rules.size() + "): see peer alarm list");
             }
             return List.of(rules.get(number - 1));
         }
@@ -160,7 +160,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         if (chosen.isEmpty()) {
             throw new RuleException("the group has no rule '" + wanted.text() + "': " + Nearest
                     .of(wanted.text(), rules.stream().map(rule -> shown(rule).text()).toList())
-                    .map(text -> "did you mean '" + text + "'?").orElse("it has none at all"));
+                    .map(text -> "did you mean '" + text + "'?").orElse("it has no rules"));
         }
         return chosen;
     }

@@ -101,7 +101,7 @@ public final class RuleParser {
         Selector host = new Selector(words.take("a host and \"missing\""));
         String word = words.take("\"missing\"");
         if (!word.equalsIgnoreCase("missing")) {
-            throw new RuleException("\"" + word + "\" is no condition for a host: write host " + host + " missing");
+            throw new RuleException("\"" + word + "\" is not a valid condition for a host: write host " + host + " missing");
         }
         condition = new Condition.Missing();
         forMs = MISSING_MS;
@@ -156,7 +156,7 @@ public final class RuleParser {
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
         // Some makers' contact is 1 while the door is open, and others' while it is closed.
         if (meaning.unit() != UnitOfMeasure.NONE || meaning.states().filter(own -> own.one().equals("contact")).isPresent()) {
-            throw new RuleException("it is not known which value of " + quantity + " is \"" + word + "\": write above 0 or below 1");
+            throw new RuleException("cannot tell which value of " + quantity + " means \"" + word + "\": write above 0 or below 1");
         }
         return StateWords.parse(word, quantity).orElseThrow() == 1 ? limits(Double.NEGATIVE_INFINITY, 0)
                 : limits(1, Double.POSITIVE_INFINITY);
@@ -187,7 +187,7 @@ public final class RuleParser {
     private RuleException noCondition(String word) {
         String hint = NearestWord.hint(word, CONDITIONS) + NearestWord.hint(words.peek(0), CONDITIONS);
         return new RuleException("the rule has no condition at \"" + word + "\": write " + CONDITION_FORMS
-                + (hint.isEmpty() ? ", and put a name with blanks in quotes" : hint));
+                + (hint.isEmpty() ? ", and put a name with spaces in quotes" : hint));
     }
 
     private static Condition limits(double low, double high) {
@@ -197,7 +197,7 @@ public final class RuleParser {
     private Condition range(String text) throws RuleException {
         int dots = text.indexOf("..");
         if (dots < 0 || text.contains("...")) {
-            throw new RuleException("\"" + text + "\" is no range: write it as 2..8");
+            throw new RuleException("\"" + text + "\" is not a valid range: write it as 2..8");
         }
         String upper = text.substring(dots + 2);
         double low = number(text.substring(0, dots), unit(upper)); // 36..46F
@@ -216,10 +216,10 @@ public final class RuleParser {
     private double number(String text, String impliedUnit) throws RuleException {
         Matcher m = NUMBER.matcher(text.replace('\u2212', '-'));
         if (!m.matches()) {
-            throw new RuleException("\"" + text + "\" is no number: write it as -15, 7.5 or 38F");
+            throw new RuleException("\"" + text + "\" is not a valid number: write it as -15, 7.5 or 38F");
         }
         if (m.group(1).matches("[-+]?[1-9]\\d{0,2},\\d{3}")) {
-            throw new RuleException("the comma in " + text + " can mean two things: write " + text.replace(",", "") + " or "
+            throw new RuleException("the comma in " + text + " is ambiguous: write " + text.replace(",", "") + " or "
                     + text.replace(',', '.'));
         }
         String unit = m.group(2).isEmpty() ? impliedUnit : m.group(2);
@@ -229,20 +229,21 @@ public final class RuleParser {
         }
         // A stored rule keeps its meaning: 38F has always been converted for any column that ends so.
         String column = unit.equalsIgnoreCase("f") && quantity.endsWith("_c") ? Rule.TEMPERATURE : quantity;
-        return ColumnMeaning.of(column).typed(value, unit).orElseThrow(() -> new RuleException("the unit of " + text + " does not fit "
+        return ColumnMeaning.of(column).typed(value, unit).orElseThrow(() -> new RuleException("the unit of " + text + " does not match "
                 + quantity + ": name the quantity, or leave the unit out"));
     }
 
     private void clause(String clause) throws RuleException {
         if (condition instanceof Condition.Missing && (clause.equals("until") || clause.equals("during"))) {
-            throw new RuleException("a rule about a host has no \"" + clause + "\": leave it out");
+            throw new RuleException("a rule about a host cannot use \"" + clause + "\": leave it out");
         }
         switch (clause) {
             case "for" -> forMs = duration();
             case "until" -> until(amount("a number"));
             case "during" -> during = window();
             case "to" -> channel = words.takeList("the name of a channel");
-            default -> throw new RuleException("\"" + clause + "\" does not belong there: after the condition come for D, until N, "
+            default -> throw new RuleException("\"" + clause + "\" is unexpected: the condition can be followed by "
+                    + "for DURATION, until N, "
                     + "during HH:MM-HH:MM ZONE and to CHANNEL" + NearestWord.hint(clause, CLAUSES));
         }
     }
@@ -255,7 +256,7 @@ public final class RuleParser {
         double value = number(text, "");
         if (limits.isBad(value)) {
             throw new RuleException("until " + text
-                    + " is itself beyond the limit: choose a value on the good side, as in below 20 until 30");
+                    + " is beyond the limit: choose a value within the limit, as in below 20 until 30");
         }
         boolean upper = limits.high() - value <= value - limits.low();
         condition = new Condition.Limits(limits.low(), limits.high(), upper ? limits.low() : value, upper ? value : limits.high());
@@ -267,16 +268,16 @@ public final class RuleParser {
         if (!days.isEmpty()) {
             hours = words.peek(0).matches("\\d.*") ? words.take("") : "00:00-24:00";
         } else if (Character.isLetter(hours.charAt(0))) {
-            throw new RuleException("\"" + hours + "\" are no days or hours: write them as Mon-Fri, Sat,Sun or 22:00-06:00");
+            throw new RuleException("\"" + hours + "\" is not a valid day or time range: write it as Mon-Fri, Sat,Sun or 22:00-06:00");
         }
         Matcher m = HOURS.matcher(hours);
         if (!m.matches()) {
-            throw new RuleException("\"" + hours + "\" are no hours of a day: write them as 22:00-06:00");
+            throw new RuleException("\"" + hours + "\" is not a valid time range: write it as 22:00-06:00");
         }
         LocalTime from = LocalTime.of(Integer.parseInt(m.group(1)), Integer.parseInt(m.group(2)));
         LocalTime to = LocalTime.of(Integer.parseInt(m.group(3)) % 24, Integer.parseInt(m.group(4)));
         if (from.equals(to) && !m.group(3).equals("24")) {
-            throw new RuleException("the hours " + hours + " begin when they end: leave \"during\" out for the whole day");
+            throw new RuleException("the hours " + hours + " start and end at the same time: for the whole day, omit \"during\"");
         }
         String zone = words.take("a time zone, such as Europe/Berlin or UTC");
         return new DailyWindow(from, to, zone(zone), days);

@@ -51,7 +51,7 @@ record RuleSubjects(Lookback lookback) {
         throw new RuleException((rule.subject().isPattern() ? "no sensor that matches " + rule.subject() + " has "
                 : rule.subject() + " has no ")
                 + rule.quantity() + ": " + Nearest.of(rule.quantity(), quantities).map(name -> "did you mean " + name + "?"
-                + (quantities.size() > 1 ? " There are " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
+                + (quantities.size() > 1 ? " Available: " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
     }
 
     /** A retired probe is meant if no other probe is. A rule for it brings it back. */

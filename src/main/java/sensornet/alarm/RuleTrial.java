@@ -67,7 +67,7 @@ public final class RuleTrial {
         RuleSubjects subjects = new RuleSubjects(lookback);
         Rule rule = subjects.withWholeName(typed);
         if (rule.isAboutHosts()) {
-            throw new RuleException("the record holds readings, not which hosts were there: try a rule about a sensor");
+            throw new RuleException("a host rule cannot be tested, because the history holds only readings: try a rule about a sensor");
         }
         RuleTrial trial = new RuleTrial(rule, lookback);
         Map<String, List<String>> sensors = subjects.of(rule, now).stream()
@@ -103,7 +103,7 @@ public final class RuleTrial {
         Map<String, List<String>> sensors = new RuleSubjects(lookback).of(RuleParser.parse(selector + " silent"), now).stream()
                 .collect(Collectors.groupingBy(lookback.names()::name, TreeMap::new, Collectors.toList()));
         if (sensors.size() > MAX_LISTED) {
-            throw new RuleException(selector + " matches " + sensors.size() + " sensors: choose " + MAX_LISTED + " at most, by a pattern");
+            throw new RuleException(selector + " matches " + sensors.size() + " sensors: use a pattern that matches at most " + MAX_LISTED);
         }
         return sensors.values().stream().map(ids -> new LimitSearch(ids, scale, lookback, now).suggest()).toList();
     }

@@ -44,18 +44,18 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
     /** The same with the command that takes it back. */
     AlarmDesk.Accepted retireByCommand() {
         AlarmDesk.Accepted done = retire();
-        return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo watch it again: peer retire " + new Selector(name) + " --undo",
+        return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo monitor it again: peer retire " + new Selector(name) + " --undo",
                 done.silenced());
     }
 
     AlarmDesk.Accepted undo() throws RuleException {
         List<String> hidden = hiddenLast();
         if (hidden.isEmpty()) {
-            throw new RuleException(name + " is not retired: peer alarm list shows what watches it");
+            throw new RuleException(name + " is not retired: peer alarm list shows its rules");
         }
         List<String> back = removed(hidden).stream().map(this::restored).distinct().filter(rule -> !book.rules.has(rule)).toList();
         if (book.rules.keys().size() + back.size() > AlarmDesk.MAX_RULES) {
-            throw new RuleException("the rules of " + name + " would pass the limit of " + AlarmDesk.MAX_RULES + ": remove some others");
+            throw new RuleException("restoring " + name + " would exceed the limit of " + AlarmDesk.MAX_RULES + " rules: remove some");
         }
         List<Edit> edits = new ArrayList<>();
         String bearer = hidden.get(0);

@@ -64,7 +64,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)
                 .sorted(Comparator.comparing(WatchedId::name))
                 .map(id -> Finding.advice("probe_missing", id.name(), id.sensor().name + " has lost a probe. It reported as " + id.id,
-                        "mend it, give a new probe the same name, or do without it: peer name " + id.id + " --undo")).toList();
+                        "repair it, give a new probe the same name, or remove it with peer name " + id.id + " --undo")).toList();
     }
 
     private boolean hasLimitAlarm(WatchedSeries series) {
@@ -86,7 +86,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         return new PastLimit(series, rule, excursion.since(), Math.max(excursion.due(rule, result.now), held));
     }
 
-    /** Such as "Freezer 2 is at -4 °C, above -15 °C for 6 min; it rings in 14 min". */
+    /** Such as "Freezer 2 is at -4 °C, above -15 °C for 6 min; alarm in 14 min". */
     private Finding finding(PastLimit past) {
         WatchedSeries series = past.series();
         double value = series.newest().value();
@@ -98,7 +98,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
             text = breach.past() + ", and has been silent since " + result.clock(series.newest().heard());
         } else {
             text = breach.text() + " for " + roughly(now - past.since())
-                    + (past.rings() == Now.NEVER ? "" : "; it rings in " + roughly(past.rings() - now));
+                    + (past.rings() == Now.NEVER ? "" : "; alarm in " + roughly(past.rings() - now));
         }
         return Finding.trouble(Finding.PAST_LIMIT, series.owner.sensor().name, text, "");
     }

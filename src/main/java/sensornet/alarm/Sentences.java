@@ -43,7 +43,7 @@ public final class Sentences {
         String lasting = rule.forMs() == 0 ? usual : " for " + Spans.words(rule.forMs());
         return "Alarm when " + who(rule, subject) + " is " + bad(rule, scale) + lasting + until(rule, scale)
                 + (rule.during() == null ? "" : ", " + rule.during().words())
-                + (rule.channel() == null ? "." : "; tell only " + some(rule.channels()) + ".");
+                + (rule.channel() == null ? "." : "; notify only " + some(rule.channels()) + ".");
     }
 
     /** For a line about the rule itself, as when it is added. */

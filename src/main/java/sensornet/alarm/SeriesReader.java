@@ -47,8 +47,8 @@ final class SeriesReader {
             return fromRecord.get();
         } catch (UncheckedIOException e) {
             trouble = e.getCause() instanceof DamagedFile
-                    ? "a damaged CSV file could not be read, which may delay alarms; the host rebuilds it from its journal by itself"
-                    : "the record cannot be read (" + e.getCause().getMessage() + "), so the timers of rules begin again: run verify";
+                    ? "a damaged CSV file could not be read, which may delay alarms; the host rebuilds it from its journal automatically"
+                    : "the history cannot be read (" + e.getCause().getMessage() + "), so alarm delays start over: run peer verify";
             troubleEnds = now.steady() + TROUBLE_MS;
             return without.get();
         }

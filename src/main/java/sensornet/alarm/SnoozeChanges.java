@@ -38,7 +38,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         String text = "Snoozed " + what + " for " + Spans.words(ms);
         Map<String, String> fields = one.map(Alarm::fields).orElseGet(HashMap::new);
         boolean replacesDefrost = Defrost.all(book).stream().anyMatch(defrost -> defrost.sensor().equals(key) && defrost.isRunning(now));
-        String warnings = replacesDefrost ? "\nWarning: it replaces the snooze for a defrost, and does not end with a recovery."
+        String warnings = replacesDefrost ? "\nWarning: this snooze replaces the maintenance, and does not end when the sensor recovers."
                 : warnOfReplaced(List.of(key));
         boolean isByName = !key.equals(selector.text());
         if (wantsSensorOnly || isByName) {
@@ -65,7 +65,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
     private String warnOfReplaced(Collection<String> keys) {
         List<String> replaced = book.runningSnoozes(now).stream().map(old -> old.event().key()).filter(keys::contains)
                 .map(this::snoozedWithHost).toList();
-        return replaced.isEmpty() ? "" : "\nWarning: it replaces the earlier snooze for " + Sentences.some(replaced) + ".";
+        return replaced.isEmpty() ? "" : "\nWarning: this replaces the earlier snooze for " + Sentences.some(replaced) + ".";
     }
 
     private String warnOfOlderMembers(Collection<String> keys) {
@@ -88,7 +88,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         }
         List<String> older = watcher.logbook.roster().withoutDrills();
         if (!older.isEmpty()) {
-            throw new RuleException("a snooze cannot end with a recovery while a host runs a release before 0.9.0: upgrade "
+            throw new RuleException("maintenance (--until-recovered) is not available while a host runs a release before 0.9.0: upgrade "
                     + String.join(", ", older) + ", or snooze for a fixed time");
         }
         Map<String, String> keys = keysByName(selector);
@@ -97,8 +97,9 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         List<Edit> edits = new ArrayList<>();
         keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
         return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ".\n"
-                + (keys.size() == 1 ? "It" : "Each") + " is not watched until it has been beyond a limit and has recovered, or until that"
-                + " time. If it is still bad then, a message comes. After an open door or a silence, the snooze ends once the sensor has"
+                + (keys.size() == 1 ? "The" : "Each") + " sensor is monitored again once it has exceeded a limit and recovered, or when"
+                + " the time is up. You are notified if there is still a problem then."
+                + " If a door was open or the sensor was silent, maintenance ends once the sensor has"
                 + " been in range for " + Spans.words(DefrostProgress.SETTLED_MS) + "."
                 + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()), keys.keySet());
     }

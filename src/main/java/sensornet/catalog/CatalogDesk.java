@@ -79,7 +79,7 @@ public final class CatalogDesk {
     public Decision name(String sensor, String typed) {
         String name = text("the name", typed, MAX_NAME);
         if (name.contains("*")) {
-            throw new IllegalArgumentException("the name '" + name + "' has a *, which rules would take for a pattern: leave it out");
+            throw new IllegalArgumentException("the name '" + name + "' contains *, which is a wildcard in rules: leave it out");
         }
         // After a nameless probe was replaced, its id is also the name of its successor, which must not be left behind.
         List<String> ids = catalog.name(sensor).equals(sensor) ? existing(sensor) : idsMeantBy(sensor);
@@ -117,12 +117,12 @@ public final class CatalogDesk {
     public Decision hide(String typed, boolean stopRecording) {
         SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
         if (stopRecording && pattern.text().matches("\\*+")) {
-            throw new IllegalArgumentException("'" + pattern.text() + "' would stop every sensor: give a narrower pattern");
+            throw new IllegalArgumentException("'" + pattern.text() + "' would stop recording every sensor: give a narrower pattern");
         }
         List<String> keys = pattern.isPattern() ? List.of(pattern.text()) : currentIds(pattern.text());
         if (keys.isEmpty()) {
             throw new IllegalArgumentException(unknown(pattern.text()).getMessage().replaceFirst("(?<!\\?)$", ".")
-                    + " To hide one without readings, write '" + pattern.text() + "*'");
+                    + " To hide a sensor without readings, write '" + pattern.text() + "*'");
         }
         String what = hiddenHow(keys, stopRecording);
         return decision(label(pattern.text()) + " is " + what + which(pattern),
@@ -194,7 +194,7 @@ public final class CatalogDesk {
         List<String> keys = keys(pattern);
         String subject = catalog.name(keys.get(0));
         if (typedText == null && keys.stream().anyMatch(catalog.instructions()::has)) {
-            return removeText(SensorTexts.INSTRUCTION, keys, "The text on what to do that was given to " + subject + " is removed");
+            return removeText(SensorTexts.INSTRUCTION, keys, "The \"What to do\" text for " + subject + " is removed");
         }
         String instruction = typedText == null ? "" : text("the text", typedText, MAX_INSTRUCTION);
         String summary = "Alarms of " + subject + (instruction.isEmpty() ? " do not say what to do" : " end with '" + instruction + "'");
@@ -234,7 +234,7 @@ public final class CatalogDesk {
         String pattern = text("the pattern", typed, MAX_NAME);
         if (isEarlierProbe(pattern)) {
             throw new IllegalArgumentException(pattern + " is a retired probe of " + catalog.name(pattern) + ": run peer hide " + pattern
-                    + " to only record it, or give it a name to use it again");
+                    + " to record it but keep it hidden, or give it a name to use it again");
         }
         List<String> ids = currentIds(pattern);
         List<String> all = catalog.hidings().stream().map(hiding -> hiding.pattern().text()).toList();
@@ -256,12 +256,12 @@ public final class CatalogDesk {
     /** @param wider the patterns that hide the sensor, among {@code all} that hide any */
     private String whyNotShown(String pattern, List<String> wider, List<String> all) {
         if (!wider.isEmpty()) {
-            return pattern + " is hidden by the pattern " + listed(wider) + ": undo that";
+            return pattern + " is hidden by the pattern " + listed(wider) + ": unhide that pattern instead";
         }
         if (all.isEmpty()) {
-            return pattern + " is not hidden; nothing is";
+            return pattern + " is not hidden, and neither is any other sensor";
         }
-        return pattern + " is not hidden; these are: " + listed(all.stream().map(catalog::name).distinct().toList());
+        return pattern + " is not hidden; currently hidden: " + listed(all.stream().map(catalog::name).distinct().toList());
     }
 
     private String shownHow(List<String> keys, List<String> wider) {
@@ -292,13 +292,13 @@ public final class CatalogDesk {
     private Stretch stretch(Long from, Long to, boolean exclude, long now) {
         boolean hasEnded = to != null && to <= now;
         if (from == null && (exclude || hasEnded)) {
-            throw new IllegalArgumentException("a stretch needs its beginning: add --from");
+            throw new IllegalArgumentException("the period needs a start time: add --from");
         }
         long start = from == null ? now : from;
         long defaultEnd = exclude ? now : start;
         long end = to == null ? defaultEnd : to;
         if (end < start || (exclude && end == start)) {
-            throw new IllegalArgumentException("the stretch begins at " + shown(start) + " and ends at " + shown(end)
+            throw new IllegalArgumentException("the period starts at " + shown(start) + " and ends at " + shown(end)
                     + ": give a --to that is after --from");
         }
         return new Stretch(start, end);
@@ -320,7 +320,7 @@ public final class CatalogDesk {
             throw new IllegalArgumentException(sensor + " has no such note: " + howToChoose(own));
         }
         if (meant.size() > 1) {
-            throw new IllegalArgumentException(meant.size() + " notes fit: " + howToChoose(meant));
+            throw new IllegalArgumentException(meant.size() + " notes match: " + howToChoose(meant));
         }
         String what = "the note " + described(meant.get(0));
         return new Decision("Removed " + what,
@@ -361,7 +361,7 @@ public final class CatalogDesk {
         String typed = sensor.substring(0, Math.min(sensor.length(), MAX_NAME));
         return new IllegalArgumentException("there is no sensor '" + typed + "'"
                 + NearestWord.of(typed, Stream.concat(recorded.stream(), catalog.names().values().stream()).toList())
-                        .map(near -> ": did you mean '" + near + "'?").orElse(": the record has no readings yet"));
+                        .map(near -> ": did you mean '" + near + "'?").orElse(": no readings have been recorded yet"));
     }
 
     private static String text(String what, String typed, int limit) {

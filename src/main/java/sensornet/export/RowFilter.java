@@ -37,13 +37,13 @@ public record RowFilter(Set<String> sensors, Instant since, Instant until, Set<S
         }
         RowFilter filter = new RowFilter(Set.copyOf(sensors), time("since", since), time("until", until), Set.copyOf(quantities));
         check(filter.since == null || filter.until == null || filter.since.isBefore(filter.until), "until", until,
-                "after since (a day alone means its beginning)");
+                "later than 'since' (a date without a time means 00:00)");
         return filter;
     }
 
     private static void check(boolean good, String field, String value, String must) {
         if (!good) {
-            throw new IllegalArgumentException(field + " must be " + must + ", and is '" + value.replaceAll("\\p{C}", "?") + "'");
+            throw new IllegalArgumentException(field + " must be " + must + ", but is '" + value.replaceAll("\\p{C}", "?") + "'");
         }
     }
 

@@ -88,7 +88,7 @@ public final class AlarmRoutes {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {
-            throw new ChangeRefused(400, "the member value must be a number: give the value that was seen, or leave it out");
+            throw new ChangeRefused(400, "the JSON member value must be a number: give the value that was seen, or leave it out");
         }
     }
 
@@ -109,7 +109,7 @@ public final class AlarmRoutes {
     private static TemperatureScale seenScale(ChangeRequest request) throws ChangeRefused {
         String unit = request.text("unit", "");
         return unit.isEmpty() ? null
-                : TemperatureScale.parse(unit).orElseThrow(() -> new ChangeRefused(400, "the member unit must be C or F"));
+                : TemperatureScale.parse(unit).orElseThrow(() -> new ChangeRefused(400, "the JSON member unit must be C or F"));
     }
 
     private static TemperatureScale scale(Query query, TemperatureScale otherwise) throws IOException {
@@ -174,7 +174,7 @@ public final class AlarmRoutes {
 
     private <E extends Exception> void read(HttpExchange exchange, Reader<E> reader) throws IOException, E {
         if (!readers.tryAcquire()) {
-            Answers.text(exchange, 503, "this peer is reading its record for two other questions about alarms: ask again in a moment\n");
+            Answers.text(exchange, 503, "this peer is busy with two other queries of the alarm history: try again in a moment\n");
             return;
         }
         String json;

@@ -68,7 +68,7 @@ public interface AlarmService {
 
     /** @param sensor an id, a name or a pattern */
     default List<RuleSuggestion> suggest(String sensor, TemperatureScale scale) throws RuleException {
-        throw new RuleException("this peer suggests no rules: ask another");
+        throw new RuleException("this peer cannot suggest rules: try another peer");
     }
 
     /** Returns what is monitored now, or nothing if the alarm thread is stalled. */

@@ -39,12 +39,12 @@ final class Answers {
         String host = exchange.getRequestHeaders().getFirst("Host");
         if (!isChange && !exchange.getRequestMethod().equals("GET") && !isHead(exchange)) {
             headers.set("Allow", "GET, HEAD");
-            text(exchange, 405, "only GET and HEAD\n");
+            text(exchange, 405, "only GET and HEAD are allowed\n");
         } else if (!anyName && (host == null || !HOST.matcher(host).matches() && !OwnNames.include(host))) {
-            text(exchange, 403, "ask by address, as localhost, or by the name of this host\n");
+            text(exchange, 403, "this host name is not allowed: use the IP address, localhost, or the host's own name\n");
         } else if (exchange.getRequestURI().toString().length()
                 > (LONG_QUERIES.matcher(exchange.getRequestURI().getPath()).matches() ? MOST_LONG_QUERY : MOST_QUERY)) {
-            text(exchange, 414, "too long\n");
+            text(exchange, 414, "the URL is too long\n");
         } else {
             return true;
         }
@@ -59,7 +59,7 @@ final class Answers {
     static void busy(HttpExchange exchange, String why) throws IOException {
         exchange.getResponseHeaders().remove("Content-Disposition"); // a browser has to show the reason, not save it
         exchange.getResponseHeaders().set("Retry-After", "5");
-        text(exchange, 503, why + ": ask again in a moment\n");
+        text(exchange, 503, why + ": try again in a moment\n");
     }
 
     static void json(HttpExchange exchange, String text) throws IOException {

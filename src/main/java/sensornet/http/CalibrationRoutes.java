@@ -74,7 +74,7 @@ final class CalibrationRoutes {
                 : roster.members().stream().filter(member -> !roster.deputies().contains(member)).toList();
         if (hasNewOffset && !older.isEmpty()) {
             throw new ChangeRefused(400, "an older release runs on " + String.join(", ", older)
-                    + ", and would not apply the offset: upgrade there first");
+                    + ", and would not apply the offset: upgrade it first");
         }
         String summary = sensor + (after.isRemoved() ? " is no longer calibrated" : " is calibrated: " + after.text(scale()));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), List.of(after.edit(summary))));
@@ -131,8 +131,8 @@ final class CalibrationRoutes {
         List<String> given = recordedColumns(before.id());
         List<String> meant = given.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, given);
         if (meant.size() != 1) {
-            throw new ChangeRefused(400, "an offset corrects one temperature, and " + sensor + " gives " + (meant.isEmpty()
-                    ? "none: leave out --offset, or wait for one"
+            throw new ChangeRefused(400, "an offset corrects one temperature, but " + sensor + " reports " + (meant.isEmpty()
+                    ? "none: leave out --offset, or wait for a temperature reading"
                     : String.join(" and ", meant) + ": choose one with its source's option map=FIELD:temperature_c"));
         }
         return meant.get(0);
@@ -159,7 +159,7 @@ final class CalibrationRoutes {
                 .max(Comparator.comparing((String id) -> !catalog.isRetired(id)).thenComparing(heard::get))
                 .orElseThrow(() -> new ChangeRefused(400, "there is no sensor '" + typed + "'"
                         + NearestWord.of(typed, heard.keySet().stream().map(catalog::name).toList())
-                                .map(near -> ": did you mean '" + near + "'?").orElse(": the record has no readings yet")));
+                                .map(near -> ": did you mean '" + near + "'?").orElse(": no readings have been recorded yet")));
     }
 
     private TemperatureScale scale() {

@@ -43,7 +43,7 @@ public final class ChangeRequest {
             String name = URLDecoder.decode(header, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();
             return name.substring(0, name.offsetByCodePoints(0, Math.min(MAX_AUTHOR, name.codePointCount(0, name.length()))));
         } catch (IllegalArgumentException e) {
-            throw new ChangeRefused(400, "the header " + HttpText.AUTHOR + " is not encoded as in a URL");
+            throw new ChangeRefused(400, "the header " + HttpText.AUTHOR + " is not correctly URL-encoded");
         }
     }
 
@@ -60,7 +60,7 @@ public final class ChangeRequest {
     public String text(String name) throws ChangeRefused {
         String text = text(name, null);
         if (text == null) {
-            throw new ChangeRefused(400, "the request needs the member " + name);
+            throw new ChangeRefused(400, "the request needs the JSON member " + name);
         }
         return text;
     }
@@ -69,7 +69,7 @@ public final class ChangeRequest {
     public String text(String name, String byDefault) throws ChangeRefused {
         Object value = members().get(name);
         if (value != null && !(value instanceof String) && !(value instanceof Number)) {
-            throw new ChangeRefused(400, "the member " + name + " must be a string");
+            throw new ChangeRefused(400, "the JSON member " + name + " must be a string");
         }
         return value == null ? byDefault : value.toString();
     }
@@ -78,7 +78,7 @@ public final class ChangeRequest {
     public boolean flag(String name) throws ChangeRefused {
         Object value = members().get(name);
         if (value != null && !(value instanceof Boolean)) {
-            throw new ChangeRefused(400, "the member " + name + " must be true or false");
+            throw new ChangeRefused(400, "the JSON member " + name + " must be true or false");
         }
         return Boolean.TRUE.equals(value);
     }

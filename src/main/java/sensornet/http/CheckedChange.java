@@ -16,8 +16,8 @@ import sensornet.logbook.Logbook;
  */
 @Internal
 public record CheckedChange(String text, String warnings, CompletableFuture<Logbook.Outcome> outcome) {
-    private static final String NOT_CHECKED = "\nWarning: the effect on monitoring was not checked, because the alarms of this host do not"
-            + " respond. Check it with peer alarm list on another host.";
+    private static final String NOT_CHECKED = "\nWarning: the effect on monitoring was not checked, because this host's alarm engine"
+            + " does not respond. Check it with peer alarm list on another host.";
 
     /**
      * Appends the change, and compares what is monitored before and after it.

@@ -70,7 +70,7 @@ public final class ExportRoutes {
 
     private void inTurn(HttpExchange exchange, HttpHandler handler) throws IOException {
         if (!held.get().current()) {
-            Answers.busy(exchange, "the peer is in no view, so its record may be incomplete");
+            Answers.busy(exchange, "the peer is not in a group at the moment, so its history may be incomplete");
             return;
         }
         try {
@@ -81,7 +81,7 @@ public final class ExportRoutes {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the peer is stopping");
+            throw new InterruptedIOException("the peer is shutting down");
         }
         try {
             handler.handle(exchange);

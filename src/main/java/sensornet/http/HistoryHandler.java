@@ -67,11 +67,11 @@ final class HistoryHandler implements HttpHandler {
                     "quantity", "the name of a column such as temperature_c");
             long most = Math.min(MOST_POINTS, MOST_PARTS / sensors.size() / quantities.size());
             long points = query.number("points", Math.min(POINTS, most), 1);
-            QueryHandler.check(points <= most, query, "points", "at most " + most + " for so many sensors and quantities");
+            QueryHandler.check(points <= most, query, "points", "at most " + most + " for this many sensors and quantities");
             Long from = QueryHandler.time(query, "from");
             Long to = QueryHandler.time(query, "to");
             long end = to == null ? System.currentTimeMillis() : to;
-            QueryHandler.check(from == null || from < end, query, "from", "before to");
+            QueryHandler.check(from == null || from < end, query, "from", "earlier than 'to'");
             return new Wanted(sensors, quantities, from, end, (int) points, query.flag("about"), query.flag("alone"));
         }
     }

@@ -22,7 +22,7 @@ final class HistoryQuestions {
     /** Answers, or says why not. */
     void ask(HttpExchange exchange, Question question) throws IOException {
         if (!free.tryAcquire()) {
-            Answers.busy(exchange, "more than " + MOST + " questions at a time");
+            Answers.busy(exchange, "more than " + MOST + " queries at a time");
             return;
         }
         try {

@@ -252,7 +252,7 @@ public final class HttpFront implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ChangeRefused(503, "the peer is stopping: try another one");
+            throw new ChangeRefused(503, "the peer is shutting down: try another peer");
         }
         try {
             Answers.json(exchange, change.apply(ChangeRequest.read(exchange, client(exchange))));

@@ -26,7 +26,7 @@ public final class HttpToken {
         String token = SecretFiles.line("--http-token-file", file);
         if (token.length() < LEAST || !token.matches("[!-~]+")) {
             throw new TlsException("--http-token-file " + file + " must hold at least " + LEAST
-                    + " ASCII characters without blanks, for example from openssl rand -hex 24");
+                    + " ASCII characters without spaces, for example from openssl rand -hex 24");
         }
         return new HttpToken(token);
     }

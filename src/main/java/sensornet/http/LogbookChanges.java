@@ -44,7 +44,8 @@ public final class LogbookChanges {
     /** Returns when every member of the view that keeps a logbook has the change on disk. */
     public static void awaitConfirmed(CompletableFuture<Logbook.Outcome> outcome) throws ChangeRefused {
         if (outcome.completeOnTimeout(Logbook.Outcome.UNCONFIRMED, CONFIRM_SECONDS, TimeUnit.SECONDS).join() != Logbook.Outcome.CONFIRMED) {
-            throw new ChangeRefused(503, "this host has the change, but not every member has confirmed it: it still spreads; see status");
+            throw new ChangeRefused(503, "this host has the change, but not every member has confirmed it yet:"
+                    + " replication continues; see peer status");
         }
     }
 }

@@ -125,7 +125,7 @@ final class PeopleRoutes {
         receipts.stream().filter(receipt -> receipt.status() == Receipt.Status.FAILED).forEach(receipt -> lines.add("Warning: on "
                 + receipt.host() + ", " + receipt.problem() + "."));
         if (!isSent) {
-            lines.add("Try again in a minute. If it still fails, check that the server runs, and lets the hosts write to this topic.");
+            lines.add("Try again in a minute. If it still fails, check that the server is running and lets the hosts write to this topic.");
         }
         findings.get().stream().filter(found -> found.kind().equals(Finding.BUTTONS_REFUSED) && found.subject().equals(name))
                 .forEach(found -> lines.add("Warning: " + found.line()));

@@ -34,7 +34,7 @@ final class Query {
             int equals = part.indexOf('=');
             String name = decoded(equals < 0 ? part : part.substring(0, equals));
             if (!part.isEmpty() && !EVERYWHERE.contains(name) && !List.of(known).contains(name)) {
-                throw new Refused("unknown parameter " + shown(name) + ": there are " + String.join(", ", known));
+                throw new Refused("unknown parameter " + shown(name) + ": valid parameters are " + String.join(", ", known));
             }
             values.computeIfAbsent(name, n -> new ArrayList<>()).add(equals < 0 ? "" : decoded(part.substring(equals + 1)));
         }
@@ -44,7 +44,7 @@ final class Query {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new Refused("'" + shown(text) + "' is not encoded as in a URL");
+            throw new Refused("'" + shown(text) + "' is not correctly URL-encoded");
         }
     }
 
@@ -55,8 +55,8 @@ final class Query {
 
     /** The refusal of a value that this path does not accept. */
     Refused refuse(String name, String must) {
-        return new Refused(has(name) ? name + " must be " + must + ", and is '" + shown(values.get(name).get(0)) + "'"
-                : name + " must be given: " + must);
+        return new Refused(has(name) ? name + " must be " + must + ", but is '" + shown(values.get(name).get(0)) + "'"
+                : name + " is required, and must be " + must);
     }
 
     boolean has(String name) {
@@ -72,7 +72,7 @@ final class Query {
     String text(String name, String byDefault) throws Refused {
         List<String> all = all(name);
         if (all.size() > 1) {
-            throw new Refused("the parameter " + name + " is there " + all.size() + " times");
+            throw new Refused("the parameter " + name + " is given " + all.size() + " times");
         }
         return all.isEmpty() ? byDefault : all.get(0);
     }
@@ -97,7 +97,7 @@ final class Query {
             return byDefault;
         }
         if (!text.matches("\\d{1,18}") || Long.parseLong(text) < least) {
-            throw refuse(name, "a whole number from " + least + " on");
+            throw refuse(name, "a whole number of at least " + least);
         }
         return Long.parseLong(text);
     }

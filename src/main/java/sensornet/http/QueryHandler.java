@@ -101,7 +101,7 @@ final class QueryHandler implements HttpHandler {
         check(List.of("json", "csv").contains(query.text("format", "json")), query, "format", "json or csv");
         Long from = time(query, "from");
         Long to = time(query, "to");
-        check(from == null || to == null || from < to, query, "from", "before to");
+        check(from == null || to == null || from < to, query, "from", "earlier than 'to'");
         return new SensorHistory.Question(sensor, quantity, from, to, (int) points);
     }
 

@@ -82,12 +82,12 @@ final class ReadingsHandler implements HttpHandler {
             boolean batches = query.text("identity", "").equals("batch");
             boolean identity = batches || query.flag("identity");
             if (identity && format == RowFormat.INFLUX) {
-                throw query.refuse("format", "csv or json with identity");
+                throw query.refuse("format", "csv or json when identity is set");
             }
             String after = query.text("after", null);
             if (after != null && (query.has("from") || !Positions.isPosition(after))) {
-                throw query.has("from") ? new Query.Refused("from and after exclude each other")
-                        : query.refuse("after", "a position that a peer gave");
+                throw query.has("from") ? new Query.Refused("'from' and 'after' cannot be used together")
+                        : query.refuse("after", "a position returned by a peer");
             }
             try {
                 return new Wanted(after == null && !query.has("from"), query.number("from", 1, 1), after,
@@ -119,7 +119,8 @@ final class ReadingsHandler implements HttpHandler {
         try (Replay replay = wanted.after != null ? feed.replayAfter(wanted.after) : feed.replayFrom(wanted.from)) {
             if (replay.differs() && !inView.getAsBoolean()) {
                 // It may only be behind, as after a start with an empty directory. Then a client that began late would get everything.
-                Answers.text(exchange, 503, "this peer is looking for its group and does not know that position yet: ask again in a moment\n");
+                Answers.text(exchange, 503,
+                        "this peer is looking for its group and does not know that position yet: try again in a moment\n");
                 return;
             }
             stream(exchange, replay, wanted);

@@ -77,7 +77,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
             fine = i == 0 ? isLetter : isLetter || isDigit || isSeparator;
         }
         if (!fine) {
-            throw new IllegalArgumentException("a kind or field of the logbook is named with 1-32 of a-z 0-9 _ . -");
+            throw new IllegalArgumentException("the name of a logbook kind or field must have 1-32 characters from a-z 0-9 _ . -");
         }
     }
 

@@ -71,7 +71,7 @@ public final class SensorHistory implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         NotReady(long done, long size) {
-            super("the index of this sensor is being made, " + 100 * done / size + " % are done");
+            super("the index of this sensor is being built (" + 100 * done / size + " % done)");
         }
     }
 

@@ -38,12 +38,12 @@ class AlarmDeskTest {
                 (desk, now) -> desk.add("freezer above 5 to opps", now));
         refused("no host matches pi2: did you mean pi1?", (desk, now) -> desk.retire("pi2", false, now));
         refused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", now));
-        refused("no alarm is open for freezer: none is open at all", (desk, now) -> desk.acknowledge("freezer", "", now));
+        refused("no alarm is open for freezer: the group has no open alarms", (desk, now) -> desk.acknowledge("freezer", "", now));
         g.add("freezer above -15");
         refused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", now));
         refused("the group has no rule 'freezer above -16': did you mean 'freezer above -15'?",
                 (desk, now) -> desk.remove("freezer above -16", now));
-        refused("there is no rule 2 among the 1 of the group: see alarm list", (desk, now) -> desk.remove("2", now));
+        refused("there is no rule 2 (the group has 1): see peer alarm list", (desk, now) -> desk.remove("2", now));
     }
 
     @Test
@@ -63,13 +63,13 @@ class AlarmDeskTest {
         g.reports("c", "fz", "dew_point_c", 3);
         g.reports("c", "fz", "door", 1);
         g.reports("fz", 21.5);
-        assertEquals(List.of("It judges the temperature of fz (now 21.5 °C).",
-                "It does not judge the temperature 'probe_f' of fz (2 h ago -4 °F)."),
+        assertEquals(List.of("Monitoring the temperature of fz (now 21.5 °C).",
+                "This rule does not monitor the temperature 'probe_f' of fz (2 h ago -4 °F)."),
                 judging("fz above 25"));
-        assertEquals(List.of("It judges the temperature 'probe_f' of fz (2 h ago -4 °F).",
-                "It does not judge the temperature of fz (now 21.5 °C)."),
+        assertEquals(List.of("Monitoring the temperature 'probe_f' of fz (2 h ago -4 °F).",
+                "This rule does not monitor the temperature of fz (now 21.5 °C)."),
                 judging("f* probe_f above 5"));
-        assertEquals(List.of("It judges the door of fz (now open)."), judging("fz open"));
+        assertEquals(List.of("Monitoring the door of fz (now open)."), judging("fz open"));
         assertEquals(List.of(), judging("fz silent for 1h"));
     }
 
@@ -77,11 +77,12 @@ class AlarmDeskTest {
     void theValueThatANewRuleShowsIsTheNewest() throws RuleException {
         g.record("c", "fz", BEGIN - 2 * HOUR, "temperature_c", -19);
         g.reports("fz", -3);
-        assertEquals(List.of("It judges the temperature of fz (now -3 °C)."), judging("fz above 0"));
+        assertEquals(List.of("Monitoring the temperature of fz (now -3 °C)."), judging("fz above 0"));
     }
 
     private List<String> judging(String rule) throws RuleException {
-        return g.add(rule).lines().filter(line -> line.contains(" judge")).toList();
+        return g.add(rule).lines().filter(line -> line.startsWith("Monitoring ") || line.startsWith("This rule does not monitor "))
+                .toList();
     }
 
     private List<RuleTrial.Ring> trial(String rule) throws RuleException {
@@ -107,10 +108,10 @@ class AlarmDeskTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        free* above 15 | hardly ring, since the limit is far from the present -20 °C. Did you mean -15 °C?
-        freezer below -60 | Check sign and unit
-        freezer above -15 for 3h during 08:00-10:00 UTC | never ring
-        freezer above -15 during Mon-Fri UTC | nobody is told about freezer from Sat 00:00 to Mon 00:00.
+        free* above 15 | unlikely to raise an alarm, because its limit is far from the current -20 °C. Did you mean -15 °C?
+        freezer below -60 | Check the sign and the unit
+        freezer above -15 for 3h during 08:00-10:00 UTC | never raise an alarm
+        freezer above -15 during Mon-Fri UTC | nobody is notified about freezer from Sat 00:00 to Mon 00:00.
         """)
     void aRuleThatCanHardlyRingIsAddedWithAWarning(String rule, String warning) throws RuleException {
         g.reports("freezer", -20);
@@ -127,8 +128,8 @@ class AlarmDeskTest {
         other.names = names;
         other.withoutKeepData.add("c");
         other.start("c").reports("p1", 4);
-        assertEquals("Alarm when Cold room is above 8 °C.\nIt judges the temperature of Cold room (now 4 °C)."
-                + "\nWarning: no host has --keep-data, so a power cut erases this rule.", other.add("Cold room above 8"));
+        assertEquals("Alarm when Cold room is above 8 °C.\nMonitoring the temperature of Cold room (now 4 °C)."
+                + "\nWarning: no host has --keep-data, so a power failure erases this rule.", other.add("Cold room above 8"));
     }
 
     @Test

@@ -127,7 +127,7 @@ class CoverageTest {
     @Test
     void aSensorThatLeavesAPatternIsNamedAlthoughAnotherRuleRemains() {
         lab.add("* outside -90..40");
-        assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer watches Seeds.");
+        assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer monitors Seeds.");
     }
 
     @Test
@@ -168,8 +168,8 @@ class CoverageTest {
 
     @Test
     void aSnoozedPatternNamesSensorsAndHosts() {
-        assertWarns(lab.snooze("lab1*", "2h"), "snoozed, and so not monitored until 05:00: Freezer 1 and Vaccines.",
-                "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+        assertWarns(lab.snooze("lab1*", "2h"), "snoozed and unmonitored until 05:00: Freezer 1 and Vaccines.",
+                "snoozed and unmonitored until 05:00: " + ON_LAB1);
     }
 
     @Test
@@ -194,7 +194,7 @@ class CoverageTest {
     @Test
     void aSnoozedProbeTakesItsSnoozeToItsNewName() {
         lab.snooze("lab1-3", "2h");
-        assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed, and so not monitored until 05:00: Freezer 2.");
+        assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed and unmonitored until 05:00: Freezer 2.");
     }
 
     @Test
@@ -222,11 +222,11 @@ class CoverageTest {
 
     @Test
     void aBareIdCoversTheHostTooUntilAnotherSnoozeReplacesIt() {
-        assertWarns(lab.snooze("lab1", "2h"), "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+        assertWarns(lab.snooze("lab1", "2h"), "snoozed and unmonitored until 05:00: " + ON_LAB1);
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
         assertEquals(List.of(), lab.raised());
-        assertWarns(lab.defrost("Freezer 1"), "it replaces the earlier snooze for Freezer 1 and host lab1.");
+        assertWarns(lab.defrost("Freezer 1"), "this replaces the earlier snooze for Freezer 1 and host lab1.");
         assertEquals(List.of("host lab1"), lab.raised());
     }
 
@@ -270,6 +270,6 @@ class CoverageTest {
     void anUnconfirmedChangeKeepsItsWarnings() {
         CheckedChange change = new CheckedChange("Done.", "\nWarning: lost.",
                 CompletableFuture.completedFuture(Logbook.Outcome.UNCONFIRMED));
-        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see status. Done. Warning: lost."));
+        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see peer status. Done. Warning: lost."));
     }
 }

@@ -19,7 +19,8 @@ import sensornet.internal.health.Part;
 class DefrostTest extends DefrostScenario {
     @Test
     void itEndsAsAnAlarmWouldClearAndTheNextThawRings() throws RuleException {
-        assertTrue(defrost("freezer", "24h").startsWith("Snoozed freezer for at most 24 h. It is not watched until it has been beyond"));
+        assertTrue(defrost("freezer", "24h")
+                .startsWith("Snoozed freezer for at most 24 h.\nThe sensor is monitored again once it has exceeded a limit"));
         reads(15, 3 * HOUR);
         reads(-16, HOUR);
         reads(-20, 4 * MINUTE);
@@ -211,7 +212,7 @@ class DefrostTest extends DefrostScenario {
     @Test
     void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
         List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
-        assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h. Each is not"));
+        assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h.\nEach sensor is"));
         g.reports("freezer4", -20);
         reads(15, HOUR);
         reads(-20, 5 * MINUTE);
@@ -270,7 +271,7 @@ class DefrostTest extends DefrostScenario {
         defrost("freezer", "24h");
         names.give("freezer", "Freezer 1");
         String said = g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
-        assertTrue(said.startsWith("Snoozed Freezer 1 for 1 h.") && said.endsWith("does not end with a recovery."), said);
+        assertTrue(said.startsWith("Snoozed Freezer 1 for 1 h.") && said.endsWith("does not end when the sensor recovers."), said);
     }
 
     @Test

@@ -138,8 +138,8 @@ class LateAlarmTest extends FreezerScenario {
     void aRuleWatchesWhateverHoldsItsQuantityAndSaysWhatItDoesNot() throws RuleException {
         g.reports("c", "cold1", "probe_f", 0);
         g.reports("c", "cold2", "door_closed", 1);
-        assertTrue(g.add("cold* above -15").endsWith("matches cold1.\nIt judges the temperature 'probe_f' of cold1 (now 0 °F)."
-                + "\nWarning: it does not watch cold2: no temperature."));
+        assertTrue(g.add("cold* above -15").endsWith("matches cold1.\nMonitoring the temperature 'probe_f' of cold1 (now 0 °F)."
+                + "\nWarning: this rule does not monitor cold2: no temperature readings."));
         assertEquals(List.of(1, List.of("cold2")), List.of(g.board("b").withinLimits(), g.board("b").unwatched()));
         g.add("cold2 open for 5m");
         g.reports("c", "cold1", "probe_f", 41);

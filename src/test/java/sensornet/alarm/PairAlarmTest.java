@@ -18,7 +18,7 @@ import sensornet.internal.health.Finding;
 @FullTier
 class PairAlarmTest extends FreezerScenario {
     private static final String MISSING = "freezer has lost a probe. It reported as p1: "
-            + "mend it, give a new probe the same name, or do without it: peer name p1 --undo";
+            + "repair it, give a new probe the same name, or remove it with peer name p1 --undo";
 
     @BeforeEach
     void install() throws RuleException {

@@ -17,15 +17,15 @@ class RuleParserTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         freezer* above -15 for 20m | a sensor that matches freezer* is above -15 °C for 20 min.
-        tank level_pct below 20 until 30 to anna | tank (level) is below 20 %, until it is back at 30 % or above; tell only anna.
+        tank level_pct below 20 until 30 to anna | tank (level) is below 20 %, until it is back at 30 % or above; notify only anna.
         "Kühl 1" outside 36..46F | Kühl 1 is below 2.22 °C or above 7.78 °C.
         'Anna''s' OUTSIDE -25..-15 until -17 | Anna's is below -25 °C or above -15 °C, until it is back at -17 °C or below.
         “Cold room” above 38F for 1h30m | Cold room is above 3.33 °C for 1 h 30 min.
         a humidity above 80% during 22:00-6:00 UTC | a (humidity) is above 80 %, between 22:00 and 06:00 (UTC).
-        a pressure below −1.5 to x for 90s | a (pressure) is below -1.5 hPa for 1 min 30 s; tell only x.
+        a pressure below −1.5 to x for 90s | a (pressure) is below -1.5 hPa for 1 min 30 s; notify only x.
         a above -15 °C until -1 F for 1m | a is above -15 °C for 1 min, until it is back at -18.33 °C or below.
         a humidity outside 40..60 % | a (humidity) is below 40 % or above 60 %.
-        a above 5 for 1 h 30 min to x | a is above 5 °C for 1 h 30 min; tell only x.
+        a above 5 for 1 h 30 min to x | a is above 5 °C for 1 h 30 min; notify only x.
         a above 5 for 20 Minutes | a is above 5 °C for 20 min.
         a silent for 2days 1hour | a is silent for 2 days 1 h.
         Freezer 1 above -15,5 | Freezer 1 is above -15.5 °C.
@@ -34,7 +34,7 @@ class RuleParserTest {
         door open for 5m | door is open for 5 min.
         door open above 0 | door is open.
         a battery_ok below 1 | a (battery) is low.
-        a above 5 during Sat, Sun UTC to x,y | a is above 5 °C, on Sat,Sun (UTC); tell only x and y.
+        a above 5 during Sat, Sun UTC to x,y | a is above 5 °C, on Sat,Sun (UTC); notify only x and y.
         a above 5 during mon-fri 22:00-06:00 UTC | a is above 5 °C, on Mon-Fri between 22:00 and 06:00 (UTC).
         a unchanged | a is unchanged for 1 h.
         a co2_ppm silent for 2d | a (co2) is silent for 2 days.
@@ -52,14 +52,14 @@ class RuleParserTest {
         a abve 5 | did you mean above?
         a humidity blow 5 | did you mean below?
         a contact open | above 0 or below 1
-        a above 5 during Mo-Fr UTC | no days
+        a above 5 during Mo-Fr UTC | not a valid day or time range
         "a above 5 | closing quote
         a above | add a number
         a co2_ppm above 1,400 | write 1400 or 1.400
-        a above NaN | is no number
-        a humidity above 38F | does not fit
+        a above NaN | is not a valid number
+        a humidity above 38F | does not match
         a outside 8..2 | lower number first
-        a outside 2...8 | is no range
+        a outside 2...8 | is not a valid range
         a above 5 for 20 | with a unit
         a above 5 for 2 0m | with a unit
         a above 5 for 2 months | with a unit
@@ -67,10 +67,10 @@ class RuleParserTest {
         a above 5 for 1m for 2m | twice
         a above 5 until 6 | beyond the limit
         a silent until 6 | needs above
-        a above 5 during 8:00-25:00 UTC | no hours
+        a above 5 during 8:00-25:00 UTC | not a valid time range
         a above 5 during 8:00-9:00 | add a time zone
         a above 5 during 8:00-9:00 Europe/Berln | did you mean Europe/Berlin?
-        a above 5 and b below 3 | does not belong
+        a above 5 and b below 3 | is unexpected
         host a gone | write host a missing
         """)
     void refusesAndSaysWhatToDo(String rule, String advice) {

@@ -51,7 +51,8 @@ class SensorStatesTest extends FreezerScenario {
         g.run(2 * SECOND);
         assertEquals(0, g.board("a").withinLimits());
         assertEquals(minutes == 3 ? PresentState.SILENT : PresentState.ALARM, state("freezer"));
-        assertEquals(minutes == 3 ? List.of("sensor_quiet: silent, and so not watched: freezer: check power, cable or radio")
+        assertEquals(minutes == 3
+                ? List.of("sensor_quiet: silent, and therefore not monitored: freezer: check the power, cable or radio link")
                 : List.of(), troubles());
         assertEquals(minutes == 3 ? 0 : 1, g.news().size());
         assertEquals(minutes * MINUTE, g.member("a").watcher.silenceLimit("freezer"), "a chart finds its gaps alike");
@@ -65,7 +66,7 @@ class SensorStatesTest extends FreezerScenario {
         g.add("p2 above -10 for 2h");
         everyMinute(7, -4, "p2");
         assertEquals(PresentState.PAST_LIMIT, state("Freezer 2"));
-        assertEquals(List.of("past_limit: Freezer 2 is at -4 °C, above -15 °C for 6 min; it rings in 14 min"), troubles());
+        assertEquals(List.of("past_limit: Freezer 2 is at -4 °C, above -15 °C for 6 min; alarm in 14 min"), troubles());
         assertEquals(0, g.board("a").withinLimits());
         heard();
 
@@ -92,7 +93,7 @@ class SensorStatesTest extends FreezerScenario {
         g.add("freezer above -15 for 20m");
         everyMinute(2, -4, "freezer");
         g.ask((desk, now) -> desk.snooze("freezer", "2h", now));
-        assertTrue(troubles().get(0).endsWith("for 1 min; it rings in 2 h"), troubles()::toString);
+        assertTrue(troubles().get(0).endsWith("for 1 min; alarm in 2 h"), troubles()::toString);
         g.run(4 * MINUTE);
         assertEquals(PresentState.PAST_LIMIT, state("freezer"));
         assertEquals("past_limit: freezer was at -4 °C, above -15 °C, and has been silent since 03:05", troubles().get(0));
@@ -190,9 +191,9 @@ class SensorStatesTest extends FreezerScenario {
         everyMinute(4, -20, "top", "bottom");
         everyMinute(4, -20, "top");
         assertEquals(PresentState.OK, state("freezer"));
-        assertTrue(troubles().get(0).contains("the other still watches: freezer (bottom)"), troubles()::toString);
+        assertTrue(troubles().get(0).contains("the other still reports: freezer (bottom)"), troubles()::toString);
         g.run(4 * MINUTE);
-        assertTrue(troubles().get(0).contains("silent, and so not watched"), troubles()::toString);
+        assertTrue(troubles().get(0).contains("silent, and therefore not monitored"), troubles()::toString);
         assertEquals(PresentState.SILENT, state("freezer"));
     }
 

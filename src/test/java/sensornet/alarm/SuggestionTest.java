@@ -116,7 +116,7 @@ class SuggestionTest {
         for (int start : List.of(3_000, 7 * 24 * 60 - 300)) {
             RuleSuggestion suggestion = suggest(series(7, 5, minute -> minute >= start && minute < start + 360 ? 6 : cycle(minute)));
             assertEquals("s above -15 for 60m", suggestion.rule());
-            assertTrue(suggestion.text().contains("would have rung"), suggestion.text());
+            assertTrue(suggestion.text().contains("would have raised an alarm"), suggestion.text());
         }
     }
 
@@ -124,7 +124,7 @@ class SuggestionTest {
     void whatHappensEveryDayIsLearned() throws RuleException {
         RuleSuggestion suggestion = suggest(series(7, 5, minute -> minute % 1_440 < 180 ? -12 : cycle(minute)));
         assertEquals("s above -9 for 60m", suggestion.rule());
-        assertTrue(suggestion.text().contains("would not have rung"), suggestion.text());
+        assertTrue(suggestion.text().contains("would not have raised an alarm"), suggestion.text());
     }
 
     @Test

@@ -298,7 +298,7 @@ class ValueAlarmTest extends FreezerScenario {
         AlarmMember watcher = g.member("a");
         watcher.watcher.step(watcher.now());
         assertEquals(Assessment.MAX_OPEN_PER_RULE, g.board("a").alarms().size());
-        assertTrue(g.board("a").troubles().get(0).matches("some alarms do not ring.*more is wrong than can be raised.*"));
+        assertTrue(g.board("a").troubles().get(0).matches("some alarms are not raised.*the maximum is .* open alarms per rule.*"));
     }
 
     @Test

@@ -73,7 +73,7 @@ class CatalogTest {
         ask(desk -> desk.hide("probe", false));
         assertTrue(catalog().isStopped("Toyota-77") && catalog().isHidden("Toyota-f1") && catalog().isHidden("probe"));
         assertFalse(catalog().isStopped("probe"));
-        assertEquals("Toyota-f1 is hidden by the pattern Toyota-*: undo that", refusal(desk -> desk.show("Toyota-f1")));
+        assertEquals("Toyota-f1 is hidden by the pattern Toyota-*: unhide that pattern instead", refusal(desk -> desk.show("Toyota-f1")));
         ask(desk -> desk.show("Toyota-*"));
         assertFalse(catalog().isStopped("Toyota-77") || catalog().isHidden("Toyota-f1"));
     }
@@ -86,7 +86,7 @@ class CatalogTest {
         ask(desk -> desk.note("Tank", "on the bench", 5_000L, null, false, 9_000));
         ask(desk -> desk.name("probe", "Pond"));
         assertEquals(2, catalog().notes("probe").size());
-        assertTrue(refusal(desk -> desk.removeNote("Pond", "on the bench", null, null)).startsWith("2 notes fit"));
+        assertTrue(refusal(desk -> desk.removeNote("Pond", "on the bench", null, null)).startsWith("2 notes match"));
         ask(desk -> desk.removeNote("Pond", "on the bench", 1_000L, null));
         assertEquals(List.of(), catalog().exclusions("probe"));
     }
@@ -116,9 +116,9 @@ class CatalogTest {
 
     @Test
     void showingSaysWhatStillHidesASensor() {
-        assertEquals("probe is not hidden; nothing is", refusal(desk -> desk.show("probe")));
+        assertEquals("probe is not hidden, and neither is any other sensor", refusal(desk -> desk.show("probe")));
         ask(desk -> desk.hide("Toyota-*", false));
-        assertEquals("probe is not hidden; these are: Toyota-*", refusal(desk -> desk.show("probe")));
+        assertEquals("probe is not hidden; currently hidden: Toyota-*", refusal(desk -> desk.show("probe")));
         ask(desk -> desk.hide("Toyota-f1", false));
         assertEquals("Toyota-f1 is still hidden by Toyota-*", ask(desk -> desk.show("Toyota-f1")));
     }

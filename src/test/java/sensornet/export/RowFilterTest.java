@@ -17,7 +17,7 @@ class RowFilterTest {
     /** Who means one day writes it twice, and would get nothing. */
     @Test
     void aSpanWithoutTimeIsRefused() {
-        assertEquals("until must be after since (a day alone means its beginning), and is '2026-03-01'",
+        assertEquals("until must be later than 'since' (a date without a time means 00:00), but is '2026-03-01'",
                 assertThrows(IllegalArgumentException.class, () -> filter("2026-03-01", "2026-03-01")).getMessage());
         assertThrows(IllegalArgumentException.class, () -> filter("2026-03-02", "2026-03-01"));
         CommittedReading row = reading("1", "2026-03-01T23:59:59Z", "s", "1", "", "");

@@ -70,14 +70,14 @@ class ChangesTest {
         assertEquals(401, status("POST", "Authorization: Basic " + password + "\r\n"), "a browser adds that to another site's form");
         assertEquals(404, status("GET", "Authorization: Bearer " + TOKEN + "\r\n"));
         assertEquals(405, status("PUT", "Authorization: Bearer " + TOKEN + "\r\n"));
-        assertTrue(assertThrows(IOException.class, () -> with("wrong").post("/name", "{}")).getMessage().endsWith("this one is wrong"));
+        assertTrue(assertThrows(IOException.class, () -> with("wrong").post("/name", "{}")).getMessage().endsWith("token sent is wrong"));
         assertEquals(List.of(), changed);
         assertEquals(1, counters.get("http_wrong_token"));
     }
 
     @Test
     void aBadRequestIsBadUsageWithItsReason() {
-        assertEquals("the request needs the member name",
+        assertEquals("the request needs the JSON member name",
                 assertThrows(UsageException.class, () -> with(TOKEN).post("/name", "{}")).getMessage());
         assertEquals("the request must be a JSON object",
                 assertThrows(UsageException.class, () -> with(TOKEN).post("/name", "[]")).getMessage());

@@ -30,7 +30,7 @@ public record ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong
         OptionalLong from = options.time("from");
         OptionalLong to = options.time("to");
         if (from.orElse(Long.MIN_VALUE) >= to.orElse(Long.MAX_VALUE)) {
-            throw options.refuse("from", "must be before --to, which is not included");
+            throw options.refuse("from", "must be before --to, which is exclusive");
         }
         if (options.has("stat") && !options.has("every")) {
             throw options.refuse("stat", "needs intervals: add --every, such as --every 1h");
@@ -41,7 +41,7 @@ public record ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong
 
     private static long every(RequestOptions options) throws RequestRefused {
         String text = options.text("every", "");
-        String rule = "must be a length such as 30s, 15m, 1h or 1d: less than a day, or up to 366 whole days";
+        String rule = "must be a duration such as 30s, 15m, 1h or 1d: less than a day, or up to 366 whole days";
         try {
             long length = DurationText.millis(DurationText.parse(text));
             if (length < 1 || (length > Intervals.DAY && length % Intervals.DAY != 0)) {
@@ -57,7 +57,7 @@ public record ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong
         List<Statistic> statistics = new ArrayList<>();
         for (String word : (options.has("stat") ? String.join(",", options.all("stat")) : "mean").split(",", -1)) {
             statistics.add(Arrays.stream(Statistic.values()).filter(known -> known.word().equals(word.strip())).findAny()
-                    .orElseThrow(() -> options.refuse("stat", "must be some of mean, time-mean, min, max and count, joined by commas")));
+                    .orElseThrow(() -> options.refuse("stat", "must be a comma-separated list of mean, time-mean, min, max or count")));
         }
         return statistics.stream().distinct().toList();
     }

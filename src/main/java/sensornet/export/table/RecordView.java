@@ -65,7 +65,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         for (String quantity : choice.quantities()) {
             if (sensors.stream().noneMatch(sensor -> sensor.quantities().contains(quantity))) {
                 throw new RequestRefused("--quantity " + RequestRefused.shown(quantity)
-                        + " is none that these sensors have: give the name of a column, such as temperature_c");
+                        + " is not reported by these sensors: give the name of a column, such as temperature_c");
             }
         }
         List<NamedSensor> then = new ArrayList<>();
@@ -97,7 +97,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
             }
             if (found.isEmpty() && !choice.sensors().isEmpty()) {
                 throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
-                        + " matches no sensor with readings: `status` lists them");
+                        + " matches no sensor with readings: peer status lists the sensors");
             }
             List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
             // A name that no sensor had in the period means those that had it at another time.

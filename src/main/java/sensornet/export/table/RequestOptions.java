@@ -55,7 +55,7 @@ public record RequestOptions(Map<String, List<String>> values) {
 
     public ZoneId zone() throws RequestRefused {
         return ZoneNames.parse(text(ZONE, "local").replace(' ', '+'), ZoneId.systemDefault()) // a plus in a query means a space
-                .orElseThrow(() -> refuse(ZONE, "is no zone: give one such as Europe/Berlin, UTC or +01:00"));
+                .orElseThrow(() -> refuse(ZONE, "is not a valid time zone: use one such as Europe/Berlin, UTC or +01:00"));
     }
 
     /** In milliseconds since 1970. A time without an offset is in {@link #zone}, and a day means its beginning. */
@@ -66,7 +66,7 @@ public record RequestOptions(Map<String, List<String>> values) {
         try {
             return OptionalLong.of(Moments.parse(name, text(name, ""), zone()).toEpochMilli());
         } catch (IllegalArgumentException e) {
-            throw refuse(name, "is no time: give one such as 2026-03-01, 2026-03-01T09:30 or 2026-03-01T09:30:00Z");
+            throw refuse(name, "is not a valid time: write it as 2026-03-01, 2026-03-01T09:30 or 2026-03-01T09:30:00Z");
         }
     }
 

@@ -34,7 +34,7 @@ public final class TableExport {
         }
         int quantities = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (request.statistics().contains(Statistic.TIME_MEAN) && quantities > TimeWeights.MAX_COLUMNS) {
-            throw new RequestRefused("--stat time-mean would have " + quantities + " columns, and takes " + TimeWeights.MAX_COLUMNS
+            throw new RequestRefused("--stat time-mean would have " + quantities + " columns, but allows only " + TimeWeights.MAX_COLUMNS
                     + ": choose fewer with --sensor or --quantity");
         }
         if (request.isXlsx()) {
@@ -49,7 +49,7 @@ public final class TableExport {
 
     private void checkFitsIntoSheet() throws IOException {
         if (titles.size() > XlsxTable.MAX_COLUMNS) {
-            throw new RequestRefused("the table has " + titles.size() + " columns, and Excel takes 16,384: choose fewer with --sensor or"
+            throw new RequestRefused("the table has " + titles.size() + " columns, but Excel allows 16,384: choose fewer with --sensor or"
                     + " --quantity, or use --format csv");
         }
         long first = request.from().orElse(sensors.stream().mapToLong(NamedSensor::earliest).min().orElse(0));
@@ -60,9 +60,9 @@ public final class TableExport {
         long[] rows = {0};
         writeRows((time, cells) -> {
             if (++rows[0] > XlsxTable.MAX_ROWS) {
-                throw new RequestRefused("the table has more than the 1,048,576 rows that Excel takes: use "
+                throw new RequestRefused("the table has more than the 1,048,576 rows that Excel allows: use "
                         + (request.everyMs() == 0 ? "--every (such as --every 15m)" : "a longer --every")
-                        + ", a shorter time with --from and --to, or --format csv");
+                        + ", a shorter period with --from and --to, or --format csv");
             }
         });
     }

@@ -52,7 +52,7 @@ final class XlsxTable implements TableSink {
     @Override
     public void row(Instant time, List<String> cells) throws IOException {
         if (++row > MAX_ROWS) {
-            throw new IOException("the record has changed, and the table no longer fits into a sheet");
+            throw new IOException("the history changed during the export, and the table no longer fits into a sheet");
         }
         time(sheet, row, 0, time);
         for (int i = 0; i < cells.size(); i++) {

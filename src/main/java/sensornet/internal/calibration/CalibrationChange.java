@@ -43,21 +43,21 @@ public record CalibrationChange(String offset, String due, String certificate) {
     }
 
     private static LocalDate day(String text) {
-        return Calibration.day(text).orElseThrow(() -> refused("the due date", text, "is no day: write it as 2027-03-01"));
+        return Calibration.day(text).orElseThrow(() -> refused("the due date", text, "is not a valid date: write it as 2027-03-01"));
     }
 
     private static BigDecimal celsius(String text, TemperatureScale scale) {
         Matcher parts = OFFSET.matcher(text.replace('\u2212', '-').replace(',', '.'));
         if (!parts.matches()) {
-            throw refused("the offset", text, "is no number: write it as -0.4 or -0.7F");
+            throw refused("the offset", text, "is not a valid number: write it as -0.4 or -0.7F");
         }
         if (parts.group(2).isEmpty() && scale == TemperatureScale.F) {
             throw refused("the offset", text, "needs its unit, since the group shows °F: write " + text + "F or " + text + "C");
         }
         double degrees = DIFFERENCE.typed(Double.parseDouble(parts.group(1)), parts.group(2).isEmpty() ? "C" : parts.group(2))
-                .orElseThrow(() -> refused("the offset", text, "is no temperature: write it as -0.4 or -0.7F"));
+                .orElseThrow(() -> refused("the offset", text, "is not a valid temperature: write it as -0.4 or -0.7F"));
         if (Math.abs(degrees) > GREATEST_OFFSET) {
-            throw refused("the offset", text, "is beyond " + GREATEST_OFFSET + " °C: give the true temperature minus the probe's");
+            throw refused("the offset", text, "exceeds " + GREATEST_OFFSET + " °C: give the true temperature minus the probe's");
         }
         return BigDecimal.valueOf(degrees).setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
     }

@@ -17,7 +17,7 @@ public final class BluetoothIds {
 
     /** Such thermometers may be the neighbour's, or ones that the owner forgot. So findings and reports count them, and name none. */
     public static String countUnnamed(long count) {
-        return count + (count == 1 ? " Bluetooth thermometer" : " Bluetooth thermometers") + " that nobody has named or watched";
+        return count + (count == 1 ? " Bluetooth thermometer" : " Bluetooth thermometers") + " with no name or alarm rule";
     }
 
     /** @param addresses the list of a source; an empty one stands for all */

@@ -17,7 +17,7 @@ import sensornet.logbook.Logbook;
 public enum GroupSetting {
     /** "C" or "F": what people are shown. Files, JSON numbers and metrics stay in °C. */
     UNIT("unit", "C", new Help("the unit of temperatures", "C or F", "Celsius",
-            "F", "for messages, status, reports and the page; files stay in Celsius")) {
+            "F", "for messages, status, reports and the dashboard; files stay in Celsius")) {
         @Override
         public String parse(String typed) {
             return switch (typed.toLowerCase(Locale.ROOT)) {
