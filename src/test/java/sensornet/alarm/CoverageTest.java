@@ -127,7 +127,7 @@ class CoverageTest {
     @Test
     void aSensorThatLeavesAPatternIsNamedAlthoughAnotherRuleRemains() {
         lab.add("* outside -90..40");
-        assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer watches Seeds.");
+        assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer monitors Seeds.");
     }
 
     @Test
@@ -168,8 +168,8 @@ class CoverageTest {
 
     @Test
     void aSnoozedPatternNamesSensorsAndHosts() {
-        assertWarns(lab.snooze("lab1*", "2h"), "snoozed, and so not monitored until 05:00: Freezer 1 and Vaccines.",
-                "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+        assertWarns(lab.snooze("lab1*", "2h"), "snoozed and unmonitored until 05:00: Freezer 1 and Vaccines.",
+                "snoozed and unmonitored until 05:00: " + ON_LAB1);
     }
 
     @Test
@@ -194,7 +194,7 @@ class CoverageTest {
     @Test
     void aSnoozedProbeTakesItsSnoozeToItsNewName() {
         lab.snooze("lab1-3", "2h");
-        assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed, and so not monitored until 05:00: Freezer 2.");
+        assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed and unmonitored until 05:00: Freezer 2.");
     }
 
     @Test
@@ -222,11 +222,11 @@ class CoverageTest {
 
     @Test
     void aBareIdCoversTheHostTooUntilAnotherSnoozeReplacesIt() {
-        assertWarns(lab.snooze("lab1", "2h"), "snoozed, and so not monitored until 05:00: " + ON_LAB1);
+        assertWarns(lab.snooze("lab1", "2h"), "snoozed and unmonitored until 05:00: " + ON_LAB1);
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
         assertEquals(List.of(), lab.raised());
-        assertWarns(lab.defrost("Freezer 1"), "it replaces the earlier snooze for Freezer 1 and host lab1.");
+        assertWarns(lab.defrost("Freezer 1"), "this replaces the earlier snooze for Freezer 1 and host lab1.");
         assertEquals(List.of("host lab1"), lab.raised());
     }
 
@@ -239,7 +239,23 @@ class CoverageTest {
 
     @Test
     void hidingSaysWhichRulesRemain() {
-        assertTrue(lab.care(desk -> desk.hide("Vaccines", false)).endsWith("goes on watching Vaccines: remove it if that is over."));
+        assertWarns(lab.care(desk -> desk.hide("Vaccines", false)),
+                "the rule 'Vaccines outside -30..-15' still monitors Vaccines: remove the rule if you no longer need it.");
+    }
+
+    @Test
+    void stoppingTheRecordingWarnsOfTheSilenceAlarm() {
+        String response = lab.care(desk -> desk.hide("Vaccines", true));
+        assertTrue(response.startsWith("Vaccines is hidden and no longer recorded\n"), response);
+        assertWarns(response, "the rule 'Vaccines outside -30..-15' will report Vaccines as silent: remove the rule.");
+    }
+
+    @Test
+    void theCountOfOmittedWarningsIsAWarningToo() {
+        IntStream.range(0, 22).forEach(i -> lab.add("Vaccines above " + (10 + i)));
+        String response = lab.care(desk -> desk.hide("Vaccines", true));
+        assertTrue(response.lines().skip(1).allMatch(line -> line.startsWith("Warning: ")), response);
+        assertTrue(response.endsWith("omits 3 more: check the rules with peer alarm list."), response);
     }
 
     @Test
@@ -254,6 +270,6 @@ class CoverageTest {
     void anUnconfirmedChangeKeepsItsWarnings() {
         CheckedChange change = new CheckedChange("Done.", "\nWarning: lost.",
                 CompletableFuture.completedFuture(Logbook.Outcome.UNCONFIRMED));
-        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see status. Done. Warning: lost."));
+        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see peer status. Done. Warning: lost."));
     }
 }
