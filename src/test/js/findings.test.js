@@ -31,10 +31,17 @@ test('only the worst cause stays open, and what says that a sensor is unwatched 
 test('a remedy names the button in place of the command', () => {
   assert.equal(causeOf(finding('trouble', 'host_missing', 'start it, or run peer retire x')).text, 'Start it, or retire it under Hosts.');
   assert.match(causeOf(finding('advice', 'host_retired', 'run peer retire x --undo')).text, /^Press “Undo retiring” under Hosts/);
-  assert.equal(causeOf(finding('trouble', 'channel_failing', 'mend it, and then run peer alarm test')).text,
-    'Mend it, and then press “Send a test” under Alarms.');
-  assert.equal(causeOf(finding('trouble', 'probe_unwatched', 'run sudo peer setup --sensor-option a:map=b:c')).text,
+});
+
+test('the command of a finding selects the button, however the remedy is worded', () => {
+  const shown = (kind, remedy, command) => causeOf({...finding('trouble', kind, remedy), command}).text;
+  assert.equal(shown('channel_failing', 'fix it, and use peer alarm test', 'peer alarm test'),
+    'Fix it, and use “Send a test” under Alarms.');
+  assert.match(shown('phone_unanswered', 'any words', 'peer alarm test'), /with “Send a test” under Alarms, and tap/);
+  assert.match(shown('phone_unanswered', 'any words', 'peer person test fz'), /with “Edit” beside fz under Alarms, and tap/);
+  assert.equal(shown('probe_unwatched', 'run sudo peer setup --sensor-option a:map=b:c', 'peer setup'),
     'Run sudo peer setup --sensor-option a:map=b:c.');
+  assert.match(shown('probe_unwatched', 'run peer name a fz'), /on its tile/);
 });
 
 test('each finding that means that no phone would ring stays open below a worse one', () => {

@@ -2,9 +2,14 @@
 
 import {capital} from './units.js';
 
-/** @typedef {{kind: string, severity: string, subject: string, text: string, remedy: string, candidates?: string[]}} Finding */
+/**
+ * @typedef {{kind: string, severity: string, subject: string, text: string, remedy: string, candidates?: string[],
+ *   command?: string}} Finding
+ */
 
 const MOST_ON_WALL = 5;
+const TEST_COMMAND = 'peer alarm test';
+const TEST_BUTTON = '“Send a test” under Alarms';
 /** With these, an alarm reaches nobody. */
 const RED = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
 /** With these, a thaw of some sensor would ring no phone. */
@@ -31,12 +36,19 @@ const stopped = text => text.replace(/\.?$/, '.');
 /** @param {Finding} finding a name at the beginning keeps its spelling */
 const what = ({text, subject}) => stopped(subject && text.startsWith(subject) || /^\S+:/.test(text) ? text : capital(text));
 
+/** @type {(finding: Finding) => string} Returns the remedy, with a button in place of the command if the dashboard has one. */
+function remedyOf({kind, subject, remedy, command}) {
+  if (!command) return WITH_BUTTONS.get(kind) ?? remedy;
+  if (kind === 'phone_unanswered') {
+    const button = command === TEST_COMMAND ? TEST_BUTTON : `“Edit” beside ${subject} under Alarms`;
+    return `check the ntfy app on ${subject ? 'that phone' : 'each phone'}, test it with ${button}, and tap “I hear it”`;
+  }
+  return command === TEST_COMMAND ? remedy.replace(command, TEST_BUTTON) : remedy;
+}
+
 /** @type {(finding: Finding) => Cause} */
 export function causeOf(finding) {
-  const needsOption = finding.remedy.includes('--sensor-option'); // no button sets one
-  const remedy = (needsOption ? undefined : WITH_BUTTONS.get(finding.kind))
-    ?? finding.remedy.replace(/(run|with) peer alarm test/, (_, verb) => `${verb === 'run' ? 'press' : verb} “Send a test” under Alarms`)
-      .replace(/run peer person test ([^ ,]+)/, 'ring it under Alarms with “Edit” beside $1');
+  const remedy = remedyOf(finding);
   return {level: RED.includes(finding.kind) ? 'bad' : 'warn', head: what(finding).replaceAll(' °', '\u00a0°'), kinds: [finding.kind],
     isUnwatched: UNWATCHED.includes(finding.kind), ...finding.candidates && {sensorInDoubt: finding.subject},
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};

@@ -1,5 +1,7 @@
 package sensornet.findings;
 
+import static sensornet.internal.health.Finding.TEST_COMMAND;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,19 +55,19 @@ public final class ChannelFindings {
             return beingChecked(first);
         }
         String text = "no host can reach " + server(first) + (isPing(first) ? "" : consequence);
-        return Finding.trouble("channel_failing", first.name(), text, checkTheWay(cutOff));
+        return Finding.trouble("channel_failing", first.name(), text, checkTheWay(cutOff)).withCommand(TEST_COMMAND);
     }
 
     /** A cut uplink shows host by host and channel by channel. If each step were a trouble, one cause would get several headlines. */
     private static Finding beingChecked(ChannelHealth channel) {
         return Finding.advice("channel_checking", channel.name(), server(channel) + " has just failed to answer",
-                "wait while the hosts check their channels, or try it with peer alarm test");
+                "wait while the hosts check their channels, or try it with " + TEST_COMMAND).withCommand(TEST_COMMAND);
     }
 
     private static String checkTheWay(List<ChannelHealth> channels) {
         String problems = channels.stream().map(channel -> "channel " + channel.name() + ": " + channel.problem())
                 .collect(Collectors.joining("; "));
-        return "check the server, the router and the Internet connection (" + problems + "), and then try it with peer alarm test";
+        return "check the server, the router and the Internet connection (" + problems + "), and then try it with " + TEST_COMMAND;
     }
 
     /** One cause is one line: a host's own fault is listed only if the finding about the whole channel does not cover it. */
@@ -74,7 +76,7 @@ public final class ChannelFindings {
         if (isDown(channel) && !channel.hosts().isEmpty()) {
             Finding whole = found.get(0);
             String text = reachesNobody ? "alarms cannot reach you, since nothing gets through to " + channel.receiver() : whole.text();
-            return List.of(Finding.trouble(whole.kind(), whole.subject(), text, whole.remedy()));
+            return List.of(Finding.trouble(whole.kind(), whole.subject(), text, whole.remedy()).withCommand(whole.command()));
         }
         if (channel.isBeingChecked() && onlyLacksAnswers(channel)) {
             return List.of(beingChecked(channel));
@@ -82,14 +84,16 @@ public final class ChannelFindings {
         if (isPing(channel) && onlyLacksAnswers(channel)) {
             String hosts = String.join(", ", channel.hosts().stream().filter(channel.faults()::containsKey).toList());
             return List.of(Finding.trouble("channel_unreachable", channel.name(), "not every host can reach " + server(channel),
-                    "check the network of " + (hosts.isEmpty() ? "each host" : hosts) + ", and then try it with peer alarm test"));
+                    "check the network of " + (hosts.isEmpty() ? "each host" : hosts) + ", and then try it with " + TEST_COMMAND)
+                    .withCommand(TEST_COMMAND));
         }
         for (String host : channel.hosts()) {
             String fault = channel.faults().get(host);
             if (fault != null && !channel.problem().contains(fault)) {
                 found.add(Finding.trouble("channel_unreachable", channel.name(),
                         "host " + host + " cannot reach channel " + channel.name() + " (" + fault + ")", "check the network of " + host
-                        + ", compare the channel's address there with that on the others, and then try it with peer alarm test")
+                        + ", compare the channel's address there with that on the others, and then try it with " + TEST_COMMAND)
+                        .withCommand(TEST_COMMAND)
                         .meaning("messages would not reach " + channel.receiver() + " if only " + host + " were left"));
             }
         }

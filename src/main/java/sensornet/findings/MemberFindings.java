@@ -126,10 +126,9 @@ public final class MemberFindings {
     }
 
     private static Finding unreachable(String host, String why) {
-        boolean namesCommand = why.contains("peer setup");
-        String remedy = namesCommand ? "" : "check its cable or Wi-Fi, or choose its network with peer setup";
-        return Finding.trouble("host_unreachable", host, why, remedy)
-                .meaning(host + " cannot be reached by other hosts, so they may lack its readings");
+        // The cause comes last, because it may end with a command to copy.
+        return Finding.trouble("host_unreachable", host, host + " cannot be reached by other hosts, so they may lack its readings",
+                "check its cable or Wi-Fi, or choose its network with peer setup. Cause: " + why);
     }
 
     public static Finding deaf(String host, String source, String remedy) {

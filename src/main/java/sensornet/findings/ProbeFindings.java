@@ -90,7 +90,7 @@ public final class ProbeFindings {
                 found.add(Finding.trouble("probe_unwatched", name, "no rule watches the new probe " + probe.group(1) + " of " + name
                         + ", which may replace one that is gone", "if it does, run sudo peer setup " + options
                         + " on each host that receives it; otherwise give " + column + " a rule")
-                        .meaning(name + " may be unwatched, since it has a new probe"));
+                        .meaning(name + " may be unwatched, since it has a new probe").withCommand("peer setup"));
             }
         }
         return found;

@@ -83,4 +83,15 @@ class ChannelFindingsTest {
         assertEquals("check the network of a, and then try it with peer alarm test",
                 ChannelFindings.of(List.of(channel("ping", "a")), true).get(0).remedy());
     }
+
+    @Test
+    void aRemedyThatSuggestsATestGivesTheDashboardItsCommand() {
+        ChannelHealth refused = new ChannelHealth("c", "ntfy", 0, List.of("a"), 0, "HTTP 500", false, 1, Map.of("a", "HTTP 500"));
+        ChannelHealth refusedOnOne = new ChannelHealth("c", "ntfy", 0, List.of("a", "b"), 0, "", false, 1, Map.of("a", "HTTP 500"));
+        for (ChannelHealth each : List.of(channel("ping", "a"), channel("ntfy", "a"), channel("ntfy", "a", "b"), refused, refusedOnOne)) {
+            Finding finding = ChannelFindings.of(List.of(each), true).get(0);
+            assertTrue(finding.remedy().contains("with peer alarm test"), finding.remedy());
+            assertTrue(new FindingList(List.of(finding)).json().contains("\"command\":\"peer alarm test\""), finding.toString());
+        }
+    }
 }

@@ -3,8 +3,11 @@ package sensornet.findings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.catalog.Catalog;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.logbook.Roster;
@@ -12,6 +15,7 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.status.Snapshot;
+import sensornet.status.StatusSource;
 
 class MemberFindingsTest {
     @ParameterizedTest
@@ -23,5 +27,12 @@ class MemberFindingsTest {
         Roster roster = new Roster("a", List.of("a"), List.of("a"), isQuorate, isCaughtUp, List.of());
         assertEquals(expected, new FindingList(MemberFindings.ofView(state, roster, true, "")).of(Finding.Severity.TROUBLE).stream()
                 .map(Finding::kind).toList().toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no address yet for --bind eth0", "eth0 is down. To use wlan0, run sudo peer setup --yes --bind wlan0"})
+    void theRemedyOfAnUnreachableHostEndsWithTheCause(String cause) {
+        Finding finding = MemberFindings.ofSelf("a", new StatusSource.Troubles(cause, List.of(), Set.of()), Catalog.EMPTY).get(0);
+        assertEquals("check its cable or Wi-Fi, or choose its network with peer setup. Cause: " + cause, finding.remedy());
     }
 }

@@ -14,9 +14,13 @@ import sensornet.base.Internal;
  * @param remedy what to do, perhaps after the technical cause; without a full stop
  * @param maintenance the maintenance windows that fully explain the finding. Views for people show those instead
  * @param candidates for a doubt about which field is meant, the columns that a rule can name to settle it; otherwise empty
+ * @param command the command that the remedy names, if the dashboard needs it to choose a button; otherwise empty. The dashboard may put
+ *     the button's name in its place. {@link HostReports} does not carry it
  */
 public record Finding(String kind, Severity severity, String subject, String text, String remedy, @Internal List<Maintenance> maintenance,
-                      @Internal List<String> candidates) {
+                      @Internal List<String> candidates, @Internal String command) {
+    @Internal
+    public static final String TEST_COMMAND = "peer alarm test";
     // The kinds that more than one class names.
     public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
@@ -53,7 +57,7 @@ public record Finding(String kind, Severity severity, String subject, String tex
     }
 
     public Finding(String kind, Severity severity, String subject, String text, String remedy) {
-        this(kind, severity, subject, text, remedy, List.of(), List.of());
+        this(kind, severity, subject, text, remedy, List.of(), List.of(), "");
     }
 
     public static Finding trouble(String kind, String subject, String text, String remedy) {
@@ -72,17 +76,22 @@ public record Finding(String kind, Severity severity, String subject, String tex
     /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
     @Internal
     public Finding meaning(String plain) {
-        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance, candidates);
+        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance, candidates, command);
     }
 
     @Internal
     public Finding explainedBy(List<Maintenance> windows) {
-        return new Finding(kind, severity, subject, text, remedy, windows, candidates);
+        return new Finding(kind, severity, subject, text, remedy, windows, candidates, command);
     }
 
     @Internal
     public Finding withCandidates(List<String> columns) {
-        return new Finding(kind, severity, subject, text, remedy, maintenance, columns);
+        return new Finding(kind, severity, subject, text, remedy, maintenance, columns, command);
+    }
+
+    @Internal
+    public Finding withCommand(String named) {
+        return new Finding(kind, severity, subject, text, remedy, maintenance, candidates, named);
     }
 
     /** Text and remedy in one line. */

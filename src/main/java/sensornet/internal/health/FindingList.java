@@ -81,6 +81,9 @@ public record FindingList(List<Finding> all) {
                 finding.candidates().forEach(json::value);
                 json.endArray();
             }
+            if (!finding.command().isEmpty()) {
+                json.member("command", finding.command());
+            }
             json.endObject();
         }
         return json.endArray().endObject().toString();
