@@ -87,8 +87,8 @@ final class Checkup {
             PeerConfig config = usableOptions(raw, id, variables);
             HostFindings.network(config.bind(), sysfs).ifPresent(found::add);
             if (!group(config, peerDir, raw.isGiven(Opt.DATA_DIR) || isService)) {
-                found.add("no peer runs with its data in " + peerDir + ", so this host measures nothing: " + (isService
-                        ? "sudo systemctl restart " + service.unit() + "; journalctl -u " + service.unit() + " says why it stopped"
+                found.add("no peer is running with the data directory " + peerDir + ", so this host measures nothing: " + (isService
+                        ? "sudo systemctl restart " + service.unit() + "; journalctl -u " + service.unit() + " shows why it stopped"
                         : "start it, or give its --data-dir"));
                 found.addAll(UnusedOptions.optionsForNoSensor(config, recorded(peerDir)));
                 HostFindings.disk(peerDir).ifPresent(found::add);
@@ -127,7 +127,7 @@ final class Checkup {
         for (String name : file.values().keySet()) {
             String upper = name.toUpperCase(Locale.ROOT);
             if (!name.startsWith("PEER_") && upper.contains("_")) {
-                meant(upper).ifPresent(option -> found.add(name + " is no option, and is ignored: did you mean " + option + "?"));
+                meant(upper).ifPresent(option -> found.add(name + " is not a known option and is ignored: did you mean " + option + "?"));
             }
         }
     }
@@ -138,7 +138,7 @@ final class Checkup {
 
     private void dropUnknown(Map<String, String> variables) throws UsageException {
         for (String name : RawOptions.read(List.of(), variables).unknownVariables()) {
-            found.add(name + " is no option, and is ignored: "
+            found.add(name + " is not a known option and is ignored: "
                     + meant(name).map(option -> "did you mean " + option + "?").orElse("remove it, or see peer --help"));
             variables.remove(name);
         }
@@ -161,7 +161,7 @@ final class Checkup {
                         .forEach(found::add);
                 return config;
             } catch (UsageException | TlsException e) {
-                String finding = "the peer does not start: " + Secrets.hide(e.getMessage(), arguments(), variables);
+                String finding = "the peer cannot start: " + Secrets.hide(e.getMessage(), arguments(), variables);
                 Opt named = Pattern.compile("--[a-z-]+|PEER_[A-Z_]+").matcher(e.getMessage()).results().map(MatchResult::group)
                         .flatMap(word -> Arrays.stream(Opt.values()).filter(opt -> word.equals(opt.flag) || word.equals(opt.variable())))
                         .filter(raw::isGiven).findFirst().orElseThrow(() -> new IOException(finding, e));
@@ -184,7 +184,7 @@ final class Checkup {
             found.add("every user of this machine can read the channels in " + file + ": sudo chmod o-rwx " + file);
         }
         if (!service.startsAtBoot()) {
-            found.add("the peer does not start after a power cut: sudo systemctl enable " + service.unit());
+            found.add("the peer will not restart after a power failure: sudo systemctl enable " + service.unit());
         }
         HostFindings.timeSource(sysfs).ifPresent(found::add);
     }
@@ -193,8 +193,8 @@ final class Checkup {
     private boolean group(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
         Optional<PeerClient> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
         if (peer.isEmpty() && DataDirectory.isInUse(peerDir)) {
-            throw new IOException("the peer in " + peerDir + " cannot be asked: it is still starting, or has --http-port off; try again, or"
-                    + " on another host");
+            throw new IOException("the peer in " + peerDir + " cannot be queried: it is still starting, or has --http-port off;"
+                    + " try again, or run doctor on another host");
         }
         if (peer.isEmpty() && !isDirectoryKnown) {
             peer = byBroadcast(config);

@@ -29,13 +29,13 @@ public final class DoctorCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("doctor");
         HostOptions.addTo(spec);
-        spec.usageMessage().header("Says what would keep an alarm from reaching you, and the remedy.", "",
+        spec.usageMessage().header("Finds problems that could keep an alarm from reaching you, and suggests fixes.", "",
                 "  java -jar peer.jar doctor", "      checks this host's service and its group (with the package: sudo peer doctor)",
                 "  java -jar peer.jar doctor @lab1.args", "      the same for a peer that is started with these options", "")
                 .footer("", "It also takes every option of a peer. It changes nothing, and sends no message.",
-                        "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding, also if it is only advice.",
-                        "A channel that several hosts have, but not all, is named and does not count.",
-                        "Nor does a Bluetooth thermometer that nobody has named or watched.");
+                        "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding, even if it is only advice.",
+                        "Two findings do not affect the exit code: a channel that several hosts have but not all,",
+                        "and a Bluetooth thermometer that has neither a name nor a rule.");
         return spec;
     }
 
@@ -48,7 +48,7 @@ public final class DoctorCommand implements Subcommand {
             case ADVICE -> "advice: " + finding.line();
         })));
         if (found.isEmpty()) {
-            out.println("Nothing found. To hear the phone ring: peer alarm test");
+            out.println("Nothing found. To send a test notification: peer alarm test");
         }
         return exitCode(found);
     }

@@ -67,14 +67,15 @@ final class EnvFile {
             throw ConfigFiles.failure("read", file, e);
         }
         if (bytes.length > MAX_BYTES) {
-            throw new IOException(file + " is larger than " + MAX_BYTES / 1024 + " KiB, so it is no file of options: move it away");
+            throw new IOException(file + " is larger than " + MAX_BYTES / 1024 + " KiB, which is too large for an options file:"
+                    + " move it away");
         }
         EnvFile read = of(bytes);
         if (read.text.indexOf(0) >= 0) {
-            throw new IOException(file + " is no plain text, and the service cannot read it: save it as UTF-8");
+            throw new IOException(file + " is not plain text, so the service cannot read it: save it as UTF-8");
         }
         if (read.openQuote > 0) {
-            throw new IOException(file + ": the quote in line " + read.openQuote + " swallows all that follows: close it");
+            throw new IOException(file + ": the quote in line " + read.openQuote + " is never closed: add the closing quote");
         }
         return read;
     }

@@ -103,13 +103,13 @@ final class FirstValues {
 
     private static String withoutValue(SourceProgress source) {
         if (source.standsBy()) {
-            return source.sensor() + " gives values here. It is shared, and another host records it for now.";
+            return source.sensor() + " works on this host. It is a shared sensor, and another host is currently recording it.";
         }
         if (!source.first().isEmpty()) {
-            return "Warning: sensor " + source.sensor() + " has given a value, but the group has not recorded it: see sudo peer doctor";
+            return "Warning: sensor " + source.sensor() + " has reported a value, but the group has not recorded it: see sudo peer doctor";
         }
-        return "Warning: sensor " + source.sensor() + " has given no value: "
-                + (source.trouble().isEmpty() ? "it has sent nothing so far, and no error. Look again with sudo peer status"
+        return "Warning: sensor " + source.sensor() + " has reported no value: "
+                + (source.trouble().isEmpty() ? "it has sent neither data nor an error so far. Check again with sudo peer status"
                         : source.trouble());
     }
 }

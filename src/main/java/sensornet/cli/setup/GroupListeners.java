@@ -76,8 +76,8 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         tokens.guardListeners();
         takeTokens(line);
         if (!own.isEmpty() && !values(line, TOKENS).containsAll(tokens.all())) {
-            prompter.say("This host takes a token of devices that " + line.host() + " lacks. So that every host takes it, paste the join"
-                    + " line " + (prompter.isOnTerminal() ? "that 'sudo peer setup' shows here" : "below") + " on the others.");
+            prompter.say("This host accepts a device token that " + line.host() + " lacks. To add it to every host, paste the join"
+                    + " line " + (prompter.isOnTerminal() ? "that 'sudo peer setup' shows here" : "below") + " on the other hosts.");
         }
     }
 
@@ -87,12 +87,12 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         for (SensorSpec listener : tokens.listeners()) {
             String rest = ":" + listener.argument() + "/in/freezer1" + tokens.of(listener).stream().findFirst()
                     .map(token -> "?token=" + URLEncoder.encode(token, StandardCharsets.UTF_8)).orElse("");
-            prompter.say("\nLet each device send to this URL, with an id of its own for freezer1:");
+            prompter.say("\nConfigure each device to send to this URL. Replace freezer1 with a unique id for the device:");
             if (config.mdns() && !tokens.isThisMachineOnly()) {
                 prompter.say("  http://" + GroupName.kept(options.peerDir(), config.group()) + rest
-                        + "\nIf it cannot find that name, let it send to this one" + (tokens.isShared(listener)
-                                ? ", and to the same on a second host:"
-                                : ". For two hosts, add --sensor-option " + listener.id() + ":shared=true on both:"));
+                        + "\nIf a device cannot resolve that name, use the URL below" + (tokens.isShared(listener)
+                                ? ", and also the matching URL of a second host:"
+                                : ". To send to two hosts, add --sensor-option " + listener.id() + ":shared=true on both:"));
             }
             prompter.say("  http://" + address(config.bind()) + rest);
             tokens.fileOf(listener).ifPresent(file -> prompter.say("Devices must send the token in " + file + ": see devices.md."));

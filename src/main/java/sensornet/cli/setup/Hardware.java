@@ -68,7 +68,7 @@ final class Hardware {
         List<Adapter> found = Adapter.all();
         prompter.list("Network interfaces:", found, nic -> nic.name() + " (" + nic.address() + ")");
         String offered = options.get(Opt.BIND, found.isEmpty() ? Opt.BIND.byDefault : found.get(0).name());
-        options.set(Opt.BIND, prompter.<String>ask("Which one reaches the other hosts", offered,
+        options.set(Opt.BIND, prompter.<String>ask("Interface that reaches the other hosts", offered,
                 answer -> answer.matches("\\d+") ? Prompter.pick(answer, found).name() : checkInterface(answer, sysfs)));
     }
 
@@ -87,7 +87,7 @@ final class Hardware {
         if (!isName && isOwnAddress(text)) {
             return text;
         }
-        throw new IllegalArgumentException("'" + text + "' is neither an interface nor an address of this host: for --bind there are "
+        throw new IllegalArgumentException("'" + text + "' is neither an interface nor an address of this host: set --bind to one of "
                 + Adapter.all().stream().map(Adapter::name).collect(Collectors.joining(", ")));
     }
 

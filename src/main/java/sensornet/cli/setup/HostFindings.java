@@ -49,7 +49,7 @@ final class HostFindings {
             if (ofSystem.getRules().equals(ofJava.getRules()) || !MachineFindings.attribute(stale).equals(ofJava.getId())) {
                 return Optional.empty();
             }
-            return Optional.of("alarms and rules use the time of " + ofJava + ", although this host is set to " + ofSystem + ": echo "
+            return Optional.of("alarms and rules use the time zone " + ofJava + ", although this host is set to " + ofSystem + ": echo "
                     + ofSystem + " | sudo tee " + stale + " && sudo reboot");
         } catch (IOException | DateTimeException e) {
             return Optional.empty(); // the system does not name its zone
@@ -62,10 +62,11 @@ final class HostFindings {
             FileStore store = Files.getFileStore(existing);
             if (!Files.isDirectory(existing) || store.isReadOnly()) {
                 return Optional.of("nothing can be written in " + directory + (store.isReadOnly()
-                        ? ": the disk is read-only, as a worn SD card becomes; replace it" : ": " + existing + " is a file; move it away"));
+                        ? ": the disk is read-only, which is typical of a worn SD card; replace it"
+                        : ": " + existing + " is a file; move it away"));
             }
             return Optional.ofNullable(DiskSpace.Room.of(store.getUsableSpace(), store.getTotalSpace(), -1, Double.NaN).warning())
-                    .map(warning -> warning + ": make room for " + directory + ", or see --keep-for");
+                    .map(warning -> warning + ": free some space for " + directory + ", or see --keep-for");
         } catch (IOException e) {
             return Optional.empty(); // in a chroot the system does not tell
         }

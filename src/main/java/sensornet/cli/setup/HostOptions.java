@@ -83,7 +83,7 @@ final class HostOptions {
     /** Adds {@code --config-dir}, and the options of a peer, which {@code peer --help} explains. */
     static void addTo(CommandSpec spec) {
         spec.addOption(OptionSpec.builder(CONFIG_DIR).type(String.class).paramLabel("DIR")
-                .description("Where peer.env and group.key are. Default: " + SystemService.CONFIG + ".").build());
+                .description("Directory of peer.env and group.key. Default: " + SystemService.CONFIG + ".").build());
         for (Opt opt : Opt.values()) {
             spec.addOption(RawOptions.option(opt).hidden(true).build());
         }
@@ -386,7 +386,7 @@ final class HostOptions {
 
     private static void stage(Map<Path, byte[]> files, Path path, EnvFile read, EnvFile next) throws IOException {
         if (!Arrays.equals(EnvFile.read(path).bytes(), read.bytes())) {
-            throw new IOException(path + " was changed meanwhile, so nothing is written: run setup again");
+            throw new IOException(path + " was changed while setup was running, so nothing was written: run setup again");
         }
         if (!Arrays.equals(next.bytes(), read.bytes())) {
             files.put(path, next.bytes());

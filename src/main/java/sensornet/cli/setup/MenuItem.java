@@ -7,16 +7,16 @@ import java.util.List;
 enum MenuItem {
     ADD_SENSOR("Sensors", "Add a sensor"),
     LIMITS("Sensors", "Names and limits"),
-    PHONE("People", "Add a phone: show the QR codes, and ring"),
+    PHONE("People", "Add a phone: show the QR codes and send a test"),
     ADD_CHANNEL("Notifications", "Add a channel"),
     SUMMARY("Notifications", "Add a daily summary"),
     NETWORK("Hosts", "Choose the network"),
     REMOVE_SENSOR("Sensors", "Remove a sensor"),
     REMOVE_CHANNEL("Notifications", "Remove a channel"),
-    NOTHING("Hosts", "Nothing: show the line for a further host"),
+    NOTHING("Hosts", "Show the join line for another host"),
     REPLACE_PROBE("Sensors", "Replace a probe"),
-    LOCK_OUT("People", "Somebody leaves: a new key, and new topics"),
-    PING("Notifications", "Be told within five minutes when the power or the Internet fails"),
+    LOCK_OUT("People", "Revoke access: replace the key and the topics"),
+    PING("Notifications", "Get notified within five minutes when the power or the Internet fails"),
     ADD_PERSON("People", "Add a person"),
     REMOVE_PERSON("People", "Remove a person");
 

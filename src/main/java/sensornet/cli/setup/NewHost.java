@@ -58,15 +58,16 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         SavedLogbook logbook = new SavedLogbook(peer.options().peerDir());
         List<String> sensors = lackingSensors(host, logbook);
         if (!sensors.isEmpty()) {
-            prompter.say("Warning: " + host + " had these sensors, and has not read them since: " + String.join(", ", sensors)
-                    + ".\nDevices that send to it come back by themselves. Add the others under their old ids:"
+            prompter.say("Warning: " + host + " used to have these sensors, but has not read them since it rejoined: "
+                    + String.join(", ", sensors)
+                    + ".\nDevices that send to this host reappear automatically. Add the others under their old ids:"
                     + "\n  sudo peer setup --sensor ID=SOURCE");
         }
         List<String> own = peer.config().notifySettings().specs().stream().map(ChannelSpec::id).toList();
         List<String> channels = logbook.channelsOf(host).stream().filter(id -> !own.contains(id)).toList();
         if (!channels.isEmpty()) {
-            prompter.say("Warning: " + host + " had these channels, and now lacks them: " + String.join(", ", channels)
-                    + ".\nThe join line brings no command, such as that for an SMS. Add each again under its old name:"
+            prompter.say("Warning: " + host + " no longer has these channels: " + String.join(", ", channels)
+                    + ".\nThe join line omits channels that run a command, such as SMS. Add each again under its old name:"
                     + "\n  sudo peer setup --notify NAME=URL");
         }
     }

@@ -61,7 +61,7 @@ final class Prompter {
                     + " terminal, or give --yes and options")).strip();
             try {
                 if (answer.chars().anyMatch(c -> Character.isISOControl(c) || c == '\ufffd')) {
-                    throw new IllegalArgumentException("that holds an arrow key or a damaged letter: type it again");
+                    throw new IllegalArgumentException("the answer contains an arrow key or an invalid character: type it again");
                 }
                 return parser.parse(answer.isEmpty() ? offered : answer);
             } catch (IllegalArgumentException e) {

@@ -21,7 +21,7 @@ public final class QrPicture {
 
     /** Says how a phone subscribes, and what makes it ring. */
     public static void printTopic(NtfyTopic topic, PrintStream out) {
-        out.println("\nInstall the app ntfy. On Android, scan the code below. On an iPhone, subscribe in the app to the topic\n  "
+        out.println("\nInstall the ntfy app. On Android, scan the code below. On an iPhone, subscribe in the app to the topic\n  "
                 + topic.name() + "\non the server " + topic.server());
         topic.advice().forEach(paragraph -> out.println("\n" + paragraph));
         print(topic.appLink(), out);

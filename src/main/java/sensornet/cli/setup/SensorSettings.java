@@ -36,9 +36,9 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
      */
     static SensorSettings ask(Prompter prompter, String id, String label, Collection<String> taken, Number celsius) throws IOException {
         prompter.say("\nSensor " + id + ": " + label);
-        String name = prompter.ask("Its name, such as Freezer 1 (Enter to skip)", "", answer -> {
+        String name = prompter.ask("Sensor name, such as Freezer 1 (Enter to skip)", "", answer -> {
             if (taken.contains(answer) && !answer.isEmpty()) {
-                throw new IllegalArgumentException("another sensor is called so: choose another name");
+                throw new IllegalArgumentException("another sensor already has that name: choose another name");
             }
             if (!answer.isEmpty()) {
                 new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // refuses what the peer would refuse
@@ -55,7 +55,8 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         }
         String text = limits;
         while (!text.isEmpty() && canHardlyRing(parse(text), celsius.doubleValue())
-                && !prompter.agrees("'" + text + "' can hardly ring, since the sensor is at " + celsius + " °C. Keep it?", false)) {
+                && !prompter.agrees("'" + text + "' is unlikely to raise an alarm, since the sensor is at " + celsius + " °C. Keep it?",
+                        false)) {
             text = askLimits(prompter, celsius);
         }
         return new SensorSettings(id, name, text, true, replaces);
@@ -67,13 +68,13 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
     }
 
     private static String askLimits(Prompter prompter, Number celsius) throws IOException {
-        String limits = prompter.ask("Alarm when it is, such as 'above -15', 'outside 2..8' or 'above 46F' (Enter to skip)", "",
+        String limits = prompter.ask("Alarm limit, such as 'above -15', 'outside 2..8' or 'above 46F' (Enter to skip)", "",
                 answer -> answer.isEmpty() ? "" : understood(answer.replaceAll("^'|'$", ""), celsius, prompter));
         if (limits.isEmpty() || limits.contains(" for ")) {
             return limits;
         }
         String delay = prompter.isOnTerminal() && isOfFreezer(parse(limits)) ? askForDefrosts(prompter) : USUAL_DELAY;
-        return prompter.ask("For how long, before it rings", delay, answer -> spelled(limits + " for " + answer));
+        return prompter.ask("Alarm delay", delay, answer -> spelled(limits + " for " + answer));
     }
 
     /** Repeats a short answer in words, so that a misunderstanding shows at once. */
@@ -92,8 +93,8 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
 
     /** Returns the delay to offer. */
     private static String askForDefrosts(Prompter prompter) throws IOException {
-        prompter.say("A freezer that defrosts itself (no frost) warms up regularly, and needs a delay of 90 minutes, or it rings each time."
-                + "\nThat has a cost: a real thaw rings 70 minutes later, and a dead probe after an hour instead of 20 minutes.");
+        prompter.say("A self-defrosting (no-frost) freezer needs an alarm delay of 90 minutes, or every defrost raises an alarm."
+                + "\nA real thaw is then reported 70 minutes later, and a failed probe after an hour instead of 20 minutes.");
         return prompter.agrees("Does this freezer defrost itself?", false) ? DEFROST_DELAY : USUAL_DELAY;
     }
 

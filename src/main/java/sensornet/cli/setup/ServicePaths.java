@@ -93,16 +93,17 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
             return Optional.empty();
         }
         if (file.getPath().matches("(/var)?/tmp/.*") && service.has("PrivateTmp", "yes")) {
-            return Optional.of("it has a /tmp of its own");
+            return Optional.of("it has its own private /tmp");
         }
-        return service.mayNotRead(file.getPath()) ? Optional.of("its user " + SystemService.USER + " may not read that") : Optional.empty();
+        return service.mayNotRead(file.getPath()) ? Optional.of("its user " + SystemService.USER + " has no permission to read the file")
+                : Optional.empty();
     }
 
     private static String remedy(String word) {
         File file = new File(word);
         if (file.isFile() && !file.canExecute()) {
-            return "keep the file where the service may read it, such as in /usr/local/share, and write its whole path";
+            return "keep the file where the service can read it, such as in /usr/local/share, and use its absolute path";
         }
-        return Passwords.hide("copy it with 'sudo install " + word + " /usr/local/bin', and write /usr/local/bin/" + file.getName());
+        return Passwords.hide("copy it with 'sudo install " + word + " /usr/local/bin', and use /usr/local/bin/" + file.getName());
     }
 }

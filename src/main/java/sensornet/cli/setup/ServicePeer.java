@@ -72,7 +72,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
         Awaited isFetching = () -> {
             String fetching = client().status().peer().fetching();
             if (!fetching.isEmpty()) {
-                prompter.say("This host fetches the group's readings " + fetching + ".");
+                prompter.say("This host is fetching the group's readings " + fetching + ".");
             }
             return !fetching.isEmpty();
         };

@@ -45,8 +45,8 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
         if (problems.isEmpty()) {
             options.addSensor(pasted.options().get(ON_JOIN_LINE), options.sensors().size());
         } else {
-            prompter.say(pasted.host() + " listens to Bluetooth thermometers, and this host cannot. If it should, mend this and join again:"
-                    + "\n  " + String.join("\n  ", problems));
+            prompter.say(pasted.host() + " listens to Bluetooth thermometers, but this host cannot."
+                    + " To enable that, fix the following and join again:\n  " + String.join("\n  ", problems));
         }
     }
 
@@ -56,7 +56,7 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
             try {
                 radio.unblock();
             } catch (IOException e) {
-                prompter.say("That needs root."); // the check gives the command
+                prompter.say("Switching Bluetooth on requires root."); // the check gives the command
             }
         }
         BluetoothRadio.Check check = radio.check();

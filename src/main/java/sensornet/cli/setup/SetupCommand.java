@@ -47,19 +47,19 @@ public final class SetupCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("setup");
-        spec.addOption(OptionSpec.builder("--join").description("Join a group: reads the line that setup has printed on one of its hosts"
-                + " from standard input.").build());
-        spec.addOption(OptionSpec.builder("--yes").description("Ask nothing. Takes the likeliest interface and sensors unless options"
-                + " name them, and no channel but those of --notify or the join line.").build());
-        spec.addOption(OptionSpec.builder("--force").description("Agree to a change that deletes readings or leaves something"
-                + " unwatched, or that names a file which the service seems not to reach. --yes alone does not.").build());
-        spec.addOption(OptionSpec.builder("--no-start").description("Write the files, and start nothing.").build());
-        spec.addOption(OptionSpec.builder("--print-config").description("Show the options of this host's service, and which sensor is"
-                + " on which host and probe. Changes nothing.").build());
+        spec.addOption(OptionSpec.builder("--join").description("Join a group: read the join line from standard input."
+                + " Setup shows that line on any host of the group.").build());
+        spec.addOption(OptionSpec.builder("--yes").description("Ask no questions. Uses the most likely interface and sensors unless"
+                + " options name them. Adds only the channels from --notify or the join line.").build());
+        spec.addOption(OptionSpec.builder("--force").description("Confirm a change that deletes readings, leaves something"
+                + " unmonitored, or names a file that the service may be unable to read. --yes alone does not confirm these.").build());
+        spec.addOption(OptionSpec.builder("--no-start").description("Write the files without starting the service.").build());
+        spec.addOption(OptionSpec.builder("--print-config").description("Show the options of this host's service, and each sensor's"
+                + " host and probe. Changes nothing.").build());
         HostOptions.addTo(spec);
         spec.usageMessage().header("Sets this host up: sensors, limits, key, service and phone.", "",
                 "  java -jar peer.jar setup", "      on the first host (with the package: sudo peer setup); later, to change one thing",
-                "  java -jar peer.jar setup --join", "      on each further host", "")
+                "  java -jar peer.jar setup --join", "      on each additional host", "")
                 .footer("", "It also takes every option of a peer, and writes it to peer.env. --sensor, --sensor-option, --notify and",
                         "--seed add to those in the file, or replace the one with the same id or name.");
         return spec;
@@ -111,7 +111,7 @@ public final class SetupCommand implements Subcommand {
             if (!runs) {
                 start.explain(questions.answers(), rung, joins);
             } else if (!start.finish(questions.answers(), joins, rings, rung)) {
-                throw new IOException("the peer runs, but a step above has failed: see sudo peer doctor");
+                throw new IOException("the peer is running, but a step above failed: see sudo peer doctor");
             }
         } finally {
             showJoinLine(hasNewJoinLine, questions.answers(), options, prompter);
@@ -125,7 +125,8 @@ public final class SetupCommand implements Subcommand {
     private static void showJoinLine(boolean isNew, SetupQuestions.Answers answers, HostOptions options, Prompter prompter)
             throws IOException {
         if (isNew && answers.addsPerson() && prompter.isOnTerminal()) {
-            prompter.say("\nThe join line has changed. It holds the key, so when you are alone, run 'sudo peer setup' and press Enter.");
+            prompter.say("\nThe join line has changed. It contains the group key, so view it in private:"
+                    + " run 'sudo peer setup' and press Enter.");
         } else if (isNew || answers.wantsJoinLine() || !prompter.isOnTerminal()) {
             new SetupGroup(options, prompter).showJoinLine();
         }
@@ -230,22 +231,22 @@ public final class SetupCommand implements Subcommand {
 
     private static void confirm(List<String> losses, Prompter prompter, boolean isForced) throws UsageException, IOException {
         losses.forEach(loss -> prompter.say("Warning: " + loss));
-        if (!losses.isEmpty() && !isForced && !prompter.agrees("Make this change all the same?", false)) {
-            throw new UsageException("nothing is changed" + (prompter.asks() ? "" : ", since --yes does not agree to this: "
-                    + losses.get(0) + " If that is meant, add --force"));
+        if (!losses.isEmpty() && !isForced && !prompter.agrees("Make this change anyway?", false)) {
+            throw new UsageException("nothing was changed" + (prompter.asks() ? "" : ", since --yes does not confirm this: "
+                    + losses.get(0) + " To confirm it, add --force"));
         }
     }
 
     private static void report(Set<Path> written, HostOptions before, HostOptions options, Prompter prompter, boolean joins,
             SetupQuestions.Answers answers) throws IOException {
-        prompter.say(written.isEmpty() ? "\nThe files stay as they are."
+        prompter.say(written.isEmpty() ? "\nNo files were changed."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         Stream.concat(options.slips().stream(), options.check().warnings().stream())
                 .forEach(line -> prompter.say("Warning: " + line));
         if (!options.has(Opt.NOTIFY) && prompter.isOnTerminal()) {
-            prompter.say("This host has no channel, so it tells nobody of an alarm. 'Add a channel' in setup's menu changes that.");
+            prompter.say("This host has no channel, so it cannot notify anybody of an alarm. Run setup again and choose 'Add a channel'.");
         } else if (!options.has(Opt.NOTIFY)) {
-            prompter.say("This host has no channel, so it tells nobody of an alarm. To use the public server ntfy.sh:"
+            prompter.say("This host has no channel, so it cannot notify anybody of an alarm. To use the public server ntfy.sh:"
                     + "\n  sudo peer setup --notify 'ntfy://" + SetupQuestions.newTopic() + "?reply=yes&dark=45m'");
         }
         if (!joins) {

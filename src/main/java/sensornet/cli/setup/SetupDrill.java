@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Offers the monthly drill, when the first host is set up. */
 final class SetupDrill {
-    private static final String QUESTION = "Ring each phone on the first Monday of the month at 12:00, to see that it is still heard?";
+    private static final String QUESTION = "Test each phone with a drill on the first Monday of the month at 12:00?";
 
     private SetupDrill() {
     }

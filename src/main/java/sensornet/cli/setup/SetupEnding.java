@@ -20,7 +20,7 @@ record SetupEnding(List<String> watched, List<String> told, List<Finding> findin
     }
 
     String text(boolean needsPaste) {
-        return "The group watches " + (watched.isEmpty() ? "no sensor" : String.join(", ", watched))
+        return "The group monitors " + (watched.isEmpty() ? "no sensor" : String.join(", ", watched))
                 + ". Alarms go to " + (told.isEmpty() ? "nobody" : String.join(", ", told)) + ".\n"
                 + (needsPaste ? "Next: paste the join line into 'sudo peer setup --join' on each other host." : nextStep());
     }
@@ -30,13 +30,13 @@ record SetupEnding(List<String> watched, List<String> told, List<Finding> findin
             return "Next: to get alarms on a phone, run 'sudo peer setup' and choose 'Add a channel'.";
         }
         if (findings.isEmpty()) {
-            return "Setup is done. At any time, 'sudo peer doctor' says whether you would be told tonight.";
+            return "Setup is done. At any time, 'sudo peer doctor' checks whether alarms can reach you.";
         }
         Finding worst = findings.get(0);
         if (watched.isEmpty() && worst.severity() == Finding.Severity.ADVICE) {
             return "Next: run 'sudo peer setup', and choose 'Add a sensor' or 'Names and limits'.";
         }
-        return worst.kind().equals(MemberFindings.ALONE) ? "Next: run 'sudo peer setup --join' on a second host, in case this one dies."
-                : "Next, see to this: " + worst.line() + ".";
+        return worst.kind().equals(MemberFindings.ALONE) ? "Next: run 'sudo peer setup --join' on a second host, in case this one fails."
+                : "Next, resolve this: " + worst.line() + ".";
     }
 }

@@ -58,7 +58,7 @@ final class SetupGroup {
         List<GroupKey> keys = options.keys();
         if (keys.isEmpty() && hasRecorded) {
             throw new IOException(options.keyFile() + " is missing, and a new key would cut this host off from its group: use --join, or"
-                    + " on the only host 'peer key --output " + options.keyFile() + "'");
+                    + " if this is the only host, run 'peer key --output " + options.keyFile() + "'");
         }
         if (keys.isEmpty() && !options.has(Opt.GROUP)) {
             options.set(Opt.GROUP, "sensors-" + randomWord(4)); // the lab next door must not answer for the same name
@@ -68,15 +68,17 @@ final class SetupGroup {
 
     void join(JoinLine line) throws IOException {
         if (options.has(Opt.TLS_KEYSTORE)) {
-            throw new IllegalArgumentException("this host uses a keystore, and that group a key: remove PEER_TLS_* from " + options.path());
+            throw new IllegalArgumentException("this host uses a keystore, but that group uses a key: remove PEER_TLS_* from "
+                    + options.path());
         }
         List<String> own = options.keys().stream().map(GroupKey::fingerprint).toList();
         boolean isRenewed = values(line, Opt.GROUP).equals(options.all(Opt.GROUP))
                 && Stream.of(line.options().getOrDefault(FORMER_KEYS, "").split(",")).anyMatch(own::contains);
         if (!own.isEmpty() && !isRenewed && line.keys().stream().noneMatch(key -> own.contains(key.fingerprint()))
-                && !prompter.agrees("This host has the key of another group. Leave that group, and bring its record along?", false)) {
-            throw new IllegalArgumentException(options.keyFile() + " is the key of another group, and stays: to leave that group, run"
-                    + " setup --join without --yes, and agree");
+                && !prompter.agrees("This host has the key of another group. Leave that group,"
+                        + " and merge its history into the new group?", false)) {
+            throw new IllegalArgumentException(options.keyFile() + " is the key of another group, and was not replaced:"
+                    + " to leave that group, run setup --join without --yes, and confirm");
         }
         options.useKeys(line.keys());
         for (Opt opt : SHARED) {
@@ -110,7 +112,7 @@ final class SetupGroup {
         if (theirs.isEmpty() || theirs.equals(own)) {
             return;
         }
-        if (!own.isEmpty() && prompter.agrees(line.host() + " has other proxy settings. Keep those of this host?", true)) {
+        if (!own.isEmpty() && prompter.agrees(line.host() + " has different proxy settings. Keep this host's settings?", true)) {
             prompter.say("This host keeps its own proxy settings, which differ from those of " + line.host() + ".");
         } else {
             PROXY.forEach(name -> options.setVariable(name, theirs.getOrDefault(name, "")));
@@ -151,11 +153,11 @@ final class SetupGroup {
 
     void showJoinLine() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
-            prompter.say("\nThis group has no key, so there is no line for further hosts: see security.md.");
+            prompter.say("\nThis group has no key, so there is no join line for other hosts: see security.md.");
             return;
         }
-        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this line; again after a change of channels, key or"
-                + "\nlistener. Keep it secret: it holds the key, the token of devices and the channels' passwords.\n");
+        prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this join line. Repeat that whenever the channels,"
+                + "\nkey or listeners change. Keep the line secret: it contains the key, the device token and the channels' passwords.\n");
         prompter.say(joinLine().text());
     }
 

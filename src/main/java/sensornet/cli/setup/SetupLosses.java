@@ -106,7 +106,7 @@ final class SetupLosses {
         boolean isShort = next.keepFor().toDays() == 0;
         if (rows > 0 || isShort) {
             losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
-                    + (isShort ? " (a year is 365d)" : "") + ". It deletes all older readings for good"
+                    + (isShort ? " (a year is 365d)" : "") + ". It permanently deletes all older readings"
                     + firstToGo(rows, limit)
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
         } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
@@ -144,18 +144,18 @@ final class SetupLosses {
     private void record() {
         Path old = before.peerDir().toAbsolutePath().normalize();
         if (PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize()) && others.isEmpty()) {
-            losses.add("The record and all rules and names stay behind in " + old + ", and no other host is there to hand them over."
-                    + (PeerDirectories.isOfPeer(after.peerDir()) ? " This host goes on with what is in " + after.peerDir() + "."
+            losses.add("The history and all rules and names stay behind in " + old + ", and no other host is running to supply a copy."
+                    + (PeerDirectories.isOfPeer(after.peerDir()) ? " This host will use the data in " + after.peerDir() + "."
                     : " To keep them, stop the peer and copy that directory to " + after.peerDir() + " first."));
         }
         if (others.contains(after.peerId())) {
-            losses.add("Another host is called " + after.peerId() + ", and the group takes only one of that name.");
+            losses.add("Another host is called " + after.peerId() + ", and host names must be unique in a group.");
         }
         if (changes(Opt.KEEP_DATA) && !next.keepData()) {
-            losses.add("Without --keep-data, a peer does not go on with its record and its rules.");
+            losses.add("Without --keep-data, a peer does not keep its history and rules across a restart.");
         }
         if (changes(Opt.QUORUM) && next.quorum() > others.size() + 1) {
-            losses.add("With --quorum " + next.quorum() + ", nothing is recorded or watched until so many hosts run.");
+            losses.add("With --quorum " + next.quorum() + ", nothing is recorded or monitored until that many hosts are running.");
         }
     }
 
@@ -175,7 +175,7 @@ final class SetupLosses {
             List<String> ids = logbook.names().ids(old.id());
             if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
                     && (!spec.isMock() || old.isMock()))) {
-                losses.add(name + " (" + old.source() + ") is no longer measured. Its rules stay, and ring for its silence.");
+                losses.add(name + " (" + old.source() + ") will no longer be measured. Its rules stay, and will raise a silence alarm.");
             } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(RARE) >= 0) {
                 losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");
             }
@@ -184,7 +184,7 @@ final class SetupLosses {
         after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop|\\w+-range)=.*")
                 && !logbook.rules().isEmpty() && !before.all(Opt.SENSOR_OPTION).contains(option))
                 .filter(option -> FieldOption.parse(option).filter(FieldOption::dropsLabel).isEmpty())
-                .forEach(option -> losses.add("No rule can watch what --sensor-option " + option + " leaves out."));
+                .forEach(option -> losses.add("No rule can monitor the values that --sensor-option " + option + " leaves out."));
     }
 
     /** A list of addresses replaces the one before, so an owner who gives only the new address would lose the others. */
@@ -212,11 +212,11 @@ final class SetupLosses {
 
     private void channels() {
         if (before.has(Opt.NOTIFY) && !after.has(Opt.NOTIFY)) {
-            losses.add("This host has no channel left, so it tells nobody of an alarm.");
+            losses.add("This host has no channel left, so it cannot notify anybody of an alarm.");
             return;
         }
         if (HostChannels.tellAtOnce(before) && !HostChannels.tellAtOnce(after)) {
-            losses.add("Each channel that is left has after=, so this host tells of an alarm only late.");
+            losses.add("Every remaining channel has a delay (after=), so this host notifies nobody immediately.");
         }
         List<String> kept = Stream.concat(next.notifySettings().specs().stream().map(ChannelSpec::name),
                 logbook.people().stream().map(Person::name)).toList();
@@ -235,8 +235,9 @@ final class SetupLosses {
                 .map(HostChannels::target).toList();
         List<String> names = logbook.people().stream().filter(person -> lost.contains(person.base())).map(Person::name).sorted().toList();
         if (!names.isEmpty()) {
-            losses.add("These people's topics are made from one that this host gives up: " + String.join(", ", names) + ". Once no host"
-                    + " has it, they get no alarms until you press New code on the page, and each has scanned hers.");
+            losses.add("These people's topics are derived from a topic that you are removing: " + String.join(", ", names)
+                    + ". Once no host has it, they get no alarms until you press New code on the dashboard"
+                    + " and they scan their new codes.");
         }
     }
 
@@ -253,11 +254,12 @@ final class SetupLosses {
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
         List<String> refused = Stream.of(Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR).filter(this::changes).map(opt -> opt.flag).toList();
         if (!refused.isEmpty() && refused.containsAll(causes)) {
-            losses.add("With another " + String.join(" and ", refused) + ", this host does not start beside " + String.join(", ", parted)
+            losses.add("With a different " + String.join(" and ", refused) + ", this host cannot start in a group with "
+                    + String.join(", ", parted)
                     + ". Stop the peer on every host first, and then make this change on each.");
         } else if (!causes.isEmpty()) {
-            losses.add("With another " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
-                    + " record apart and miss each other, until you paste the new join line there.");
+            losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
+                    + " will record separately and report each other as missing, until you paste the new join line on the other hosts.");
         }
         if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.bind())) {
             losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", parted) + ".");

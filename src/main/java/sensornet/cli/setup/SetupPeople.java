@@ -37,10 +37,11 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     }
 
     Newcomer ask() throws IOException {
-        String name = askName("Whose phone is it", "");
-        prompter.say(name + " can be told at once, or only if nobody has acknowledged an alarm after some time.");
+        String name = askName("Name of the person", "");
+        prompter.say(name + " can be notified immediately, or only if nobody has acknowledged an alarm after some time.");
         String offered = prompter.isOnTerminal() ? "30m" : "now"; // the empty line of a script keeps its meaning
-        return new Newcomer(name, prompter.ask("When is " + name + " told: now, or after a time such as 30m", offered, PersonText::delay));
+        return new Newcomer(name, prompter.ask("When to notify " + name + ": now, or after a delay such as 30m", offered,
+                PersonText::delay));
     }
 
     /** The command that adds her; empty if the group cannot take it. A script is not asked for the base, since it expects no question. */
@@ -51,7 +52,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         }
         String base = bases.get(0);
         if (bases.size() > 1) {
-            prompter.list("The new topic is made from your own channel:", bases, id -> id);
+            prompter.list("The new topic is derived from your own channel:", bases, id -> id);
             base = prompter.ask("Which one is yours", "", answer -> Prompter.pick(answer, bases));
         }
         return Optional.of(List.of(COMMAND, "add", person.name(), "--after", person.delay(), "--base", base));
@@ -82,11 +83,11 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         return prompter.ask(question, offered, answer -> {
             String name = PersonText.name(answer);
             if (people.stream().anyMatch(name::equalsIgnoreCase)) {
-                throw new IllegalArgumentException("the group already has a person " + name + ": add the surname");
+                throw new IllegalArgumentException("the group already has a person named " + name + ": add the surname");
             }
             if (taken.stream().anyMatch(name::equalsIgnoreCase)) {
-                throw new IllegalArgumentException("a host of the group has a channel " + name + ": add the surname. If you have just"
-                        + " removed that one, paste the join line on the other hosts first");
+                throw new IllegalArgumentException("a host of the group has a channel named " + name + ": add the surname. If you have just"
+                        + " removed that channel, paste the join line on the other hosts first");
             }
             return name;
         });
@@ -95,7 +96,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     void sayWhatSheMisses(Newcomer person) {
         prompter.say("\n" + PersonText.whatSheMisses(person.name(), person.after().toMillis()));
         if (!HostChannels.tellAtOnce(options)) {
-            prompter.say("Warning: nobody is told at once, so each alarm waits that long. Add another person for that.");
+            prompter.say("Warning: nobody is notified immediately, so every notification is delayed. Add a person without a delay.");
         }
     }
 
@@ -124,10 +125,11 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         for (String name : gone.stream().filter(ofOptions::contains).toList()) {
             options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
             prompter.say(name + " gets no more alarms once every host has the new join line. The read-only link works until there is a new"
-                    + " key.\nChoose 'Somebody leaves' for that, and also if " + name + " has the link that changes things.");
+                    + " key.\nTo replace the key, choose 'Revoke access'. Also do so if " + name + " has a link with write access.");
         }
         if (channels.stream().anyMatch(channel -> gone.contains(nameOf(channel)) && HostChannels.has(channel, "dark"))) {
-            prompter.say("Warning: that topic got the message that all hosts are gone. 'Add a channel' offers it for another.");
+            prompter.say("Warning: the removed topic was set to be notified when all hosts are down."
+                    + " Choose 'Add a channel' to set that up for another topic.");
         }
         return gone.stream().filter(ofGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();
     }

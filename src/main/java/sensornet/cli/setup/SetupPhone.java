@@ -45,10 +45,10 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         if (!prompter.isOnTerminal() || unconfirmed(ids).isEmpty()) {
             return;
         }
-        prompter.ask("Tap 'I hear it' in the test message, and press Enter. You can also go on without it", "", answer -> answer);
+        prompter.ask("Tap 'I hear it' in the test message, and press Enter. You can also continue without tapping", "", answer -> answer);
         boolean isHeard = ServicePeer.await(TAP_LIMIT, () -> unconfirmed(ids).isEmpty());
         prompter.say(isHeard ? "The phone has answered." : "Not confirmed yet: " + String.join(", ", unconfirmed(ids))
-                + ". A later tap counts too, and 'sudo peer drill show' shows it.");
+                + ". You can still tap later, and check the result with 'sudo peer drill show'.");
     }
 
     private List<String> unconfirmed(List<String> ids) throws IOException {
@@ -62,10 +62,10 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
 
     private boolean showLink(SetupQuestions.Answers answers) {
         if (answers.addsPerson()) {
-            prompter.say("\nThe page, for a phone on this network. This link is read-only.");
+            prompter.say("\nOpen the dashboard on a phone in this network. This link is read-only.");
             return peer.run(List.of("link"), out);
         }
-        prompter.say("\nThe page, for a phone on this network. With this link it can also change things; 'peer link' only looks.");
+        prompter.say("\nOpen the dashboard on a phone in this network. This link gives write access; 'peer link' shows a read-only link.");
         return answers.hasNewKey() ? showLinkOfAll() : peer.run(List.of("link", "--change"), out);
     }
 
@@ -77,7 +77,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         }
         String link = said.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("")
                 .replaceFirst("//[^/:]+\\.local:", "//" + groupName + ":");
-        prompter.say("It works once all hosts have the new join line.\n" + link);
+        prompter.say("The link works once all hosts have the new join line.\n" + link);
         QrPicture.print(link, out);
         return true;
     }

@@ -18,10 +18,10 @@ final class SetupPing {
     }
 
     static void ask(HostOptions options, Prompter prompter) throws IOException {
-        prompter.say("\nTo be told within five minutes when the power or the Internet fails, let the hosts call a service outside,"
-                + "\nwhich tells you when the calls stop. Make a check at healthchecks.io, or on a server of your own.");
+        prompter.say("\nTo be notified within five minutes when the power or the Internet fails, let the hosts ping an external service,"
+                + "\nwhich notifies you when the pings stop. Create a check at healthchecks.io, or on a server of your own.");
         try {
-            prompter.ask("Its ping URL, or none", options.has(Opt.PING) ? KEEP : "none", answer -> options.attempt(() -> {
+            prompter.ask("Ping URL, or none", options.has(Opt.PING) ? KEEP : "none", answer -> options.attempt(() -> {
                 options.set(Opt.PING, switch (answer) {
                     case KEEP -> options.all(Opt.PING);
                     case "none" -> List.of();
@@ -37,13 +37,13 @@ final class SetupPing {
     /** The service's own default is a day. */
     static void advise(HostOptions before, HostOptions options, Prompter prompter) {
         if (!options.has(Opt.PING)) {
-            prompter.say("To be told within five minutes when the power or the Internet fails, make a check at a service such as"
+            prompter.say("To be notified within five minutes when the power or the Internet fails, create a check at a service such as"
                     + " healthchecks.io:\n  sudo peer setup --ping URL");
         } else if (Stream.of(Opt.PING, Opt.PING_INTERVAL).anyMatch(opt -> !before.all(opt).equals(options.all(opt)))) {
             long period = Math.max(60_000, Durations.parse(options.get(Opt.PING_INTERVAL, Opt.PING_INTERVAL.byDefault)).toMillis());
-            prompter.say("At the service of --ping, set the check's period to " + DurationText.words(period) + " and its grace time to "
-                    + DurationText.words(GRACE_MS) + ". It then tells you " + DurationText.words(period + GRACE_MS)
-                    + " after the last call.");
+            prompter.say("At the ping service, set the check's period to " + DurationText.words(period) + " and its grace time to "
+                    + DurationText.words(GRACE_MS) + ". It then notifies you " + DurationText.words(period + GRACE_MS)
+                    + " after the last ping.");
             prompter.say("In the ntfy integration of healthchecks.io, set 'Priority for \"down\" events' to 'Max priority', or it wakes"
                     + " nobody.\nUptime Kuma has no grace time: set its heartbeat interval to " + (period + GRACE_MS) / 1_000 + " s.");
         }

@@ -85,9 +85,9 @@ final class SetupQuestions {
     /** @param taken the id of the host that printed the join line, or empty. Fresh Raspberry Pis all have the same host name */
     void hostName(String taken) throws IOException {
         String offered = options.peerId() + (options.peerId().equalsIgnoreCase(taken) ? "-" + SetupGroup.randomWord(3) : "");
-        options.rename(prompter.<String>ask("A name for this host, different on each", offered, answer -> {
+        options.rename(prompter.<String>ask("Unique name for this host", offered, answer -> {
             if (answer.equalsIgnoreCase(taken)) {
-                throw new IllegalArgumentException("the first host is called so: choose another name");
+                throw new IllegalArgumentException("the first host already has that name: choose another name");
             }
             return SensorIds.check("name", answer);
         }));
@@ -117,7 +117,7 @@ final class SetupQuestions {
             if (!options.has(Opt.NOTIFY)) {
                 addChannel();
             }
-            if (options.has(Opt.NOTIFY) && prompter.agrees("Hear each morning how the last day was?", true)) {
+            if (options.has(Opt.NOTIFY) && prompter.agrees("Send a daily summary?", true)) {
                 summary();
             }
             SetupDrill.offer(options, prompter).ifPresent(commands::add);
@@ -150,7 +150,7 @@ final class SetupQuestions {
     }
 
     private void title() throws IOException {
-        String title = prompter.ask("The lab's title for the page and reports, such as Virology (Enter to skip)", "", answer -> {
+        String title = prompter.ask("The lab's title for the dashboard and reports, such as Virology (Enter to skip)", "", answer -> {
             // This refuses what the peer would refuse.
             new CatalogDesk(Catalog.EMPTY, Set.of()).set(GroupSetting.TITLE.key(), answer.isEmpty() ? null : answer);
             return answer;
@@ -164,7 +164,7 @@ final class SetupQuestions {
         List<AttachedSensor> found = unused(options.sensors());
         String likely = found.stream().filter(AttachedSensor::isLikelyWanted).map(sensor -> Integer.toString(found.indexOf(sensor) + 1))
                 .collect(Collectors.joining(","));
-        Map<String, NewSensor> added = prompter.ask("Which to record: " + (found.isEmpty() ? "" : "numbers, or ")
+        Map<String, NewSensor> added = prompter.ask("Sensors to record: " + (found.isEmpty() ? "" : "numbers from the list, ")
                 + "a source such as exec:COMMAND or listen:8086, or none", likely.isEmpty() ? "none" : likely,
                 answer -> options.attempt(() -> addSensors(answer, found)));
         for (SensorSpec spec : options.sensors()) {
@@ -181,7 +181,7 @@ final class SetupQuestions {
     private List<AttachedSensor> unused(List<SensorSpec> used) throws IOException {
         List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
         prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
-                : "Sensors that were found:", found, AttachedSensor::label);
+                : "Detected sensors:", found, AttachedSensor::label);
         return found;
     }
 
@@ -219,7 +219,7 @@ final class SetupQuestions {
         List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
         if (!gone.isEmpty()) {
             options.removeSensors(gone);
-            prompter.say("The readings stay. If a new probe takes its place, choose 'Replace a probe' instead, which keeps the rules.");
+            prompter.say("Existing readings are kept. If a new probe takes over, choose 'Replace a probe' instead, which keeps the rules.");
         }
     }
 
@@ -227,9 +227,9 @@ final class SetupQuestions {
     private void replaceProbe() throws IOException {
         Catalog names = new SavedLogbook(options.peerDir()).names();
         List<SensorSpec> sensors = listSensors(names);
-        SensorSpec old = prompter.ask("Which one is replaced", "", answer -> Prompter.pick(answer, sensors));
+        SensorSpec old = prompter.ask("Probe to replace", "", answer -> Prompter.pick(answer, sensors));
         List<AttachedSensor> found = unused(sensors);
-        String id = prompter.ask("Which one takes its place: a number, a source, or none", found.size() == 1 ? "1" : "none",
+        String id = prompter.ask("New probe: a number, a source, or none", found.size() == 1 ? "1" : "none",
                 answer -> options.attempt(() -> {
                     List<String> added = List.copyOf(addSensors(answer, found).keySet());
                     if (added.size() > 1 || sensors.stream().anyMatch(spec -> added.contains(spec.id()))) {
@@ -257,7 +257,7 @@ final class SetupQuestions {
         for (String channel : options.all(Opt.NOTIFY)) {
             String renewed = channel;
             for (NtfyTopic topic : NtfyTopic.in(channel)) {
-                if (prompter.agrees("Replace the topic " + topic.name() + "? All its phones must then subscribe anew.", true)) {
+                if (prompter.agrees("Replace the topic " + topic.name() + "? All its phones must then subscribe again.", true)) {
                     renewed = renewed.replaceFirst("(?s)^([^?]*/|.*[?&]to=|.*,)" + Pattern.quote(topic.name()) + "(?=[/?&,]|$)",
                             "$1" + newTopic());
                 }
@@ -267,10 +267,10 @@ final class SetupQuestions {
         options.set(Opt.NOTIFY, channels);
         options.useKeys(List.of(GroupKey.random()));
         hasNewKey = true;
-        prompter.say("With the new key, all links to the page stop working. Passwords of mail and chat channels stay as they are."
-                + "\nSo does the token of devices.");
+        prompter.say("With the new key, all links to the dashboard stop working. Passwords of mail and chat channels stay as they are."
+                + "\nSo does the device token.");
         if (options.has(Opt.HTTP_TOKEN_FILE)) {
-            prompter.say("Warning: the token in " + options.get(Opt.HTTP_TOKEN_FILE, "") + " still opens the page: change it too.");
+            prompter.say("Warning: the token in " + options.get(Opt.HTTP_TOKEN_FILE, "") + " still opens the dashboard: change it too.");
         }
     }
 
@@ -310,14 +310,14 @@ final class SetupQuestions {
 
     /** Adds the channel that {@code completed} makes of the answer, and returns it; empty for none. */
     private String askChannel(UnaryOperator<String> completed) throws IOException {
-        prompter.say("\nAlarms reach a phone through the app ntfy, without an account. Its public server, ntfy.sh, is an outside"
+        prompter.say("\nAlarms reach a phone through the ntfy app, without an account. Its public server, ntfy.sh, is an external"
                 + "\nservice: it would see the messages, with your sensors' names and values.");
         if (prompter.decides("Send alarms through ntfy.sh?")) {
             return addChannel("ntfy://" + newTopic(), completed);
         }
-        prompter.say("A server that is only on this network reaches no phone at home. For iPhones, a server needs"
+        prompter.say("A server that is only on this network cannot reach your phone when you are away. For iPhones, a server needs"
                 + "\nupstream-base-url, and its messages then count against the daily quota of ntfy.sh.");
-        return prompter.ask("Your own ntfy server (http://HOST:PORT), a URL of notify.md, or none", "none",
+        return prompter.ask("Your own ntfy server (http://HOST:PORT), a channel URL (see notify.md), or none", "none",
                 answer -> answer.equals("none") ? "" : addChannel(answer, completed));
     }
 
@@ -342,12 +342,12 @@ final class SetupQuestions {
             return;
         }
         String withButtons = offer(named(channel), "reply", "yes",
-                "Buttons to acknowledge from anywhere? Whoever knows the topic can use them.");
+                "Add buttons to acknowledge alarms from anywhere? Anyone who knows the topic can use them.");
         // The renewals for one topic take 96 of the 250 messages that ntfy.sh allows a whole site in a day.
         boolean isOnlyOne = NtfyTopic.in(channel).size() == 1
                 && options.all(Opt.NOTIFY).stream().noneMatch(each -> HostChannels.has(each, "dark"));
         String whole = !isOnlyOne ? withButtons
-                : offer(withButtons, "dark", "45m", "A message when all hosts have been gone for 45 minutes, as in a power cut?");
+                : offer(withButtons, "dark", "45m", "Notify you when all hosts have been down for 45 minutes, as in a power failure?");
         options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
     }
 
@@ -366,7 +366,7 @@ final class SetupQuestions {
 
     private void summary() throws IOException {
         String zone = ZoneId.systemDefault().getId();
-        String schedule = prompter.ask("At what time, and in which zone", "08:00 " + zone,
+        String schedule = prompter.ask("Time and time zone of the summary", "08:00 " + zone,
                 answer -> SummarySchedule.parse("daily " + answer + (answer.contains(" ") ? "" : " " + zone)).text());
         commands.add(List.of("summary", "add", schedule));
     }

@@ -81,8 +81,8 @@ final class SetupRestart {
         SystemService service = new SystemService(options.peerId());
         if (!copies.isEmpty()) {
             ConfigFiles.replace(copies);
-            prompter.say("Until the peer runs, the old options are in "
-                    + copies.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C brings them back.");
+            prompter.say("Until the peer has started, the old options are kept in "
+                    + copies.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
         }
         if (isRenamed) {
             new SystemService(before.peerId()).disable(); // it would hold the ports and the sensors
@@ -116,15 +116,15 @@ final class SetupRestart {
             return "the options are saved, but ";
         }
         ConfigFiles.replace(options.former());
-        prompter.say("Going back to the old options.");
+        prompter.say("Restoring the old options.");
         try {
             if (isRenamed) {
                 new SystemService(options.peerId()).disable();
             }
             new SystemService(before.peerId()).restart();
-            return "the old options are back, and the peer runs with them. With the new ones, ";
+            return "the old options were restored, and the peer runs with them. With the new ones, ";
         } catch (IOException e) {
-            return "the old options are back, but the peer does not start with them either, so this host measures nothing."
+            return "the old options were restored, but the peer does not start with them either, so this host measures nothing."
                     + " With the new ones, ";
         }
     }

@@ -85,11 +85,12 @@ public final class SetupStart {
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
                 ? "sudo systemctl enable " + unit + " && sudo systemctl restart " + unit
                 : "set -a; " + options.paths().stream().map(path -> ". " + EnvFile.quote(path.toString()) + "; ")
-                        .collect(Collectors.joining()) + "set +a; peer &\nWithout the package, write 'java -jar peer.jar' for 'peer'."));
+                        .collect(Collectors.joining()) + "set +a; peer &"
+                        + "\nWithout the package, use 'java -jar peer.jar' instead of 'peer'."));
         for (SensorSettings wish : answers.wishes()) {
             if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
-                prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id()) + ", write that for "
-                        + wish.id() + " here:");
+                prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id())
+                        + ", use that id instead of " + wish.id() + " here:");
             }
             wish.commands().forEach(this::show);
         }
@@ -115,12 +116,12 @@ public final class SetupStart {
         }
         new SetupRestart(before, options, prompter, hasChanged, () -> {
             prompter.say("\nThe peer has not started. 'sudo peer doctor' says why, and 'sudo peer setup --OPTION VALUE' changes an option"
-                    + " and tries again. Then the commands below are left to do.");
+                    + " and tries again. Afterwards, run the commands below.");
             explain(answers, options.all(Opt.NOTIFY), joins);
             new SetupGroup(options, prompter).showJoinLine();
         }).run(() -> {
             if (config.httpPort() >= 0 && !peer.awaitHosts(1, PEER_LIMIT, prompter)) {
-                throw new IOException("the peer is started, but is in no group: see sudo peer doctor, and journalctl -u "
+                throw new IOException("the peer has started, but has not joined a group: see sudo peer doctor, and journalctl -u "
                         + new SystemService(options.peerId()).unit());
             }
         }, err);
@@ -139,7 +140,8 @@ public final class SetupStart {
                 List<ServiceAnswer.Scheduled> waiting = logbook.scheduledOn(HostChannels.target(old));
                 if (!waiting.isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
                         && !waiting.stream().allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
-                    prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " was not reached, and will get one false 'dark'.");
+                    prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " could not be reached,"
+                            + " so it will get one false message that all hosts are down (dark=).");
                 }
             }
         }
@@ -174,7 +176,8 @@ public final class SetupStart {
                 .filter(channel -> !before.all(Opt.NOTIFY).contains(channel) && !pasted.contains(channel)).toList();
         List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
         if (fresh.size() < added.size()) { // a host that still has the old URL might send the test
-            prompter.say("No phone rings for a channel that other hosts have. When all have the change: sudo peer alarm test");
+            prompter.say("No test is sent to a channel that other hosts already have. Once all hosts have the change, run:"
+                    + " sudo peer alarm test");
         }
         return fresh;
     }
@@ -187,7 +190,7 @@ public final class SetupStart {
      */
     boolean finish(SetupQuestions.Answers answers, boolean joins, boolean showsPage, List<String> rung) throws IOException {
         if (config.httpPort() < 0) {
-            prompter.say("With --http-port off this peer takes no commands: see its values and set its limits on another host.");
+            prompter.say("With --http-port off this peer accepts no commands: see its values and set its limits on another host.");
             return true;
         }
         if (joins) {
@@ -213,7 +216,7 @@ public final class SetupStart {
             showPhoneTheWay(answers, showsPage, rung);
         }
         if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
-            prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, make them ring: sudo peer alarm test");
+            prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, send a test: sudo peer alarm test");
         } else if (!rung.isEmpty()) {
             ServicePeer.await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer.client().alarms()).isEmpty());
             ring(rung, showsPage);
@@ -222,7 +225,7 @@ public final class SetupStart {
             prove(joins);
         }
         if (!prompter.isOnTerminal()) {
-            prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' says whether you would be told tonight.");
+            prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' checks whether alarms can reach you.");
         }
         return !hasFailed;
     }
@@ -244,7 +247,7 @@ public final class SetupStart {
             boolean hasOtherHosts = known.size() > 1 || peer.client().status().view().ids().size() > 1;
             return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);
         } catch (IOException e) { // as with --http-port off
-            return "Next: run 'sudo peer doctor', since this peer does not say what it watches.";
+            return "Next: run 'sudo peer doctor', since setup could not ask this peer what it monitors.";
         }
     }
 
@@ -264,9 +267,10 @@ public final class SetupStart {
     private void awaitOtherHosts() throws IOException {
         boolean hasFound = peer.awaitHosts(2, NEWS_LIMIT, prompter);
         if (!hasFound) {
-            fail("this host records, but has not found the others yet: " + peer.client().get(FindingList.PATH, PeerClient::findings).all()
+            fail("this host is recording, but has not found the others yet: "
+                    + peer.client().get(FindingList.PATH, PeerClient::findings).all()
                     .stream().filter(finding -> finding.kind().equals(MemberFindings.ALONE)).findAny().map(Finding::remedy)
-                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "see that they run"));
+                    .orElse("see sudo peer doctor").replace(Meeting.ADD_ONE, "check that they are running"));
         }
     }
 
@@ -280,11 +284,12 @@ public final class SetupStart {
 
     private void reviewSensors() throws IOException {
         if (hasStarted) {
-            prompter.ask("The peer listens. Press Enter when its sensors have sent a value", "", answer -> answer);
+            prompter.ask("The peer is listening. Press Enter when its sensors have sent a value", "", answer -> answer);
         }
         List<SensorStatus> sensors = peer.client().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
         prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
-        for (SensorStatus sensor : prompter.ask("Which get a name or limits (Enter for none)", "", n -> Prompter.pickAll(n, sensors))) {
+        for (SensorStatus sensor : prompter.ask("Sensors to name or set limits for (Enter for none)", "",
+                n -> Prompter.pickAll(n, sensors))) {
             grant(SensorSettings.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
         }
     }
@@ -299,13 +304,13 @@ public final class SetupStart {
         Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
                 .filter(held -> held.isSure() || !joins);
         if (!ServicePeer.await(timeForValues(), () -> claim.get().isPresent())) {
-            fail("the group has not said which id the probe " + serial + " has, so it got no name or limits: when it gives values and"
+            fail("the group has not assigned an id to probe " + serial + ", so its name and limits were not set: when it reports values and"
                     + " this host has found the others, run setup again and choose 'Names and limits'");
             return;
         }
         String id = claim.get().map(ProbeClaim::id).orElse(wish.id());
         if (!id.equals(wish.id())) {
-            prompter.say("The group knows which probe has which id: " + serial + " is " + id + ", not " + wish.id() + ".");
+            prompter.say("In this group, probe " + serial + " has the id " + id + ", not " + wish.id() + ".");
         }
         grant(wish.forId(id));
     }
@@ -316,9 +321,9 @@ public final class SetupStart {
         if (first.commands().isEmpty()) {
             return;
         }
-        prompter.say("Waiting for a value of " + id + " ...");
+        prompter.say("Waiting for a value from " + id + " ...");
         if (!ServicePeer.await(timeForValues(), () -> peer.client().sensors().stream().anyMatch(sensor -> sensor.ids().contains(id)))) {
-            fail("no value has come under the id " + id + ", so nothing watches it: mend what the lines at the end say, and then run");
+            fail("sensor " + id + " has sent no value, so it is not monitored: fix the problems listed at the end, and then run");
             first.commands().forEach(this::show);
             return;
         }
@@ -345,14 +350,14 @@ public final class SetupStart {
         if (prompter.agrees("Remove the older rule '" + SensorSettings.shown(rule, sensor) + "'?", false)) {
             hasFailed |= !run(removal);
         } else {
-            prompter.say("The older rule stays and still rings, even if the new one waits longer. To remove it:");
+            prompter.say("The older rule stays and still raises alarms, even if the new rule has a longer delay. To remove it:");
             show(removal);
         }
     }
 
     private boolean confirmsSameSensor(SensorSettings wish) throws IOException {
-        prompter.say("The group has a " + wish.name() + ". With that name, " + wish.id() + " becomes its second probe, or takes over from a"
-                + " dead one.");
+        prompter.say("The group already has a sensor named " + wish.name() + ". With that name, " + wish.id()
+                + " becomes its second probe, or replaces a failed probe.");
         return prompter.agrees("Does " + wish.id() + " measure " + wish.name() + " too?", false);
     }
 

@@ -31,7 +31,7 @@ final class ShortLimits {
     private static String outside(String from, String between, String to) {
         boolean mayBeMinus = between.equals(" -") || (from.startsWith("-") && between.contains("-"));
         if (mayBeMinus && Character.isDigit(to.charAt(0))) {
-            throw new IllegalArgumentException("the dash before " + to + " can be a minus: type '" + from + " to -" + to + "' or '"
+            throw new IllegalArgumentException("the dash before " + to + " could be a minus sign: type '" + from + " to -" + to + "' or '"
                     + from + " to " + to + "'");
         }
         String unit = "(?i)[°CF]"; // often only one of the two has it

@@ -41,15 +41,16 @@ final class SourceIds {
         if (!source.matches(UNNAMED) || !values.contains(source)) {
             return spec.id();
         }
-        prompter.say("Warning: " + options.peerId() + " has had several sensors, and only the order makes " + Opt.SENSOR.show(source) + " "
-                + spec.id() + ". A wrong id swaps two freezers, so give each its old one, as in --sensor ID=SOURCE."
+        prompter.say("Warning: " + options.peerId() + " has had several sensors, and " + Opt.SENSOR.show(source) + " gets the id "
+                + spec.id() + " only from its position. A wrong id swaps two sensors, so give each its old id with --sensor ID=SOURCE."
                 + " 'sudo peer setup --print-config' on another host shows the ids with their names.");
         String id = prompter.ask("The id of " + Opt.SENSOR.show(source), spec.id(), answer -> {
             if (values.stream().anyMatch(value -> value.startsWith(answer + '='))) {
                 throw new IllegalArgumentException("another sensor has that id: type the one that this sensor had");
             }
             if (!answer.matches(Pattern.quote(options.peerId()) + "(-\\d+)?")) {
-                throw new IllegalArgumentException("type an id such as " + options.peerId() + "-2; any other goes into --sensor");
+                throw new IllegalArgumentException("type an id such as " + options.peerId()
+                        + "-2; for any other id, use --sensor ID=SOURCE");
             }
             return SensorIds.check("sensor id", answer);
         });

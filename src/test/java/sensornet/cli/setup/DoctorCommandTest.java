@@ -77,8 +77,8 @@ class DoctorCommandTest {
                 PEER_BIND=eht0
                 PEER_KEY_FILE=""" + dir.resolve("key"));
         assertFindings(found, "did you mean PEER_NOTIFY?", "twice, in lines 2 and 3", "the nearest is freezer", "remove the word export",
-                "did you mean PEER_FSYNC?", "PEER_PORT=4711 #", "PEER_QUORUM=two", "'eht0'", "chmod o-rwx", "undervoltage", "no peer runs",
-                "no channel", "all hosts are dead");
+                "did you mean PEER_FSYNC?", "PEER_PORT=4711 #", "PEER_QUORUM=two", "'eht0'", "chmod o-rwx", "undervoltage",
+                "no peer is running", "no channel", "all hosts are down");
         assertFalse(found.toString().contains("secret") || Files.exists(dir.resolve("data")));
     }
 
@@ -125,7 +125,7 @@ class DoctorCommandTest {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
             assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(a random one: set --port)",
-                    "no rule watches a-freezer", "only a has channel siren", "all hosts are dead", "channel new is in the options");
+                    "no rule watches a-freezer", "only a has channel siren", "all hosts are down", "channel new is in the options");
         }
     }
 

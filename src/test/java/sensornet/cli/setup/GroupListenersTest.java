@@ -81,7 +81,7 @@ class GroupListenersTest {
         assertEquals(List.of("mock", "a-2=listen:8086"), all("b", Opt.SENSOR));
         assertEquals(List.of("a-2:dedup=5s", "plug:map=value:temperature_c", "a-2:shared=true", guarded("a-2", "b")),
                 all("b", Opt.SENSOR_OPTION));
-        assertTrue(setup("b", line, "--join").contains("The files stay as they are"));
+        assertTrue(setup("b", line, "--join").contains("No files were changed"));
 
         setup("card", line, "--join", "--peer-id=a", "--sensor=mock", "--sensor=mock");
         assertEquals(List.of("mock", "mock", "listen:8086"), all("card", Opt.SENSOR), "a probe has taken the listener's id");
@@ -93,7 +93,7 @@ class GroupListenersTest {
         earlier("a");
         earlier("b");
         String ofA = setup("a", "");
-        assertTrue(ofA.contains("The files stay as they are") && ofA.contains("?token=token-of-a\n"), ofA);
+        assertTrue(ofA.contains("No files were changed") && ofA.contains("?token=token-of-a\n"), ofA);
         String ofB = setup("b", ofA, "--join");
         assertTrue(ofB.contains("that a lacks"), ofB);
         assertFalse(setup("a", ofB, "--join").contains("lacks"));

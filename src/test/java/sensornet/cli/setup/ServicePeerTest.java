@@ -27,7 +27,7 @@ class ServicePeerTest {
     private static final String FETCHING = status("\"from a: 40 % done, about 3 min left\"", "");
     private static final String ALONE = status("null", "{\"id\":\"b\"}");
     private static final String JOINED = status("null", "{\"id\":\"a\"},{\"id\":\"b\"}");
-    private static final String NEWS = "This host fetches the group's readings from a: 40 % done, about 3 min left.";
+    private static final String NEWS = "This host is fetching the group's readings from a: 40 % done, about 3 min left.";
 
     @TempDir
     Path dir;

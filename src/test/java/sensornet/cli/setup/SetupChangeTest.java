@@ -78,7 +78,7 @@ class SetupChangeTest {
         String answers = "a\n127.0.0.1\nnone\n\n\nno\n";
         String out = setup("a", answers + "nonsense\nhttp://127.0.0.1:1/check\n", "--notify", NTFY + "lab");
         assertEquals(List.of("http://127.0.0.1:1/check"), options("a").all(Opt.PING));
-        assertTrue(out.contains("period to 1 min and its grace time to 3 min. It then tells you 4 min after"), out);
+        assertTrue(out.contains("period to 1 min and its grace time to 3 min. It then notifies you 4 min after"), out);
         assertTrue(out.contains("'Max priority'") && out.contains("heartbeat interval to 240 s"), out);
         assertFalse(setup("a", "\n").contains("--ping"));
         assertTrue(setup("a", "", "--ping-interval", "10m").contains("tells you 13 min after"));
@@ -111,7 +111,7 @@ class SetupChangeTest {
     void theFirstPersonChoosesTheServerAndTheSecondAtOnceOnThePublicOneIsWarnedOf() throws Exception {
         setup("a", "", "--yes");
         assertFalse(setup("a", "13\nAnna\n\n\n\n").contains("will not get"), "Enter agrees to no outside service");
-        assertTrue(setup("a", "13\nBen\n30m\nyes\n").contains("nobody is told at once"));
+        assertTrue(setup("a", "13\nBen\n30m\nyes\n").contains("nobody is notified immediately"));
         assertFalse(setup("a", "13\nAnna\n\n").contains("quota"));
         assertTrue(setup("a", "13\nCarla\nnow\n").contains("2 topics on ntfy.sh are told at once"));
         String out = setup("a", "13\nanna\nDora\n2h\n");

@@ -227,8 +227,8 @@ class SetupCommandTest {
         String before = read("a/peer.env");
         Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
                 "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "its rules",
-                "--sensor=none", "Freezer 1 (hwmon) is no longer", "--sensor=a=mock", "no longer measured", "--quorum=2", "nothing is",
-                "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can watch");
+                "--sensor=none", "Freezer 1 (hwmon) will no longer", "--sensor=a=mock", "no longer be measured", "--quorum=2", "nothing is",
+                "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can monitor");
         for (Map.Entry<String, String> each : told.entrySet()) {
             String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", each.getKey())).getMessage();
             assertTrue(refusal.contains(each.getValue()), refusal);
@@ -257,7 +257,7 @@ class SetupCommandTest {
         logbook(Edit.put("rule", "Former above -15", Map.of("bearer", "renamed")), Edit.put("rule", "all-b above -15", Map.of()),
                 Edit.put("rule", "ret* above -15", Map.of()), Edit.put("hide", "retired", Map.of()));
         assertEquals(List.of("renamed", "all", "script"), setup("a", "", "--force", "--sensor", "none").lines()
-                .filter(line -> line.contains("no longer measured")).map(line -> line.split(" ")[1]).toList());
+                .filter(line -> line.contains("no longer be measured")).map(line -> line.split(" ")[1]).toList());
     }
 
     @Test
@@ -266,8 +266,8 @@ class SetupCommandTest {
         write("data/a/journal", "");
         logbook(Edit.put("rule", "* above -15", Map.of()));
         assertTrue(setup("a", "", "--force", "--keep-for=12m").contains("(a year is 365d)"));
-        assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can watch"));
-        assertFalse(setup("a", "", "--yes", "--sensor-option=gw:drop=label").contains("No rule can watch"));
+        assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can monitor"));
+        assertFalse(setup("a", "", "--yes", "--sensor-option=gw:drop=label").contains("No rule can monitor"));
         assertTrue(setup("a", "8\n1\nyes\n").contains("no channel left"));
     }
 
@@ -275,14 +275,15 @@ class SetupCommandTest {
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
         assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
-        assertTrue(setup("a", "", "--force", "--keep-for=400d").contains("another --keep-for, this host does not start beside b."));
+        assertTrue(setup("a", "", "--force", "--keep-for=400d")
+                .contains("a different --keep-for, this host cannot start in a group with b."));
     }
 
     @Test
     void aHostThatKeepsOnlyEscalationsIsTold() throws Exception {
         runningLab();
         assertFalse(setup("a", "", "--notify", "anna=" + NTFY + "?after=30m").contains("Warning"));
-        assertTrue(setup("a", "8\n1\nyes\n").contains("only late"));
+        assertTrue(setup("a", "8\n1\nyes\n").contains("notifies nobody immediately"));
     }
 
     @Test
@@ -304,14 +305,14 @@ class SetupCommandTest {
         setup("a", "", "--yes");
         write("token", "a-token-of-the-owner\n");
         setup("a", "", "--http-token-file", dir.resolve("token").toString());
-        assertTrue(setup("a", "11\n").contains(dir.resolve("token") + " still opens the page"));
+        assertTrue(setup("a", "11\n").contains(dir.resolve("token") + " still opens the dashboard"));
     }
 
     @Test
     void aLimitThatCanHardlyRingIsAskedAgain() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
         String out = setup("a", "a\n127.0.0.1\n\n\nabove 15\n\n\nabove -15\n\nno\n\n");
-        assertTrue(out.contains("can hardly ring") && out.contains("peer alarm add 'a above -15 for 20m'"), out);
+        assertTrue(out.contains("is unlikely to raise an alarm") && out.contains("peer alarm add 'a above -15 for 20m'"), out);
         assertTrue(setup("b", "b\n127.0.0.1\n\n\nabove 15\n\nyes\nno\n\n").contains("peer alarm add 'b above 15 for 20m'"));
     }
 

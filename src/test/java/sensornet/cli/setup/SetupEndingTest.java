@@ -20,7 +20,7 @@ class SetupEndingTest {
     @Test
     void aTroubleComesBeforeBoth() {
         Finding dead = Finding.trouble("no_value", "a", "a has given no value", "check its cable");
-        assertEquals("The group watches no sensor. Alarms go to owner.\nNext, see to this: a has given no value: check its cable.",
+        assertEquals("The group monitors no sensor. Alarms go to owner.\nNext, resolve this: a has given no value: check its cable.",
                 new SetupEnding(List.of(), List.of("owner"), List.of(dead, ALONE)).text(false));
     }
 }

@@ -57,7 +57,8 @@ class SourceIdsTest {
         said = setup("c", line + "lab2\nexec:right\nRight\nlab2-2" + "\n".repeat(5), "--join");
         assertTrue(said.contains("type an id such as lab2-2"), said);
         assertEquals(List.of("lab2-2=exec:right"), sensors("c"));
-        assertTrue(setup("d", line, "--yes --join --peer-id lab2" + TWO).contains("only the order makes exec:left lab2-2."));
+        assertTrue(setup("d", line, "--yes --join --peer-id lab2" + TWO)
+                .contains("exec:left gets the id lab2-2 only from its position."));
     }
 
     @Test
