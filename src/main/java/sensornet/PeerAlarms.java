@@ -185,21 +185,21 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         List<Finding> found = new ArrayList<>(notifier.channelFindings());
         Stream.ofNullable(thread.trouble()).forEach(why -> found.add(cannotJudge(why)));
         Stream.ofNullable(watcher.recordTrouble())
-                .forEach(why -> found.add(MemberFindings.cannotJudge(logbook.roster().self(), why, "if that lasts, see its log")));
+                .forEach(why -> found.add(MemberFindings.cannotJudge(logbook.roster().self(), why, "if this persists, see its log")));
         return found;
     }
 
     /** A watcher that hangs or fails must not take the rest of the list with it. */
     List<Finding> groupFindings(Predicate<String> isThermometer) {
         if (isStalled()) {
-            return List.of(cannotJudge("it cannot say which alarms are open"));
+            return List.of(cannotJudge("it cannot determine which alarms are open"));
         }
         try {
             synchronized (watcher) {
                 return watcher.groupFindings(isThermometer, thread.now());
             }
         } catch (RuntimeException e) {
-            return List.of(cannotJudge("it cannot say which alarms are open (" + e + ")"));
+            return List.of(cannotJudge("it cannot determine which alarms are open (" + e + ")"));
         }
     }
 
@@ -351,7 +351,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         // All channels stand in for one that nobody has, so a slip would ring every phone.
         List<String> names = UserText.list(to);
         if (names.isEmpty() && !to.isEmpty()) {
-            throw new ChangeRefused(400, "to names no channel: leave it out, or choose among " + String.join(", ", channelNames()));
+            throw new ChangeRefused(400, "'to' contains no channel name: leave it out, or choose among "
+                    + String.join(", ", channelNames()));
         }
         for (String name : names) {
             if (!channelNames().contains(name)) {

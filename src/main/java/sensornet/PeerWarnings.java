@@ -40,11 +40,11 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
     private Stream<Warning> ofHost() {
         DiskSpace.Room room = space.room();
         return Stream.of(
-                trouble("disk_filling", " is running out of room for readings", room == null ? null : room.warning(),
+                trouble("disk_filling", " is running out of disk space for readings", room == null ? null : room.warning(),
                         "free some space, or keep fewer readings with peer setup --keep-for"),
                 trouble("expiry", " keeps old readings too long, or has removed some too early", Sandbox.explain(store.trimTrouble()),
                         "check its clock, --keep-for and --archive"),
-                trouble("sensors_refused", " does not record or watch new sensors", services.limit().warning(), "see its log"),
+                trouble("sensors_refused", " does not record or monitor new sensors", services.limit().warning(), "see its log"),
                 trouble("logbook_unwritable", " cannot save alarms and changes", logbook.trouble(), "free some space, or replace its disk"))
                 .flatMap(Optional::stream);
     }

@@ -92,7 +92,7 @@ public final class ChannelFindings {
             if (fault != null && !channel.problem().contains(fault)) {
                 found.add(Finding.trouble("channel_unreachable", channel.name(),
                         "host " + host + " cannot reach channel " + channel.name() + " (" + fault + ")", "check the network of " + host
-                        + ", compare the channel's address there with that on the others, and then try it with " + TEST_COMMAND)
+                        + ", compare the channel's address on all hosts, and then try it with " + TEST_COMMAND)
                         .withCommand(TEST_COMMAND)
                         .meaning("messages would not reach " + channel.receiver() + " if only " + host + " were left"));
             }
@@ -151,11 +151,11 @@ public final class ChannelFindings {
         List<Finding> found = new ArrayList<>();
         if (!hasChannel) {
             found.add(new Finding("no_channel", hasRules ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, "",
-                    who + " has no channel, so nobody is told of an alarm", "add one with peer setup"));
+                    who + " has no channel, so nobody is notified of an alarm", "add one with peer setup"));
         }
         if (!tellsOfDarkness) {
-            found.add(Finding.advice("no_dark", "", "nothing tells you when all hosts are dead, as in a power cut",
-                    "add an ntfy channel with peer setup, and agree to the message for a power cut (dark=45m in its URL)"));
+            found.add(Finding.advice("no_dark", "", "you are not notified when all hosts are down, as in a power failure",
+                    "add an ntfy channel with peer setup, and enable the power failure message (dark=45m in its URL)"));
         }
         return found;
     }

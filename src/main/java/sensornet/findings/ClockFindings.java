@@ -33,7 +33,7 @@ public final class ClockFindings {
         return all.stream().filter(each -> differ(each.time(), usual.time())).map(each -> Finding.advice("clock_differs", each.host(),
                 "The clock of " + each.host() + " is " + DurationText.words(Duration.between(each.time(), usual.time()).abs().toMillis())
                         + (each.time().isBefore(usual.time()) ? " behind" : " ahead of") + " that of " + usual.host(),
-                "see timedatectl on both")).toList();
+                "check both clocks with timedatectl")).toList();
     }
 
     private static boolean differ(Instant one, Instant other) {

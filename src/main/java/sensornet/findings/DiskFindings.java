@@ -38,13 +38,13 @@ public final class DiskFindings {
         damages.values().removeIf(at -> nanos.getAsLong() - at >= TOLD_FOR.toNanos());
         if (!damages.isEmpty()) {
             found.add(Finding.trouble("disk_damaged", host, "host " + host + " " + String.join("; it ", damages.keySet()),
-                    "replace its card or disk, unless a power cut explains this")
-                    .meaning(host + " may lose readings, since its card or disk may be worn"));
+                    "replace its SD card or disk, unless a power failure explains this")
+                    .meaning(host + " may lose readings, since its SD card or disk may be worn"));
         }
         if (isSlow.getAsBoolean()) {
             found.add(Finding.trouble("disk_slow", host,
                     "host " + host + " needs over a second for a write, which delays readings and alarms",
-                    "replace its card or disk, or stop what else keeps it busy"));
+                    "replace its SD card or disk, or stop other programs that keep the disk busy"));
         }
         return found;
     }

@@ -23,7 +23,7 @@ public final class MachineFindings {
     /** @param built when this program was made; null if that is unknown */
     public static Optional<Finding> clock(String host, Instant now, Instant built) {
         return built == null || !now.isBefore(built) ? Optional.empty() : Optional.of(Finding.trouble("clock_unset", host,
-                "its clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was made",
+                "its clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was built",
                 "run sudo timedatectl set-ntp true").meaning(host + " gives its readings a wrong date"));
     }
 

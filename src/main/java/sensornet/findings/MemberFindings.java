@@ -41,20 +41,20 @@ public final class MemberFindings {
         if (!state.view().quorate()) {
             found.add(Finding.trouble("below_quorum", "", "the group does not accept readings: below --quorum " + state.quorum() + ": "
                     + members.size() + " peers", "start the other hosts, or repair the network between them")
-                    .meaning("new readings are not recorded, since too few hosts are there"));
+                    .meaning("new readings are not recorded, since too few hosts are connected"));
         }
         if (!roster.caughtUp()) {
             found.add(Finding.trouble(CATCHING_UP, self, "it does not have all of the group's rules and alarms yet",
-                    "if that lasts, see the logs of the hosts").meaning(self + " may not show all that is wrong yet"));
+                    "if this persists, see the logs of the hosts").meaning(self + " may not show all problems yet"));
         }
         if (members.size() == 1) {
-            found.add(Finding.advice(ALONE, self, self + " is alone, so nothing watches your sensors when it dies", toMeet));
+            found.add(Finding.advice(ALONE, self, self + " is alone in its group, so nothing monitors your sensors if it fails", toMeet));
         }
         members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
                 hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
-                        ? Finding.trouble("old_release", id, "host " + id + " judges the alarms with release 0.3.0, which ignores rules"
-                                + " in newer spellings, such as with weekdays, and misses late excursions", "upgrade " + id)
-                                .meaning("some alarms may not ring, since " + id + " runs an old release")
+                        ? Finding.trouble("old_release", id, "host " + id + " evaluates the alarm rules with release 0.3.0, which ignores"
+                                + " rules with newer syntax, such as weekdays, and misses late excursions", "upgrade " + id)
+                                .meaning("some alarms may not be raised, since " + id + " runs an old release")
                         : oldRelease(id)));
         return found;
     }
@@ -121,8 +121,8 @@ public final class MemberFindings {
     }
 
     private static Finding notRecording(String host, String why) {
-        return Finding.trouble("not_recording", host, "it does not accept readings: " + why, "if that lasts, see its log")
-                .meaning(host + " records no readings at present");
+        return Finding.trouble("not_recording", host, "it does not accept readings: " + why, "if this persists, see its log")
+                .meaning(host + " is not recording readings");
     }
 
     private static Finding unreachable(String host, String why) {
@@ -137,7 +137,7 @@ public final class MemberFindings {
 
     public static Finding hearsNoThermometer(String host) {
         return Finding.advice("bluetooth_quiet", host, host + " no longer hears any Bluetooth thermometer, while another host does",
-                "its adapter may hang, so restart " + host + "; that also ends this advice if the thermometers were moved away");
+                "its adapter may hang, so restart " + host + "; that also clears this advice if the thermometers were moved away");
     }
 
     private static Finding valueless(String host, SilentSensor sensor, UnaryOperator<String> names) {
@@ -147,6 +147,6 @@ public final class MemberFindings {
         return Finding.trouble("no_value", sensor.id(), "host " + host + " reads it from " + sensor.source()
                 + (sensor.reason() == null ? "" : ": " + sensor.reason()),
                 "check the device and the log of " + host + "; peer sensors lists what is attached, and peer setup changes what is read")
-                .meaning("sensor " + names.apply(sensor.id()) + " has never given a value, so it is not watched");
+                .meaning("sensor " + names.apply(sensor.id()) + " has never reported a value, so it is not monitored");
     }
 }

@@ -53,15 +53,15 @@ public final class ProbeFindings {
             if (logbook.get(Calibration.KIND, claim.id()).filter(event -> event.id().toString().equals(claim.inherited())).isPresent()) {
                 found.add(Finding.trouble("probe_calibration", names.name(claim.id()), "the new probe is " + claim.serial(),
                         "calibrate it, or run peer calibrate " + claim.id() + " --undo")
-                        .meaning(names.name(claim.id()) + " has a new probe, but the calibration of the old one"));
+                        .meaning(names.name(claim.id()) + " has a new probe, but still uses the old probe's calibration"));
             }
             String older = missed.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
             if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
                 // The id stays in the text, since the page has a remedy of its own, and she has to find that tile.
-                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unwatched. No rule watches the new"
-                        + " probe " + claim.id() + " on " + claim.host() + ", which may replace it",
-                        "if it does, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
+                found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unmonitored. No rule monitors the new"
+                        + " probe " + claim.id() + " on " + claim.host() + ", which may be its replacement",
+                        "if so, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
             }
         }
         probes.claims().stream().filter(claim -> claim.mistakenUntil() > now.minus(MISTAKE_SHOWN).toEpochMilli())
@@ -87,10 +87,10 @@ public final class ProbeFindings {
             String options = watched.stream().filter(reports.negate())
                     .map(gone -> "--sensor-option " + sensor.id() + ":map=" + takeover(column, gone)).collect(Collectors.joining(" or "));
             if (!options.isEmpty() && !watched.contains(column)) {
-                found.add(Finding.trouble("probe_unwatched", name, "no rule watches the new probe " + probe.group(1) + " of " + name
-                        + ", which may replace one that is gone", "if it does, run sudo peer setup " + options
+                found.add(Finding.trouble("probe_unwatched", name, "no rule monitors the new probe " + probe.group(1) + " of " + name
+                        + ", which may be the replacement for a missing probe", "if so, run sudo peer setup " + options
                         + " on each host that receives it; otherwise give " + column + " a rule")
-                        .meaning(name + " may be unwatched, since it has a new probe").withCommand("peer setup"));
+                        .meaning(name + " may be unmonitored, since it has a new probe").withCommand("peer setup"));
             }
         }
         return found;
@@ -105,7 +105,8 @@ public final class ProbeFindings {
 
     private static Finding mistake(ProbeClaim claim, String name) {
         return Finding.trouble("probe_mistaken", name, "before " + claim.host() + " had found its group, it recorded the probe "
-                + claim.serial() + " as " + name, "leave that out with peer note " + claim.id() + " 'another probe' --exclude --from "
+                + claim.serial() + " as " + name, "exclude those readings with peer note " + claim.id()
+                + " 'another probe' --exclude --from "
                 + Instant.ofEpochMilli(claim.since()).minus(FIRST_WAIT).truncatedTo(ChronoUnit.SECONDS)
                 + " --to " + Instant.ofEpochMilli(claim.mistakenUntil()).truncatedTo(ChronoUnit.SECONDS))
                 .meaning("some readings of " + name + " came from another probe");

@@ -56,7 +56,7 @@ public final class VoltageWatch {
     public Optional<Finding> look() {
         wasLow = wasLow || flag.filter(file -> attribute(file).equals("1")).isPresent();
         return !wasLow ? Optional.empty() : Optional.of(Finding.trouble("undervoltage", host,
-                "this Raspberry Pi has had undervoltage, which stops it and damages its card",
-                "use a stronger power supply or a shorter cable").meaning(host + " may stop watching, since it gets too little power"));
+                "this Raspberry Pi has had undervoltage, which can crash it and damage its SD card",
+                "use a stronger power supply or a shorter cable").meaning(host + " may stop monitoring, since it gets too little power"));
     }
 }

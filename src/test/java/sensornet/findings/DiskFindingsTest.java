@@ -24,6 +24,6 @@ class DiskFindingsTest {
     }
 
     private static List<String> causes(DiskFindings card) {
-        return card.list().stream().map(Finding::remedy).map(remedy -> remedy.replaceFirst("; replace its card.*", "")).toList();
+        return card.list().stream().map(Finding::remedy).map(remedy -> remedy.replaceFirst("; replace its SD card.*", "")).toList();
     }
 }

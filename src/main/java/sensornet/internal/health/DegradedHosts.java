@@ -68,7 +68,7 @@ public record DegradedHosts(Logbook logbook) {
     private static Finding finding(LogbookEvent event) {
         String host = event.key();
         String text = "host " + event.field(Edit.SUMMARY);
-        String findTheHost = "read the logs of the hosts, and restart the one that reports a fault";
+        String findTheHost = "read the logs of the hosts, and restart the one that reports an error";
         if (event.kind().equals(RELIEVED)) {
             return Finding.trouble("host_relieved", host, text, findTheHost)
                     .meaning("an alarm or a message was late, so another host stepped in for " + host);

@@ -76,7 +76,8 @@ public record Finding(String kind, Severity severity, String subject, String tex
     /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
     @Internal
     public Finding meaning(String plain) {
-        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy, maintenance, candidates, command);
+        return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy,
+                maintenance, candidates, command);
     }
 
     @Internal

@@ -88,7 +88,7 @@ public final class HostReports {
             room -= field(finding).getBytes(StandardCharsets.UTF_8).length;
             if (room < 0 || kept.size() == Edit.MAX_FIELDS - 1 || finding.kind().equals(MORE)) {
                 kept.add(new Finding(MORE, finding.severity(), host, host + " has more findings than it can report",
-                        "mend these first, or see its log"));
+                        "fix the listed problems first, or see its log"));
                 break;
             }
             kept.add(finding);
