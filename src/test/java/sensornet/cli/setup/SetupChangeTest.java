@@ -81,7 +81,7 @@ class SetupChangeTest {
         assertTrue(out.contains("period to 1 min and its grace time to 3 min. It then notifies you 4 min after"), out);
         assertTrue(out.contains("'Max priority'") && out.contains("heartbeat interval to 240 s"), out);
         assertFalse(setup("a", "\n").contains("--ping"));
-        assertTrue(setup("a", "", "--ping-interval", "10m").contains("tells you 13 min after"));
+        assertTrue(setup("a", "", "--ping-interval", "10m").contains("notifies you 13 min after"));
         setup("a", "12\n\n");
         assertTrue(options("a").has(Opt.PING));
         setup("a", "12\nnone\n");

@@ -226,7 +226,7 @@ class SetupCommandTest {
         runningLab();
         String before = read("a/peer.env");
         Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
-                "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "its rules",
+                "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "and rules",
                 "--sensor=none", "Freezer 1 (hwmon) will no longer", "--sensor=a=mock", "no longer be measured", "--quorum=2", "nothing is",
                 "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can monitor");
         for (Map.Entry<String, String> each : told.entrySet()) {
@@ -274,7 +274,7 @@ class SetupCommandTest {
     @Test
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
-        assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b record apart"));
+        assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b will record separately"));
         assertTrue(setup("a", "", "--force", "--keep-for=400d")
                 .contains("a different --keep-for, this host cannot start in a group with b."));
     }
