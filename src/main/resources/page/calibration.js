@@ -1,10 +1,11 @@
 // The calibration of a probe: its dialog, and its marks in the charts.
 
-import {act, commit, done, entry, field, form} from './dialog.js';
+import {act, commit, entry, field, form} from './dialog.js';
 import {$, button, make, refill} from './dom.js';
 import {withValues} from './fields.js';
 import {polled} from './poll.js';
 import {probeOf} from './probes.js';
+import {showWarning} from './responses.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
 import {ask, now} from './server.js';
 import {state} from './state.js';
@@ -29,10 +30,10 @@ const askHistory = polled('calibrations?history', 60_000, NONE);
 const shown = offset => Number((state.fahrenheit ? offset * 1.8 : offset).toFixed(3));
 
 /** @param {Calibration} calibration */
-function textOf({removed, offset, certificate, due}) {
+function textOf({removed, offset, certificate, due}, heading = 'Calibrated') {
   const parts = [offset && `offset ${offset > 0 ? '+' : ''}${shown(offset)} °${degrees()}`, certificate && 'certificate ' + certificate,
     due && 'due ' + due];
-  return removed ? 'Calibration removed' : ['Calibrated', ...parts.filter(part => part)].join(', ');
+  return removed ? 'Calibration removed' : [heading, ...parts.filter(part => part)].join(', ');
 }
 
 /** @type {(all: Calibration[], from: number, to: number) => Calibration[]} of all, oldest first: those that held or ended in that time */
@@ -58,7 +59,7 @@ export async function refreshCalibrations() {
 export function calibrationOf(probe) {
   if (!known) return '';
   const last = known.findLast(one => one.id === probe);
-  return !last || last.removed ? 'none' : textOf(last).replace('Calibrated', moment(Date.parse(last.at), now()));
+  return !last || last.removed ? 'none' : textOf(last, moment(Date.parse(last.at), now()));
 }
 
 /** @param {Mark[]} marks */
@@ -70,7 +71,8 @@ export function showCalibrations(marks) {
 /** @param {string} sensor the id of one probe: a new probe under the same name does not inherit its offset */
 export async function calibrate(sensor) {
   /** @type {{calibrations: Calibration[], corrects: string, monitored_instead: string[]} | undefined} */
-  const answer = await ask('calibrations', {sensor}).catch(error => done('The calibration could not be loaded: ' + error.message));
+  const answer = await ask('calibrations', {sensor})
+    .catch(error => { showWarning('The calibration could not be loaded: ' + error.message); });
   if (!answer) return;
   const old = answer.calibrations.find(one => one.id === sensor), unit = degrees();
   const offset = make('input', {name: 'offset', type: 'number', step: 'any', value: old?.offset ? shown(old.offset) : ''});

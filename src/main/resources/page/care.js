@@ -45,7 +45,7 @@ export function showMenu(id) {
   ];
   const monitoring = [
     ['Add a rule', () => addRule(id), 'plus'],
-    ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id), 'limit']] : [],
+    ...hasLimit(id) ? [['Suggest a limit', () => suggestRule(id, true), 'limit']] : [],
     ['Compare in the charts', () => addToCharts(id), 'chart'],
   ];
   const itself = [

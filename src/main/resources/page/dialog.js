@@ -2,11 +2,9 @@
 
 import {mayChange, recall, remember, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
+import {showResponse, showWarning} from './responses.js';
 import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
-
-const DONE_MS = 12_000;
-const MOST_MESSAGES = 10;
 
 export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
 
@@ -85,7 +83,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       if (box.isConnected && $('dialog').open) say(problem, error.message);
-      else done(error.message);
+      else showWarning(error.message);
     } finally {
       submit.disabled = false;
       locked.hidden = !isLocked();
@@ -109,21 +107,14 @@ export async function act(title, path, body, undo) {
     await commit(path, body, undo);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    if (mayChange()) done(error.message);
+    if (mayChange()) showWarning(error.message);
     else act(title, path, body, undo);
   }
   refresh();
 }
 
-/** Shows a response. A warning stays until it is dismissed, below any later response. Only the newest change can be undone. */
-export function done(text, undo) {
-  const isWarning = text.includes('Warning: '), hide = () => message.remove();
-  const message = make('span', {class: isWarning ? 'kept' : null}, make('span', {}, text),
-    undo ? button('Undo', () => { hide(); act('Undo', ...undo); }, {class: 'undo'}) : null, button('×', hide, {'aria-label': 'Close'}));
-  $('done').querySelector('.undo')?.remove();
-  $('done').replaceChildren(...[message, ...$('done').querySelectorAll('.kept')].slice(0, MOST_MESSAGES));
-  if (!isWarning) setTimeout(hide, DONE_MS);
-}
+/** Shows a response. `undo` has the path and body of the opposite change. */
+export const done = (text, undo) => showResponse(text, undo && (() => act('Undo', ...undo)));
 
 export function showAccess() {
   say($('access'), mayChange() ? 'This browser may change things.' : 'This browser may only look.');

@@ -3,6 +3,7 @@
 import {mayChange} from './access.js';
 import {commit, field, form, inform, menu, select} from './dialog.js';
 import {button, make, say} from './dom.js';
+import {splitResponse} from './responses.js';
 import {delayText} from './ruleform.js';
 import {ask, attempt, tell} from './server.js';
 import {invitation, qrCode} from './settings.js';
@@ -93,7 +94,7 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
     say(outcome, 'Sending a test …');
     const refusal = await attempt(async () => say(outcome, (await tell('people/test', {name})).text));
     if (refusal) say(outcome, refusal);
-    outcome.classList.toggle('problem', refusal !== '' || outcome.textContent.includes('Warning:'));
+    outcome.classList.toggle('problem', refusal !== '' || splitResponse(outcome.textContent).warnings.length > 0);
     ringButton.disabled = false;
   }
   if (isNew) ring();

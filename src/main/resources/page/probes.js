@@ -65,11 +65,14 @@ export function takeWorseValues(sensor) {
   });
 }
 
+/** @type {(sensor: Sensor) => boolean} whether a probe of a pair is missing, or is silent while another one reports */
+export const hasFailedProbe = sensor => isPair(sensor) && sensor.probes.some(({id, role}) => role === 'lost' || lostProbe(sensor, id));
+
 /** @type {(sensor: Sensor) => string} such as "2 probes"; empty for a sensor with one */
 export function probesText(sensor) {
   if (!isPair(sensor)) return '';
   const all = sensor.probes.length, silent = all - livingProbes(sensor).length;
   const lost = sensor.probes.filter(probe => probe.role === 'lost').length;
   if (lost > 0) return `${lost} of ${all} probes missing`;
-  return silent > 0 && silent < all ? `${silent} of ${all} probes silent` : `${all} probes`;
+  return hasFailedProbe(sensor) ? `${silent} of ${all} probes silent` : `${all} probes`;
 }

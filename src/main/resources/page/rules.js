@@ -2,7 +2,7 @@
 
 import {acknowledge, board, endSnooze, placed} from './alarms.js';
 import {act, done, entry, form, inform} from './dialog.js';
-import {$, button, make, refill, say} from './dom.js';
+import {$, button, make, names, refill, say} from './dom.js';
 import {alternativesOf, fieldLabel, TEMPERATURE} from './fields.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {addRule, delayText, editRule} from './ruleform.js';
@@ -71,18 +71,32 @@ function useSuggestion(sensor, suggestion) {
   return addRule(sensor.id, suggestion, `This limit fits the history of ${origin}. Check it if you choose another value.`);
 }
 
-export const suggestRule = id => inform('A limit for ' + nameOf(id), async () => {
+/** Offers limits that fit the sensor's history. If there are none, it opens the empty form, or with `explainsNone` says why. */
+export const suggestRule = (id, explainsNone = false) => inform('Set a limit for ' + nameOf(id), async () => {
+  const heading = $('h-dialog');
   const {suggestions} = await ask('alarms/suggest', {sensor: id, unit: degrees()});
+  if (!explainsNone && !suggestions.some(one => one.rule)) {
+    if (heading.closest('dialog[open]')) await addRule(id); // The user may have closed the dialog meanwhile.
+    return [];
+  }
   const hasLimit = sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
   return [make('p', {class: 'caution'}, hasLimit ? 'It has a limit already, which still rings if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}, i) => rule
     ? entry(words, text, button('Use this', () => useSuggestion(sensorOf(id), suggestions[i]), {class: 'main'})) : entry(text))),
   button('Type my own limit', () => addRule(id))];
 });
 
+/** Words the receipts of a test as a response. Each channel that was not reached gets a warning, so that no failure is folded away. */
+export function testResponse(receipts) {
+  const sent = receipts.filter(one => one.status === 'sent').map(one => one.channel);
+  const warnings = receipts.filter(one => one.status !== 'sent').map(({channel, status, problem}) =>
+    `Warning: the test message to ${channel} ${status === 'failed' ? 'failed' : 'has not been sent yet'}${problem ? ` (${problem})` : ''}.`);
+  return [sent.length ? `Sent a test message to ${names(sent)}.` : 'No test message has been sent.', ...warnings].join('\n');
+}
+
 function testChannels() {
   form({title: 'Send a test message', about: 'Every channel gets one. This can take half a minute.', action: 'Send', async send() {
     const {receipts} = await tell('alarms/test', {});
-    done(receipts.map(({channel: name, status, problem}) => `${name}: ${status}${problem ? ' (' + problem + ')' : ''}`).join('\n'));
+    done(testResponse(receipts));
   }});
 }
 

@@ -41,7 +41,8 @@ function edit() {
         answers.push(await tell('set', {setting: 'unit', value: unit}));
         choose('');
       }
-      if (answers.length) done(answers.map(answer => answer.text).join('\n'));
+      const summary = answers.length > 1 ? 'Saved the title and the unit.\n' : '';
+      if (answers.length) done(summary + answers.map(answer => answer.text).join('\n'));
     }});
 }
 

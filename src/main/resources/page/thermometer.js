@@ -63,5 +63,5 @@ async function save(id, values, unit) {
   const answers = [await tell('name', {sensor: id, name})];
   if (values.place.trim()) answers.push(await tell('place', {pattern: name, place: values.place}));
   if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit} for ${values.delay}`, unit}));
-  done(answers.map(answer => answer.text).join('\n'));
+  done(answers.map(answer => answer.text).reverse().join('\n')); // The limit matters most, and only the first line is not folded.
 }

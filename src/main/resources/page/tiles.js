@@ -7,7 +7,7 @@ import {isInAlarm, stateText} from './glance.js';
 import {mainLines} from './history.js';
 import {wordsOf} from './kinds.js';
 import {arrange} from './layout.js';
-import {probesText} from './probes.js';
+import {hasFailedProbe, probesText} from './probes.js';
 import {suggestRule} from './rules.js';
 import {nameOf, newest} from './sensors.js';
 import {changesSent, now} from './server.js';
@@ -108,7 +108,7 @@ function update(t, glance, isMock) {
   say(t.status, glance.status);
   showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));
-  t.probes.classList.toggle('last', /silent$|missing$/.test(t.probes.textContent));
+  t.probes.classList.toggle('last', hasFailedProbe(sensor));
   say(t.limits, glance.limits && (t.kind === 'word' ? 'Should be ' : 'Limit ') + glance.limits);
   t.suggest.hidden = !glance.isUnwatched;
   t.box.classList.toggle('quiet', glance.isOld);

@@ -1,0 +1,64 @@
+// Shows the responses to changes: amber warnings that stay until they are dismissed, and below them one confirmation.
+
+import {$, button, make} from './dom.js';
+
+/** The compatibility policy fixes this prefix. Nothing else here depends on the words of a response. */
+const WARNING = 'Warning: ';
+const CONFIRMATION_MS = 12_000;
+let closeConfirmation = () => {};
+
+/** @type {(text: string) => {warnings: string[], summary: string, details: string[]}} the first ordinary line says what was done */
+export function splitResponse(text) {
+  const lines = text.split('\n').filter(line => line);
+  const [summary = '', ...details] = lines.filter(line => !line.startsWith(WARNING));
+  return {warnings: lines.filter(line => line.startsWith(WARNING)), summary, details};
+}
+
+/** @type {(lines: string[]) => HTMLElement[]} */
+const paragraphs = lines => lines.map(line => make('p', {}, line.replaceAll(' °', '\u00a0°')));
+
+/** @type {(message: Element, lines: string[]) => void} */
+function addDetails(message, lines) {
+  if (!lines.length) return;
+  if (!message.querySelector('details')) message.firstElementChild.append(make('details', {}, make('summary', {}, 'Details')));
+  message.querySelector('details').append(...paragraphs(lines));
+}
+
+/** @type {(text: string) => Element} shows a warning or an error. A repeated one moves to the top, and does not appear twice */
+export function showWarning(text) {
+  /** @type {Element} */
+  const message = [...$('done').children].find(one => one.getAttribute('data-text') === text)
+    ?? make('div', {class: 'warning', 'data-text': text}, make('div', {}, ...paragraphs(text.split('\n'))),
+      button('×', () => message.remove(), {'aria-label': 'Dismiss the warning'}));
+  $('done').prepend(message);
+  $('done').scrollTop = 0;
+  return message;
+}
+
+/** @type {(text: string, undo?: () => void) => void} replaces the previous confirmation, since only the newest change can be undone */
+export function showResponse(text, undo) {
+  closeConfirmation();
+  const {warnings, summary, details} = splitResponse(text);
+  const earlier = [...$('done').children];
+  const warning = warnings.length ? showWarning(warnings.join('\n')) : null;
+  if (!summary) return;
+
+  const message = make('div', {class: 'confirmation'}, make('div', {}, ...paragraphs([summary])),
+    undo ? button('Undo', undoChange, {class: 'undo'}) : null, button('×', close, {'aria-label': 'Close'}));
+  const timer = setInterval(() => {
+    if (!warning?.isConnected && !message.querySelector('details[open]')) close();
+  }, CONFIRMATION_MS);
+  function close() {
+    clearInterval(timer);
+    if (warning && message.isConnected) addDetails(warning, [summary, ...details]); // The warning still says which change caused it.
+    message.remove();
+  }
+  function undoChange() {
+    message.remove();
+    if (!earlier.includes(warning)) warning?.remove();
+    undo();
+  }
+  addDetails(message, details);
+  $('done').append(message);
+  closeConfirmation = close;
+}
