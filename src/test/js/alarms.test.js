@@ -11,7 +11,7 @@ function calm(within, unwatched) {
 
 test('the sentence on top says "all" only of all, and counts two probes of one sensor once', () => {
   assert.equal(calm(3, []), 'All 3 sensors are within their limits.');
-  assert.equal(calm(3, ['e']), 'All 3 watched sensors are within their limits. 1 has no limit.');
+  assert.equal(calm(3, ['e']), 'All 3 monitored sensors are within their limits. 1 has no limit.');
   assert.equal(calm(2, []), 'No alarm: 2 of 3 sensors are within limits.');
 });
 
@@ -35,7 +35,7 @@ test('the sentence on top of several alarms says what is unwatched or silent, si
   await learn([], []);
   const since = '2020-01-01T00:00:00Z', thaw = {sensor: 'a', kind: 'limit', text: 'a is warm', since};
   board.alarms = [thaw, {host: 'pi', kind: 'host', text: 'Host pi is missing. That leaves 1 sensor unwatched: b', since}];
-  assert.equal(headline().head, '2 alarms: a and host pi. One sensor is unwatched.');
+  assert.equal(headline().head, '2 alarms: a and host pi. One sensor is unmonitored.');
   board.alarms = [thaw, {sensor: 'b', kind: 'quiet', text: 'b is silent', since}];
   assert.equal(headline().head, '2 alarms: a and b. One sensor is silent.');
 });

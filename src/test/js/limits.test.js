@@ -13,7 +13,7 @@ const known = {
 
 test('a rule for several sensors names each of them once', () => {
   assert.match(cautionFor(known, shared, {sensor: 'Fridge*', quantity}),
-    /^This limit holds for Fridge A and Fridge B. A change is for all of them.$/);
+    /^This limit applies to Fridge A and Fridge B. A change affects all of them.$/);
 });
 
 test('giving a rule to one sensor says who loses it', () => {
@@ -22,7 +22,7 @@ test('giving a rule to one sensor says who loses it', () => {
 
 test('another limit of the same quantity goes on ringing', () => {
   assert.equal(cautionFor(known, own, {sensor: 'Fridge B', quantity}),
-    'Fridge B has another limit, and still rings below 2 °C or above 8 °C.');
+    'Fridge B has another limit, which still raises alarms: below 2 °C or above 8 °C.');
   assert.match(cautionFor(known, undefined, {sensor: 'Fridge A', quantity}), /^Fridge A has another limit.*“Change the limit”/);
   assert.equal(cautionFor(known, undefined, {sensor: 'Fridge A', quantity: 'humidity_pct'}), '');
   assert.equal(cautionFor(known, undefined, {sensor: 'Hall', quantity}), '');

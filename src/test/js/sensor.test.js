@@ -13,7 +13,7 @@ test('a sensor with a new probe shows the facts of that probe', async () => {
   globalThis.fetch = async () => Response.json({calibrations});
   await refreshCalibrations();
   const {Calibration: calibration, ...rest} = facts({id: 'old', newestId: 'new', ids: ['old', 'new'], host: 'pi2', probe: '28-01'});
-  assert.deepEqual(rest, {'Limits': 'none', 'If it falls silent': 'it rings after 30 min',
+  assert.deepEqual(rest, {'Limits': 'none', 'If it falls silent': 'alarm after 30 min',
     'Host': 'pi2', 'Probe': '28-01, recorded as new (also old)'});
   assert.match(calibration, /offset \+0\.2 °C$/);
 });
@@ -21,5 +21,5 @@ test('a sensor with a new probe shows the facts of that probe', async () => {
 test('the hosts of a shared sensor are those that hear it now, and a missing host is explained', () => {
   const sensor = {id: 'x', newestId: 'x', ids: ['x']};
   assert.equal(facts({...sensor, host: 'pi1'}, 'heard by pi2').Host, 'heard by pi2');
-  assert.equal(facts(sensor).Host, 'shown once it has a limit');
+  assert.equal(facts(sensor).Host, 'shown once the sensor has a limit');
 });

@@ -9,13 +9,13 @@ const text = (...all) => toldText(all, NOW).replace(/0?(\d:\d\d)\sAM/g, '0$1');
 
 test('it says who was told, and who is next', () => {
   assert.equal(text(told('owner', 'sent', '03:30:01'), told('siren', 'sent', '03:30:02'), told('deputy', 'due', '04:00')),
-    'Sent to owner and siren at 03:30. deputy is told at 04:00 unless somebody acknowledges.');
+    'Sent to owner and siren at 03:30. deputy will be notified at 04:00 unless somebody acknowledges.');
   assert.equal(text(told('a', 'due', '04:00'), told('b', 'due', '04:00'), told('c', 'due', '05:00')),
-    'a and b are told at 04:00 unless somebody acknowledges. c is told at 05:00.');
+    'a and b will be notified at 04:00 unless somebody acknowledges. c will be notified at 05:00.');
 });
 
 test('it does not promise a message that is stuck or stopped', () => {
   assert.equal(text(told('a', 'due', '03:30'), told('b', 'failing', '03:30'), told('c', 'stopped')),
-    'A message to a is waiting to be sent. A message to b waits, because sending fails. There was no need to tell c.');
+    'A message to a is waiting to be sent. A message to b is waiting because sending fails. There was no need to notify c.');
   assert.equal(text(), '');
 });

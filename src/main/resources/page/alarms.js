@@ -1,7 +1,8 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
 import {mayChange} from './access.js';
-import {act, commit, done, field, form, menu, select} from './dialog.js';
+import {endButton} from './defrost.js';
+import {commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {isRinging, sideOf, stateText} from './glance.js';
 import {instructionText} from './instruction.js';
@@ -35,7 +36,7 @@ export const isLostProbe = id => lostProbe(sensorOf(id), id) !== undefined;
 const isSilent = id => !livingProbes(sensorOf(id)).length && board.quiet.some(one => canonical(one.sensor) === canonical(id));
 
 /** @param since when it fell silent */
-export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. The other still watches.`;
+export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. The other probe still monitors it.`;
 
 /** In seconds; undefined if no rule watches it. */
 export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => board.silence_limits[id]).find(Number.isFinite);
@@ -96,11 +97,11 @@ function sentence(alarm) {
   const passed = side(present) || side(alarm.value) || 'above';
   const words = wordsOf(alarm.sensor, quantity, present);
   if (words && side(present)) return `${name}: ${stateText(quantity, words, present)} since ${at(alarm.since)}.`;
-  if (words) return `${name}: ${stateText(quantity, words, present)} again, after an alarm from ${at(alarm.since)}. The all-clear follows if it stays so.`;
+  if (words) return `${name}: ${stateText(quantity, words, present)} again, after an alarm from ${at(alarm.since)}. The all-clear follows if it stays that way.`;
   const who = quantity === 'temperature_c' ? name : `${name}: ${described(quantity).label}`;
   const [value, limit] = [present, passed === 'above' ? rule.high : rule.low].map(v => amount(converted(quantity, v), quantity));
   return side(present) ? `${who} ${isSilent(alarm.sensor) || deadHolder(alarm) ? 'was last' : 'is'} at ${value}, ${passed} ${limit} since ${at(alarm.since)}.`
-    : `${who} is back at ${value}. It was ${passed} ${limit} from ${at(alarm.since)}, and has no all-clear yet.`;
+    : `${who} is back at ${value}. It was ${passed} ${limit} from ${at(alarm.since)}, and the alarm has not cleared yet.`;
 }
 
 function handling({acknowledgement: ack, snoozed, held_until: until, sensor}) {
@@ -117,25 +118,25 @@ export function headline() {
   const subjects = [...new Set(alarms.map(alarm => alarm.sensor ? alarm.name || nameOf(alarm.sensor) : subject(alarm)))];
   const unwatched = alarms.reduce((sum, {text}) => sum + Number(/ leaves (\d+) sensors? unwatched/.exec(text)?.[1] ?? 0), 0);
   const silent = new Set(alarms.filter(alarm => isSilence(alarm) && !isLostProbe(alarm.sensor)).map(alarm => canonical(alarm.sensor))).size;
-  const all = `${alarms.length} alarms: ${names(subjects, 4)}.${sensorsAre(unwatched, 'unwatched')}${sensorsAre(silent, 'silent')}`;
+  const all = `${alarms.length} alarms: ${names(subjects, 4)}.${sensorsAre(unwatched, 'unmonitored')}${sensorsAre(silent, 'silent')}`;
   const [, brief = sentence(alarms[0]), list = ''] = /^(Host .* \d+ sensors unwatched): (.*)$/.exec(sentence(alarms[0])) ?? []; // their tiles show them
   return {level: alarms.some(isRinging) ? 'bad' : 'warn', kinds: alarms.map(alarm => 'alarm_' + alarm.kind),
-    ...alarms.length > 1 ? {head: all, text: ''} : {head: `Alarm: ${brief}${list && '.'}`, key: 'Alarm: ' + alarms[0].text, text: list && 'Unwatched: ' + list}};
+    ...alarms.length > 1 ? {head: all, text: ''} : {head: `Alarm: ${brief}${list && '.'}`, key: 'Alarm: ' + alarms[0].text, text: list && 'Unmonitored: ' + list}};
 }
 
 /** The silent sensors that have no alarm of their own, and are not in maintenance. */
 export const quietOnes = () => board.quiet.filter(one => !alarmsOf(one.sensor).length && !isInMaintenance(nameOf(one.sensor)));
 
 /** Some of those, in a sentence. */
-export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is not watched.`
-  : `${quiet.length} sensors are silent, and so not watched: ${names(quiet.map(subject), 4)}.`;
+export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is unmonitored.`
+  : `${quiet.length} sensors are silent, so they are unmonitored: ${names(quiet.map(subject), 4)}.`;
 
 /** How the sensors are while none has an alarm. */
 export function calmSentence() {
   const within = board.within_limits, without = board.unwatched.length;
   const watched = new Set(Object.keys(board.silence_limits).map(id => Object.hasOwn(board.names, id) ? board.names[id] : id)).size;
-  if (!watched) return 'No sensor is watched yet: nothing rings until you set a limit.';
-  const kind = without ? 'watched sensor' : 'sensor';
+  if (!watched) return 'No sensor is monitored yet. Set a limit to get alarms.';
+  const kind = without ? 'monitored sensor' : 'sensor';
   const head = within < watched ? `No alarm: ${within} of ${watched} ${kind}${watched > 1 ? 's' : ''} ${within === 1 ? 'is' : 'are'} within limits.`
     : within === 1 ? `The ${kind} is within its limits.` : `${within === 2 ? 'Both' : 'All ' + within} ${kind}s are within their limits.`;
   return head + (without ? ` ${without} ${without === 1 ? 'has' : 'have'} no limit.` : '');
@@ -170,15 +171,15 @@ function row(alarm, isFolded, isOpen, isMostUrgent) {
   const what = make('span', {class: 'what'}), state = [isPinned ? null : instruction, make('span', {class: 'handling'}), make('span', {class: 'who'})];
   const buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
-    alarm.snoozed && snoozed ? button('End snooze', () => endSnooze(snoozed.sensor)) : button('Snooze', () => snooze({sensor: alarm.alarm}, 'this alarm', sentence(alarm) + ' Other alarms still ring.')),
+    alarm.snoozed && snoozed ? endButton(snoozed) : button('Snooze', () => snooze({sensor: alarm.alarm}, 'this alarm', sentence(alarm) + ' Other alarms are not affected.')),
     alarm.sensor && !view.sensor ? button('Chart', () => focusOn(canonical(alarm.sensor), alarm.quantity, Date.parse(alarm.since))) : null);
-  const tag = isRinging(alarm) ? null : make('span', {class: 'tag warn'}, alarm.snoozed ? 'snoozed' : 'seen');
+  const tag = isRinging(alarm) ? null : make('span', {class: 'tag warn'}, alarm.snoozed ? 'snoozed' : 'acknowledged');
   return make('li', {'data-alarm': alarm.alarm, class: isRinging(alarm) ? 'ringing' : null}, isFolded
     ? make('details', {open: isOpen}, make('summary', {}, what, tag), make('div', {}, make('p', {}, ...state), buttons)) : make('div', {}, make('p', {}, what, ...state), buttons),
   isPinned ? instruction : null);
 }
 
-const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find, or do?'}));
+const commentField = () => field('Comment (optional)', make('input', {name: 'comment', maxlength: 500, autocomplete: 'off', placeholder: 'What did you find or do?'}));
 
 /** Whether the alarm is open, and goes to a working channel whose messages have buttons. */
 function hasButtons(alarm) {
@@ -191,13 +192,13 @@ function hasButtons(alarm) {
 function acknowledgeForm(alarms, options) {
   const open = () => form({...options, fields: [commentField()], needsName: true});
   if (mayChange() || !alarms.every(hasButtons)) return open();
-  menu('Acknowledge in the ntfy message', 'This browser may only look. Open the alarm in the app ntfy, and tap Acknowledge there.',
-    [['I have the link that changes things', open]]);
+  menu('Acknowledge in the ntfy message', 'This browser is read-only. Open the alarm in the ntfy app, and tap Acknowledge there.',
+    [['I have the link that allows changes', open]]);
 }
 
 export function acknowledge(alarm) {
   const value = seenValue(alarm);
-  acknowledgeForm([alarm], {title: 'Acknowledge', about: alarm.ending ?? sentence(alarm) + ' Reminders stop. The all-clear still comes.', action: 'Acknowledge',
+  acknowledgeForm([alarm], {title: 'Acknowledge', about: alarm.ending ?? sentence(alarm) + ' Acknowledging stops the reminders. You still get the all-clear.', action: 'Acknowledge',
     send: ({comment}) => commit('alarms/ack', {sensor: alarm.alarm, comment, value})});
 }
 
@@ -219,10 +220,8 @@ export function listen() {
 }
 
 /** @param target the members of the request that say what to snooze */
-export function snooze(target, name, about = 'None of its alarms is sent for this long.') {
-  form({title: 'Snooze ' + name, about: about + ' If it is still bad afterwards, a message comes.', action: 'Snooze',
-    fields: [field('For', select('length', SNOOZES, '2h'))],
+export function snooze(target, name, about = 'This sensor sends no alarms during the snooze.') {
+  form({title: 'Snooze ' + name, about: about + ' You are notified if there is still a problem when the snooze ends.', action: 'Snooze',
+    fields: [field('Duration', select('length', SNOOZES, '2h'))],
     send: ({length}) => commit('alarms/snooze', {...target, for: length}, ['alarms/snooze', {...target, for: '0'}])});
 }
-
-export const endSnooze = target => act('End the snooze', 'alarms/snooze', {sensor: target, for: '0'});

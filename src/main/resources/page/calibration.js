@@ -84,9 +84,9 @@ export async function calibrate(sensor) {
   const monitored = withValues(probe ?? whole, answer.monitored_instead);
   const warning = monitored && `The offset does not correct the monitored value (${monitored}).`;
   form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
-    about: `${effect} It applies from now on, in place of an earlier offset. Past readings stay. The probe is ${sensor}.`,
+    about: `${effect} It applies to new readings of probe ${sensor}, and replaces any earlier offset. Past readings do not change.`,
     fields: [make('p', {class: 'caution'}, warning),
-      field('Offset, °' + unit, offset, 'If the probe alone reads 0.4 too high, give -0.4.'), field('Certificate', certificate),
+      field('Offset, °' + unit, offset, 'If the uncorrected probe reads 0.4 too high, enter -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],
     // Only what was changed is sent, so that an offset is not rounded by being shown.
     send: () => commit('calibrate', {sensor, ...Object.fromEntries([offset, due, certificate].filter(one => one.value !== one.defaultValue)

@@ -34,13 +34,13 @@ export function showMenu(id) {
   const name = nameOf(id), ids = sensorOf(id)?.ids ?? [id];
   const common = [
     hasLimit(id) ? ['Change the limit', () => changeLimit(sensorOf(id)), 'limit'] : ['Set a limit', () => suggestRule(id), 'limit'],
-    ...sensorOf(id) ? [['Defrost or service', () => defrost(sensorOf(id)), 'defrost']] : [],
-    ['Snooze its alarms', () => snooze({sensor: ids.length > 1 ? name : id, sensor_only: true}, name), 'snooze'],
+    ...sensorOf(id) ? [['Start maintenance', () => defrost(sensorOf(id)), 'defrost']] : [],
+    ['Snooze', () => snooze({sensor: ids.length > 1 ? name : id, sensor_only: true}, name), 'snooze'],
     ['Add a note', () => addNote(id), 'note'],
   ];
   const others = [
     ...sensorOf(id) ? [['What to do', () => instruct(sensorOf(id)), 'help']] : [],
-    ['Its logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
+    ['Show in the logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
     ['Rename', () => rename(id, ids, name), 'edit'],
   ];
   const monitoring = [
@@ -62,7 +62,7 @@ function rename(id, ids, before) {
   const isOne = ids.length === 1, hadName = !isOne || before !== id, sensor = isOne ? id : before;
   form({title: 'Rename ' + before, action: 'Rename',
     fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: hadName ? before : ''}),
-      'Give two probes the same name, and they count as one sensor. Leave it empty to take the name back.')],
+      'Two probes with the same name count as one sensor. Leave this empty to remove the name.')],
     send(values) {
       const name = values.name.trim(), canGoBack = isOne || name && !allSensors().some(other => other.name === name);
       const back = hadName ? {sensor: isOne ? id : name, name: before} : {sensor, undo: true};
@@ -73,17 +73,17 @@ function rename(id, ids, before) {
 function place(name, before) {
   const places = [...new Set(allSensors().map(sensor => sensor.place))].filter(one => one);
   form({title: `Where is ${name}?`, action: 'Save',
-    fields: [field('Place', make('input', {name: 'place', maxlength: 100, autocomplete: 'off', list: 'places', value: before ?? ''}), 'Leave it empty to take the place back.'),
+    fields: [field('Place', make('input', {name: 'place', maxlength: 100, autocomplete: 'off', list: 'places', value: before ?? ''}), 'Leave this empty to remove the place.'),
       make('datalist', {id: 'places'}, ...places.map(one => new Option(one))),
-      field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'Freezer* means all whose names begin with Freezer.')],
+      field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'A pattern such as Freezer* matches all sensors whose names begin with Freezer.')],
     send: ({pattern, place: typed}) => commit('place', {pattern, place: typed, undo: !typed.trim()},
       pattern === name ? ['place', {pattern, place: before, undo: !before}] : null)});
 }
 
 function hide(id, name) {
-  form({title: 'Hide ' + name, about: 'It disappears from the page, downloads and reports, and a limit for several sensors no longer rings for it. Its readings stay.', action: 'Hide',
-    fields: [field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'Toyota-* means all whose names begin with Toyota-, also those that come later.'),
-      check('stop', 'Also stop recording it. What it sends from now on is lost.')],
+  form({title: 'Hide ' + name, about: 'The sensor disappears from the dashboard, downloads and reports. Rules with a pattern, such as Freezer*, no longer monitor it. Its readings are kept.', action: 'Hide',
+    fields: [field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'A pattern such as Toyota-* matches all current and future sensors whose names begin with Toyota-.'),
+      check('stop', 'Also stop recording it. Its future readings will be lost.')],
     send: ({pattern, stop}) => commit('hide', {pattern, stop_recording: Boolean(stop)}, ['hide', {pattern, undo: true}])});
 }
 
@@ -113,7 +113,7 @@ function show() {
 }
 
 function suggestion({id, name, before}) {
-  return make('li', {}, make('p', {}, make('b', {}, `Is ${id} the same sensor as ${name}?`), ` It appeared when ${before} fell silent, as after a new battery.`),
+  return make('li', {}, make('p', {}, make('b', {}, `Is ${id} the same sensor as ${name}?`), ` It appeared when ${before} stopped reporting, which can happen after a battery change.`),
     make('span', {class: 'buttons'}, button('Yes, join them', () => act('Join them', 'name', {sensor: id, name}, ['name', {sensor: id, undo: true}]), {class: 'main'}),
       button('No', () => {
         remember('declined', [...declined(), before + '>' + id].slice(-MOST_DECLINED).join(' '));

@@ -1,4 +1,4 @@
-// The card "Who is told": each channel, whether its phone is heard, and the drill that tries that.
+// The card "Notifications": each channel, whether its phone is heard, and the drill that tries that.
 
 import {board} from './alarms.js';
 import {act, commit, entry, form, menu} from './dialog.js';
@@ -31,7 +31,7 @@ export function show() {
   /** @type {Channel[]} */
   const channels = board.channels;
   refill($('channels'), JSON.stringify([channels, drill.phones]), () => channels.length ? channels.map(channelRow)
-    : [entry('No host sends messages, so an alarm shows only here.', 'Run peer setup on each host to be told on your phone.')]);
+    : [entry('No notifications are set up, so alarms appear only here.', 'Run peer setup on each host to get alarms on your phone.')]);
   $('test').hidden = !channels.length;
   refill($('drill'), JSON.stringify([drill, midnight(now())]), () => drill.schedule || drill.phones.length ? [drillRow()] : []);
 }
@@ -47,20 +47,20 @@ function tagOf({broken, hosts, problem}, phone) {
   if (phone?.overdue) return ['warn', 'no answer'];
   if (hosts.length < 2) return ['warn', 'one host only'];
   if (phone?.confirmed) return ['good', 'ready'];
-  return ['', phone ? 'not confirmed' : 'no fault'];
+  return ['', phone ? 'not confirmed' : 'no errors'];
 }
 
 /** @param {Channel} channel */
 function when({name, kind, after_seconds: after, hosts, person}) {
   if (!hosts.length) return `${name} gets no alarms.` + (person ? ' A new code is needed only if the owner’s topic was replaced.' : '');
-  if (kind === 'ping') return 'It notices when all hosts are gone.';
-  return after ? `Told if nobody acknowledges in ${length(after)}.` : 'Told at once.';
+  if (kind === 'ping') return 'This service detects when all hosts are down.';
+  return after ? `Notified if nobody acknowledges within ${length(after)}.` : 'Notified immediately.';
 }
 
 /** @type {(channel: Channel, phone: Phone | undefined) => string} */
 function proof({kind}, phone) {
   if (phone) return capital(phone.text) + (phone.confirmed ? '.' : '. Ring the phone, and tap “I hear it” on it.');
-  return PROGRAMS.includes(kind) ? '' : 'It cannot be checked whether anybody reads it.';
+  return PROGRAMS.includes(kind) ? '' : 'Sensornet cannot check whether anybody reads these messages.';
 }
 
 /** @param {Channel} channel */
@@ -69,8 +69,8 @@ function channelRow(channel) {
   const phone = drill.phones.find(one => one.name === name);
   const [level, word] = tagOf(channel, phone);
   const tag = make('span', {class: 'tag ' + level}, word);
-  const state = [when(channel), proof(channel, phone), hosts.length === 1 && `Only ${names(hosts)} can send it.`,
-    problem && `Last try: ${problem}.`, !person && 'Change it with peer setup on each host.'].filter(text => text).join(' ');
+  const state = [when(channel), proof(channel, phone), hosts.length === 1 && `Only ${names(hosts)} can send to this channel.`,
+    problem && `Last attempt: ${problem}.`, !person && 'Change it with peer setup on each host.'].filter(text => text).join(' ');
   if (!person) return entry(name === kind ? name : `${name} (${kind})`, state, tag);
   const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
   const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});
@@ -80,7 +80,8 @@ function channelRow(channel) {
 function drillRow() {
   const {schedule, next, waits} = drill;
   if (!schedule) {
-    return entry('No drill', 'A drill rings each phone regularly, to see that it is still heard.', button('Set a drill', setDrill));
+    return entry('No drill', 'A drill rings each phone regularly, to check that its owner can hear alarms.',
+      button('Set a drill', setDrill));
   }
   const switchOff = () => act('Switch the drill off', 'drill/off', {}, ['drill/set', {schedule}]);
   const edit = () => menu('Drill', scheduleText(schedule), [['Change the time', setDrill], ['Switch it off', switchOff]]);
@@ -90,8 +91,8 @@ function drillRow() {
 
 function setDrill() {
   const before = readSchedule(drill.schedule ?? `monthly Mon 12:00 ${zoneId || 'UTC'}`);
-  const about = 'Each phone rings as for an alarm, and its owner taps “I hear it”. The monthly report lists who answered.';
-  form({title: 'Drill', about: `${about} The time is that of ${before.zone}.`, action: 'Save',
+  const about = 'Each phone rings as it would for an alarm, and its owner taps “I hear it”. The monthly report lists who answered.';
+  form({title: 'Drill', about: `${about} The time zone is ${before.zone}.`, action: 'Save',
     fields: [scheduleFields(DRILL_PERIODS, before.period, before.time)],
     send: (/** @type {Record<string, string>} */ {period, time}) => commit('drill/set', {schedule: `${period} ${time} ${before.zone}`})});
 }

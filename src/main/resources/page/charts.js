@@ -62,9 +62,9 @@ function showCharted() {
   say($('h-history'), !state.sensor && shownPlaces.size === 1 && [...shownPlaces][0] || 'History');
   refill($('chart-places'), JSON.stringify(places), () => places.map(place => button(place, () => showPlace(place))));
   refill($('charted'), JSON.stringify([ids, ids.map(nameOf)]), () => [
-    ...ids.map(id => button(nameOf(id) + ' ×', () => change({sensors: toggled(ids, id)}), {class: 'stays', 'aria-label': `Take ${nameOf(id)} out of the charts`})),
+    ...ids.map(id => button(nameOf(id) + ' ×', () => change({sensors: toggled(ids, id)}), {class: 'stays', 'aria-label': `Remove ${nameOf(id)} from the charts`})),
     button('Add a sensor …', async () => form({title: 'Add a sensor to the charts', action: 'Add', isChange: false, send: ({sensor}) => sensor && addToCharts(sensor),
-      fields: [field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name])), `The charts show the last ${MOST_CHARTED} that you add.`)]}), {class: 'link'})]);
+      fields: [field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name])), `The charts show the last ${MOST_CHARTED} sensors that you add.`)]}), {class: 'link'})]);
 }
 
 /** The chart of one sensor must never stand under the name of another, not even until the answer comes. */

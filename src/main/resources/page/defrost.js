@@ -1,7 +1,7 @@
-// "Defrost or service": a maintenance window, which is a snooze that can end early. This also words all snoozes for tiles and banner.
+// "Start maintenance": a maintenance window, which is a snooze that can end early. This also words all snoozes for tiles and banner.
 
-import {board, endSnooze, maintenanceWindows} from './alarms.js';
-import {commit, field, form, select} from './dialog.js';
+import {board, maintenanceWindows} from './alarms.js';
+import {act, commit, field, form, select} from './dialog.js';
 import {button, make, names, refill} from './dom.js';
 import {canonical} from './sensors.js';
 import {now} from './server.js';
@@ -14,7 +14,7 @@ const MOST_LINES = 3;
 /** @type {(snooze: Snooze) => string} */
 function snoozeText(snooze) {
   const until = untilText(snooze, now());
-  return snooze.until_recovered ? `${snooze.comment || 'Maintenance'} (by ${snooze.by}), ${until}` : 'Not watched ' + until;
+  return snooze.until_recovered ? `${snooze.comment || 'Maintenance'} (by ${snooze.by}), ${until}` : 'Snoozed ' + until;
 }
 
 /** Returns the banner's lines about maintenance. If there are many sensors, their tiles have the details. */
@@ -35,11 +35,16 @@ export function snoozeFindings() {
       text: `${snooze.name} is snoozed ${untilText(snooze, now())}`, remedy: ''}));
 }
 
+/** @type {(snooze: Snooze, attributes?: object) => HTMLElement} */
+export function endButton({sensor, until_recovered: isMaintenance}, attributes) {
+  const label = (isMaintenance ? 'End maintenance' : 'End snooze') + (sensor.includes('*') ? ' for ' + sensor : '');
+  return button(label, () => act(label, 'alarms/snooze', {sensor, for: '0'}), attributes);
+}
+
 /** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} the line is empty unless the sensor is snoozed */
 export function showSnooze(line, sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? snoozeText(snooze) + '. ' : '';
-  const label = snooze?.sensor.includes('*') ? 'End now for ' + snooze.sensor : 'End now';
-  refill(line, text + snooze?.sensor, () => snooze ? [text, button(label, () => endSnooze(snooze.sensor), {class: 'link'})] : []);
+  refill(line, text + snooze?.sensor, () => snooze ? [text, endButton(snooze, {class: 'link'})] : []);
 }
 
 /** @param {Sensor} sensor */
@@ -50,14 +55,14 @@ export function defrost({name, id}) {
   /** @param {{comment: string, length: string}} values */
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
     ['alarms/snooze', {sensor: name, for: '0'}]);
-  form({title: 'Defrost or service: ' + name, action: 'Begin', needsName: true, send,
-    about: 'This sensor sends no alarms during the work. Monitoring resumes when it has left its range and recovered, '
-      + 'or when it swings past the opposite limit. Whatever is still wrong at the end raises an alarm.',
-    fields: [field('Why', why, 'The report says this, with your name.'),
-      field('For how long at most', longest,
-        'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End now” on its tile.'),
-      make('p', {class: 'caution'}, 'Tap “End now” on the tile when you have finished. After a short job, monitoring otherwise resumes '
-        + 'only after two hours in range, and each door opening restarts the two hours. That can hide a thaw at night.'),
-      make('p', {}, 'Begin just before the work, and leave the host running: switching it off raises an alarm. '
-        + 'For an incubator’s heat cycle, use “Snooze its alarms” instead.')]});
+  form({title: 'Start maintenance: ' + name, action: 'Start', needsName: true, send,
+    about: 'This sensor sends no alarms during a defrost or service. Monitoring resumes when it has left its range and recovered, '
+      + 'or when it swings past the opposite limit. Any problem that remains at the end raises an alarm.',
+    fields: [field('Reason', why, 'The report shows the reason and your name.'),
+      field('Maximum duration', longest,
+        'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End maintenance” on its tile.'),
+      make('p', {class: 'caution'}, 'Tap “End maintenance” on the tile when you have finished. Otherwise, after a short job, '
+        + 'monitoring resumes only after two hours in range, and each door opening restarts the two hours. That can hide a thaw at night.'),
+      make('p', {}, 'Start just before the work, and leave the host running: switching it off raises an alarm. '
+        + 'For an incubator’s heat cycle, use “Snooze” instead.')]});
 }

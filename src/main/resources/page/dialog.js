@@ -41,7 +41,7 @@ export function menu(title, about, choices, others = [], groups = []) {
 
 /** Shows the elements that `load` gets from the peer, or why there are none. `further` are buttons beside Close. */
 export async function inform(title, load, ...further) {
-  const box = make('div', {class: 'told', role: 'status'}, 'Looking …');
+  const box = make('div', {class: 'told', role: 'status'}, 'Loading …');
   open(title, box, make('p', {class: 'buttons'}, button('Close', close), ...further));
   box.replaceChildren(...await load().catch(error => [error instanceof Refusal ? error.message : 'This host did not answer in time.']));
 }
@@ -49,12 +49,12 @@ export async function inform(title, load, ...further) {
 function tokenBox() {
   const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   return make('div', {class: 'locked'},
-    make('p', {}, 'This browser may look, but not change anything. Ask the owner to make this change, or to send you the link that allows changes.'),
-    make('details', {}, make('summary', {}, 'I am the owner'), 'On a device that may change things, choose Menu, then “Allow changes on another device”. Or run ',
+    make('p', {}, 'This browser is read-only. Ask the owner to make this change, or to send you the link that allows changes.'),
+    make('details', {}, make('summary', {}, 'I am the owner'), 'On a device with write access, choose Menu, then “Allow changes on another device”. Or run ',
       make('code', {}, 'sudo peer link --change'), ' on the host ', make('b', {}, $('peer').textContent),
-      ' (with ', make('code', {}, '--key-file'), ' if you started it with one).'),
-    navigator.standalone === false ? make('small', {}, 'Safari forgets it after a week without a visit. Add this page to your Home Screen, and paste it there.') : null,
-    field('The link', input));
+      ' (with ', make('code', {}, '--key-file'), ' if the peer was started with that option).'),
+    navigator.standalone === false ? make('small', {}, 'Safari forgets the link after a week without a visit. Add the dashboard to your Home Screen, and paste the link there.') : null,
+    field('Link that allows changes', input));
 }
 
 /**
@@ -117,19 +117,19 @@ export async function act(title, path, body, undo) {
 export const done = (text, undo) => showResponse(text, undo && (() => act('Undo', ...undo)));
 
 export function showAccess() {
-  say($('access'), mayChange() ? 'This browser may change things.' : 'This browser may only look.');
+  say($('access'), mayChange() ? 'Write access.' : 'Read-only.');
   say($('lock'), mayChange() ? 'Stop allowing changes here' : 'Allow changes here');
 }
 
 export function allowChanges() {
-  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser may now change things.')});
+  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser now has write access.')});
 }
 
 export function listen() {
   addEventListener('popstate', close); // it would stand over another view, or another sensor
   $('lock').addEventListener('click', () => {
     if (!mayChange()) return allowChanges();
-    const about = 'This browser will only look. To change things here again, you need the link that allows it.';
+    const about = 'This browser will become read-only. To get write access again, you need the link that allows changes.';
     form({title: 'Stop allowing changes here?', about, action: 'Stop', isChange: false, send: () => remember('change', '')});
   });
 }

@@ -23,7 +23,7 @@ function table({panels, data}) {
   const days = (data.to - data.from) / 86_400_000;
   form({title: 'Download a table', about: `From ${moment(data.from, now())} to ${moment(data.to, now())}. Temperatures are in °${degrees()}.`, action: 'Download', isChange: false,
     fields: [sensorField('charted'),
-      field('One row for each', select('every', INTERVALS, INTERVALS.find(([, , most]) => days <= most)[0]), 'An interval has its mean, minimum and maximum.'),
+      field('One row for each', select('every', INTERVALS, INTERVALS.find(([, , most]) => days <= most)[0]), 'For an interval, the row shows the mean, minimum and maximum.'),
       field('Mean', select('mean', [['mean', 'of the readings'], ['time-mean', 'weighted by time, as in the report']])),
       field('Format', select('format', [['xlsx', 'Excel or LibreOffice (XLSX)'], ['csv', 'CSV']]))],
     async send({sensors, every, mean, format}) {
@@ -39,8 +39,8 @@ function report() {
   const {panels, data} = drawn(), hasCharts = panels.length > 0 && !$('history').closest('[hidden]');
   const today = new Date(now());
   const isFirstMonth = recordBegin() >= new Date(today.getFullYear(), today.getMonth(), 1).getTime();
-  form({title: 'Report', about: 'A page to print, with the lowest and highest value of each day, excursions and notes.', action: 'Open', isChange: false,
-    fields: [...periodFields(today, isFirstMonth, hasCharts ? [['', 'The times in the charts']] : []), ...hasCharts ? [sensorField('all')] : []],
+  form({title: 'Report', about: 'A printable report with daily minimum and maximum values, excursions and notes.', action: 'Open', isChange: false,
+    fields: [...periodFields(today, isFirstMonth, hasCharts ? [['', 'The period shown in the charts']] : []), ...hasCharts ? [sensorField('all')] : []],
     send: values => make('a', {target: '_blank', href: address('report', {...values.sensors === 'charted' ? {sensor: charted()} : {},
       ...values.month ? periodParameters(values) : shownTimes(data), ...zoneParameter, unit: degrees()})}).click()});
 }

@@ -93,6 +93,6 @@ export function fieldOption(sensor, column, isChosen) {
   return make('label', {class: 'check'},
     make('input', {type: 'radio', name: 'field', value: column, required: true, checked: isChosen, disabled}),
     make('span', {}, fieldLabel(sensor, column), rivals.length ? ', together with ' + names(rivals) : '',
-      disabled ? ', only with the option map' : ''),
+      disabled ? ' (needs the sensor option “map”)' : ''),
     make('b', {}, currentValue(sensor, column)));
 }

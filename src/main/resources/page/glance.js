@@ -63,7 +63,7 @@ function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isCopying}, i
   if (isCopying && isOld) return 'old value, copying history';
   if (age > UNSET_CLOCK_S) return 'clock was not set';
   if (age < -WRONG_CLOCK_S) return `clock ${length(-age)} ahead`;
-  if (quiet && isSending) return `sends times of ${length(age)} ago`;
+  if (quiet && isSending) return `timestamps ${length(age)} behind`;
   if (!isOld) return length(age) + ' ago';
   return !quiet && isSending ? 'no new value' : `silent for ${length(age)}`; // it may go on without the quantity that is watched
 }
@@ -113,7 +113,7 @@ function limitsText(limits, words) {
   if (low === -Infinity) range = `≤ ${to}`;
   else if (high === Infinity) range = `≥ ${from}`;
   const text = words ? words[high < 1 ? 0 : 1].toLowerCase() : `${range}\u00a0${described(quantity).unit}`.trim();
-  return text + (always.length ? '' : ', at times');
+  return text + (always.length ? '' : ', on a schedule');
 }
 
 /** @param {Map<string, number>} values */

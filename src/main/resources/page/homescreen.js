@@ -34,24 +34,25 @@ function linkWithCopyButton() {
 }
 
 async function otherDevice() {
-  const local = 'This address works on this machine only. For another device, run peer setup on this host, and choose its network.';
+  const local = 'This address works on this machine only. To allow other devices, run peer setup on this host, and choose their network.';
   return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.'), linkWithCopyButton(),
     make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? local : '')];
 }
 
 async function steps() {
-  return [make('p', {}, 'After a week without a visit, Safari forgets that you may change things. An icon remembers it.'),
+  return [make('p', {}, 'After a week without a visit, Safari forgets your write access. A Home Screen icon keeps it.'),
     make('ol', {class: 'steps'},
       make('li', {}, 'Copy this link. Whoever has it can change limits.', linkWithCopyButton()),
       make('li', {}, 'Tap Safari’s Share button, and then “Add to Home Screen”.'),
-      make('li', {}, 'Open the new icon, and paste the link when it asks.'))];
+      make('li', {}, 'Open the new icon, and paste the link when prompted.'))];
 }
 
-const explain = () => inform('Keep it on your Home Screen', steps);
+const explain = () => inform('Add to Home Screen', steps);
 
 const OFFERS = {
-  copy: {text: 'Safari soon forgets that you may change things. An icon on the Home Screen does not.', label: 'Show me how', act: explain},
-  paste: {text: 'To change things from this icon, paste the link once.', label: 'Paste the link', act: allowChanges},
+  copy: {text: 'Safari forgets your write access after a week without a visit. A Home Screen icon keeps it.',
+    label: 'Show me how', act: explain},
+  paste: {text: 'To get write access here, paste the link that allows changes.', label: 'Paste the link', act: allowChanges},
 };
 
 /** @param {keyof typeof OFFERS} step */

@@ -29,5 +29,6 @@ export async function refresh() {
 /** @param {Import} one */
 function undo(one) {
   form({title: 'Undo this import?', action: 'Undo the import', send: () => commit('import/undo', {id: one.id}),
-    about: `These readings leave charts, downloads and reports. ${whatOf(one)}. The hosts keep them, and you can import the file again.`});
+    about: `${whatOf(one)}. These readings will disappear from charts, downloads and reports. `
+      + 'The hosts keep them, and you can import the file again.'});
 }

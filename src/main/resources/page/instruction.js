@@ -4,7 +4,7 @@ import {commit, field, form} from './dialog.js';
 import {make} from './dom.js';
 
 const MOST_CHARACTERS = 200;
-const WARNING = 'The ntfy server and everybody who sees this page can read it for ever, so it is no place for a door code.';
+const WARNING = 'Do not include secrets such as a door code: the ntfy server and all dashboard users can read this text permanently.';
 
 /** @type {(alarm: Alarm) => string} for under an open alarm; `alarm list` has the same words */
 export const instructionText = ({instruction}) => instruction ? 'What to do: ' + instruction : '';
@@ -17,8 +17,8 @@ export function instruct({name, instruction}) {
   /** @param {{sensor: string, text: string}} values */
   const send = ({sensor, text}) => commit('instruct', {sensor, text, undo: !text.trim()},
     sensor === name ? ['instruct', {sensor, text: instruction, undo: !instruction}] : null);
-  form({title: `What to do at an alarm of ${name}`, action: 'Save', send,
-    about: 'Whoever is woken reads this at the end of each alarm and reminder.',
-    fields: [field(`What to do, in up to ${MOST_CHARACTERS} characters`, input, WARNING + ' Leave it empty to take the text back.'),
-      field('Sensor', target, 'With a *, as in Freezer*, it covers several.')]});
+  form({title: `What to do when ${name} raises an alarm`, action: 'Save', send,
+    about: 'This text appears at the end of each alarm and reminder.',
+    fields: [field(`What to do, in up to ${MOST_CHARACTERS} characters`, input, WARNING + ' Leave the field empty to stop sending it.'),
+      field('Sensor', target, 'Use a pattern such as Freezer* to cover several sensors.')]});
 }

@@ -17,7 +17,7 @@ function otherSensors({sensors, limits}, rule, chosen) {
   const own = limits.filter(limit => limit.rule === rule.rule);
   const watched = sensors.filter(sensor => own.some(limit => has(sensor, limit))).map(sensor => sensor.name);
   if (chosen === rule.name) {
-    return watched.length > 1 ? `This limit holds for ${names(watched, MOST_NAMED)}. A change is for all of them.` : '';
+    return watched.length > 1 ? `This limit applies to ${names(watched, MOST_NAMED)}. A change affects all of them.` : '';
   }
   const dropped = watched.filter(name => name !== chosen);
   return dropped.length ? `${names(dropped, MOST_NAMED)} will lose this limit.` : '';
@@ -29,8 +29,8 @@ function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
   const own = limits.filter(limit => sensor && has(sensor, limit) && limit.quantity === quantity && limit.rule !== edited?.rule);
   const texts = rulesBehind(rules, own).map(rule => rule.limit_text);
   if (!texts.length) return '';
-  const remedy = edited ? '' : ' To widen it, use “Change the limit” under ⋯ on its tile.';
-  return `${chosen} has another limit, and still rings ${texts.join(', and ')}.${remedy}`;
+  const remedy = edited ? '' : ' To widen that limit, use “Change the limit” under ⋯ on its tile.';
+  return `${chosen} has another limit, which still raises alarms: ${texts.join(', and ')}.${remedy}`;
 }
 
 /**
@@ -46,7 +46,7 @@ export function cautionFor(known, edited, {sensor, quantity}) {
 
 /** @type {typeof cautionFor} the same if a pattern rule is to change for only one of its sensors */
 export function cautionForOne(known, pattern, {sensor, quantity}) {
-  const effect = `A stricter limit adds a rule for ${sensor}. A wider limit, a longer delay or another value replaces the rule for `
+  const effect = `A stricter limit adds a rule for ${sensor}. A wider limit, a longer delay or a different quantity replaces the rule for `
     + pattern.name + ' with one rule for each current sensor, so future sensors will no longer be covered.';
   return `${effect} ${otherRules(known, pattern, sensor, quantity)}`.trim();
 }

@@ -38,7 +38,7 @@ function row({sensor: {id, name}, isUnwatched}) {
     make('th', {scope: 'row'}, button(name, () => focusOn(id), {title: 'Open this sensor'}), make('small')), make('td'),
     make('td', {}, isUnwatched ? button('Set a limit', () => suggestRule(id), {class: 'link'}) : null),
     ...['min', 'max', 'battery'].map(label => make('td', {'data-label': label})), make('td'),
-    make('td', {}, button('⋯', () => showMenu(id), {class: 'menu-button', 'aria-label': 'More for ' + name})));
+    make('td', {}, button('⋯', () => showMenu(id), {class: 'menu-button', 'aria-label': 'Actions for ' + name})));
   rows.set(id, element);
   return element;
 }
@@ -53,7 +53,7 @@ function update(one, isMock) {
   if (!one.isUnwatched) say(limits, one.limits);
   say(battery, one.battery);
   battery.classList.toggle('problem', one.battery === 'low');
-  say(age, one.age + (isMock ? ' · made up' : ''));
+  say(age, one.age + (isMock ? ' · mock' : ''));
   showExtremes(one);
 }
 

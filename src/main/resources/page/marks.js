@@ -30,7 +30,7 @@ function write(pen, text, x, y, ink) {
 
 export const drawNothing = plot => within(plot, (pen, box) => {
   pen.textAlign = 'center';
-  write(pen, 'No readings in this time', box.left + box.width / 2, box.top + box.height / 2, color('--quiet'));
+  write(pen, 'No readings in this period', box.left + box.width / 2, box.top + box.height / 2, color('--quiet'));
 });
 
 /** Tints the times of alarms, each a {from, to}. */

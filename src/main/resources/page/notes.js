@@ -25,7 +25,7 @@ export function showNotes(notes) {
   refill($('chart-notes'), JSON.stringify([distinct, distinct.map(note => nameOf(note.sensor))]), () => distinct.map(({sensor, from, to, text, exclude, by}) => {
     const [start, end] = [from, to].map(Date.parse), note = {sensor, text, from, to, answer_zone: zoneId};
     return make('li', {}, make('p', {}, text, make('small', {}, `${sensor === '*' ? 'All sensors' : nameOf(sensor)}, ${moment(start, now())}${end > start ? ' to ' + moment(end, start) : ''}`
-      + `${exclude ? ', left out of charts and means' : ''}. By ${by}.`)),
+      + `${exclude ? ', excluded from charts and averages' : ''}. By ${by}.`)),
     button('Remove', () => act('Remove the note', 'note', {...note, undo: true}, ['note', {...note, exclude}]), {'aria-label': 'Remove the note ' + text}));
   }));
 }
@@ -38,9 +38,9 @@ export async function addNote(id = charted()[0]) {
     fields: [field('Note', make('input', {name: 'text', required: true, maxlength: 1000, autocomplete: 'off', placeholder: 'Door open for defrost'})),
       field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name]), id)),
       field('From', time('from', state.from || now())), field('To (optional)', time('to', state.to)),
-      check('exclude', 'Leave these readings out of charts and means. They stay in the record.')],
+      check('exclude', 'Exclude these readings from charts and averages. They stay in the history.')],
     send({sensor, text, from, to, exclude}) {
-      if (to ? to < from || exclude && to === from : exclude) throw new Refusal('A stretch needs an end that is after its beginning.');
+      if (to ? to < from || exclude && to === from : exclude) throw new Refusal('Enter a “To” time that is later than the “From” time.');
       const note = {sensor, text, from: iso(from), to: iso(to || from), answer_zone: zoneId};
       return commit('note', {...note, exclude: Boolean(exclude)}, ['note', {...note, undo: true}]);
     }});

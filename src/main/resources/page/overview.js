@@ -61,7 +61,7 @@ export async function refresh(hosts, shared = [], isCopying = false) {
     /** @type {Sensor | undefined} */
     const open = sensorOf(state.sensor);
     const none = asked.includes(state.sensor) ? 'There is no such sensor. Choose one under Sensors.' : '';
-    if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'made up' : '', receiversOf(open, shared).text);
+    if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'mock readings' : '', receiversOf(open, shared).text);
     else showSensor(undefined, none, '');
   };
   showOpen();
@@ -131,7 +131,7 @@ function showFinder(matching, never) {
   $('as-tiles').setAttribute('aria-pressed', String(!state.isList));
   $('as-list').setAttribute('aria-pressed', String(state.isList));
   $('empty').hidden = matching + never > 0;
-  say($('empty'), state.match ? 'No sensor has this in its name or place.'
+  say($('empty'), state.match ? 'No sensor name or place matches your search.'
     : 'No readings yet. The tile of a sensor appears here with its first reading.');
 }
 

@@ -15,8 +15,8 @@ import {invitation, qrCode} from './settings.js';
 const USUAL_DELAY = '30m';
 const LOOK_MS = 1_000;
 const NO_ANSWER = 'this host did not answer';
-const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each. With two people who are told at once, '
-  + 'one power cut can use them up.';
+const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each recipient. '
+  + 'If two people are notified immediately, one power failure can use up this quota.';
 
 /** @type {() => Promise<Group>} */
 const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
@@ -24,7 +24,7 @@ const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [
 /** @type {(value: string, group: Group) => Element[]} */
 function delayFields(value, group) {
   const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
-  const hint = 'An alarm comes only if nobody has acknowledged it by then. Type “now” to have it come at once.';
+  const hint = 'This person is notified only if an alarm is still unacknowledged after this delay. Enter “now” for no delay.';
   return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA)] : []];
 }
 
@@ -39,12 +39,12 @@ function askForTopic({bases, obstacle}, look, send) {
   if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
   const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
   choice.required = true;
-  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The new topic is made from it.')] : [];
+  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The new topic is derived from it.')] : [];
   return form({...look, fields: [...look.fields, ...question], send});
 }
 
 /** @type {(name: string) => string} */
-const titleOf = name => `The code for ${name}`;
+const titleOf = name => `Subscription code for ${name}`;
 
 /** @type {(code: Code, ...further: Element[]) => Promise<void>} */
 const showNewCode = (code, ...further) => inform(titleOf(code.name), async () => instructions(code, true), ...further);
@@ -77,7 +77,7 @@ async function awaitTap(name, tick, isNew) {
       if (before === undefined) before = answered;
       tick.classList.toggle('good', answered !== before);
     });
-    if (tick.classList.contains('good')) return say(tick, `✓ The phone of ${name} has answered.`);
+    if (tick.classList.contains('good')) return say(tick, `✓ ${name} has confirmed the test.`);
     await new Promise(resolve => { setTimeout(resolve, LOOK_MS); });
   } while (tick.closest('dialog[open]'));
 }
@@ -98,7 +98,7 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
     ringButton.disabled = false;
   }
   if (isNew) ring();
-  const scan = make('p', {}, 'Install the app ntfy. On Android, scan this code or ', make('a', {href: link}, 'open it'),
+  const scan = make('p', {}, 'Install the ntfy app. On Android, scan this code or ', make('a', {href: link}, 'open it'),
     `. On an iPhone, subscribe in the app to this topic on ${server}.`);
   const tick = make('p', {class: 'tick'}, 'Waiting for the tap …');
   awaitTap(name, tick, isNew);
@@ -110,20 +110,20 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
 
 export async function add() {
   const input = make('input', {name: 'name', required: true, maxlength: 32, autocomplete: 'off'});
-  const about = 'A colleague gets alarms in the app ntfy, but not the message “The site is dark”.';
+  const about = 'A colleague gets alarms in the ntfy app, but not the message that all hosts are down (“The site is dark”).';
   const group = await askGroup();
   const fields = [field('The colleague’s name', input), ...delayFields(USUAL_DELAY, group)];
   askForTopic(group, {title: 'Add a person', about, action: 'Add', fields}, async ({name, after, base}) => {
     const code = await tell('people/add', {name, after, base});
     // The links in her messages have no token, so her browser has to get it once.
-    const next = button('Next: the page', () => inform(`The page for ${code.name}`, invitation), {class: 'main'});
+    const next = button('Next: dashboard link', () => inform(`Dashboard link for ${code.name}`, invitation), {class: 'main'});
     await showNewCode(code, next);
   });
 }
 
 /** @param {string} name */
 export async function newCode(name) {
-  const about = `The old code stops working, and ${name} gets no alarm until the phone has subscribed anew.`;
+  const about = `The old code stops working, and ${name} gets no alarms until the phone subscribes with the new code.`;
   askForTopic(await askGroup(), {title: `A new code for ${name}`, about, action: 'New code', fields: []},
     async ({base}) => showNewCode(await tell('people/set', {name, base, new_code: true})));
 }
@@ -132,25 +132,26 @@ export async function newCode(name) {
 function showCode(name) {
   const show = () => inform(titleOf(name), async () => instructions(await tell('people/show', {name}), false));
   if (mayChange()) show();
-  else form({title: titleOf(name), about: 'Whoever has it can acknowledge alarms.', action: 'Show', send: show});
+  else form({title: titleOf(name), about: 'Anyone with this code can acknowledge alarms.', action: 'Show', send: show});
 }
 
 /** @type {(name: string, seconds: number) => Promise<void>} */
 async function changeDelay(name, seconds) {
   const fields = delayFields(seconds ? delayText(seconds) : 'now', await askGroup());
-  form({title: `When ${name} is told`, about: '', action: 'Save', fields,
+  form({title: `Notification delay for ${name}`, about: '', action: 'Save', fields,
     send: (/** @type {Values} */ {after}) => commit('people/set', {name, after})});
 }
 
 /** @param {string} name */
 function remove(name) {
-  form({title: `Remove ${name}`, about: 'The phone gets nothing more, and the buttons of its messages do nothing.', action: 'Remove',
+  form({title: `Remove ${name}`, action: 'Remove',
+    about: 'This person gets no more notifications, and the buttons in earlier messages stop working.',
     send: () => commit('people/remove', {name})});
 }
 
 /** @type {(name: string, seconds: number) => void} */
 export function edit(name, seconds) {
-  menu(name, 'A change holds for all hosts at once.', [
+  menu(name, 'Changes apply to all hosts immediately.', [
     ['Change the delay', () => changeDelay(name, seconds)],
     ['Show the code, or ring the phone', () => showCode(name)],
     ['New code', () => newCode(name)],

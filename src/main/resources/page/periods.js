@@ -38,7 +38,7 @@ export function periods(today) {
  */
 export function periodFields(today, isFirstMonth, further) {
   const {Quarter, Year, Month} = periods(today), [chosen] = Month[isFirstMonth ? 0 : 1];
-  const groups = Object.entries({Other: [[DATES, 'From one day to another'], ...further], Year, Quarter, Month});
+  const groups = Object.entries({Other: [[DATES, 'Custom date range'], ...further], Year, Quarter, Month});
   const list = make('select', {name: 'month'}, ...groups.map(([label, choices]) =>
     make('optgroup', {label}, ...choices.map(([value, words]) => make('option', {value, selected: value === chosen}, words)))));
   const day = plain(today).slice(0, 10);
@@ -49,7 +49,7 @@ export function periodFields(today, isFirstMonth, further) {
     row.hidden = list.value !== DATES;
     row.replaceChildren(...row.hidden ? [] : dates); // a date that is only hidden would still have to be valid
   });
-  return [field('For', list), row];
+  return [field('Period', list), row];
 }
 
 /** @type {(values: {month: string, first: string, last: string}) => {month: string} | {from: string, to: string}} `to` is not included */

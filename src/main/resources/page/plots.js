@@ -44,7 +44,7 @@ export function drawBehind(plot, quantity, sensors, data) {
   const calibrations = data.calibrations.filter(mark => quantity === 'temperature_c' && mark.at >= data.from)
     .map(({sensor, at, text}) => ({id: sensor, from: at, to: at, text}));
   drawNotes(plot, [...data.notes, ...calibrations].filter(note => own(note.id)).map(note => ({from: new Date(note.from).getTime(), to: new Date(note.to).getTime(),
-    isLeftOut: note.exclude, label: (note.exclude ? 'left out: ' : '') + note.text, ink: sensors.length > 1 ? own(note.id).color : '--quiet'})));
+    isLeftOut: note.exclude, label: (note.exclude ? 'excluded: ' : '') + note.text, ink: sensors.length > 1 ? own(note.id).color : '--quiet'})));
 }
 
 function lines(quantity, sensors, data) {
@@ -91,7 +91,7 @@ function counter(quantity, sensors, data) {
   const series = sensors.map(({id, color}) => ({ink: color, bars: data.amounts[id + ' ' + quantity] ?? []})), {unit} = described(quantity);
   return {
     columns: [], span: [0, Math.max(0, ...series.flatMap(({bars}) => bars.map(bar => bar.amount))) || 1],
-    range: i => series[i].bars.length ? `${value(series[i].bars.reduce((sum, bar) => sum + bar.amount, 0), unit)} in these bars` : '',
+    range: i => series[i].bars.length ? `${value(series[i].bars.reduce((sum, bar) => sum + bar.amount, 0), unit)} in total` : '',
     at(i, place) {
       const bar = series[i].bars.find(({from, to}) => from <= data.times[place] && data.times[place] < to);
       return bar ? value(bar.amount, unit) : null;

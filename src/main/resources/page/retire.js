@@ -8,20 +8,20 @@ const ROUTE = 'retire/sensor';
 /** @type {(id: string, name: string) => void} */
 export function retire(id, name) {
   form({title: 'Retire ' + name, action: 'Retire',
-    about: `${name} will no longer be watched, and leaves the page. Its open alarms end. Its readings and past reports stay, `
-      + 'and you can bring it back with its limits.',
+    about: `${name} will no longer be monitored or shown on the dashboard, and its open alarms will end. `
+      + 'Its readings and past reports are kept, and you can bring it back with its limits.',
     send: () => commit(ROUTE, {sensor: id}, [ROUTE, {sensor: id, undo: true}])});
 }
 
 /** @type {(id: string, name: string) => void} it offers no Undo, because retiring the probe again would retire its successor too */
 function rejoin(id, name) {
-  form({title: `Watch ${id} again?`, action: 'Watch again', send: () => commit(ROUTE, {sensor: id, undo: true}),
+  form({title: `Monitor ${id} again?`, action: 'Monitor again', send: () => commit(ROUTE, {sensor: id, undo: true}),
     about: `Another probe is called ${name} now. The two will be one sensor, and either can raise its alarms. `
       + `To use the earlier probe elsewhere, first choose “Separate ${id}” in the menu of ${name}.`});
 }
 
 /** @type {(id: string, name: string, by: string, isReused: boolean) => HTMLElement} its line in the list of hidden sensors */
 export function retiredEntry(id, name, by, isReused) {
-  const restore = () => isReused ? rejoin(id, name) : act('Watch again', ROUTE, {sensor: id, undo: true}, [ROUTE, {sensor: id}]);
-  return entry(isReused ? 'An earlier probe of ' + name : name, 'Retired, by ' + by, button('Watch again', restore));
+  const restore = () => isReused ? rejoin(id, name) : act('Monitor again', ROUTE, {sensor: id, undo: true}, [ROUTE, {sensor: id}]);
+  return entry(isReused ? 'An earlier probe of ' + name : name, 'Retired by ' + by, button('Monitor again', restore));
 }

@@ -28,7 +28,7 @@ const DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
 const SCOPE = 'scope';
 /** The entry in the list of quantities that stands for all fields among which the owner has to choose. */
 const SEVERAL = '*';
-const NO_LIMIT = 'Type a limit under Below or Above.', NO_FIELD = 'Choose the value to monitor.';
+const NO_LIMIT = 'Enter a limit under “Below” or “Above”.', NO_FIELD = 'Choose the value to monitor.';
 /** A rule about a state may name no column, as in "Mains off". These are the words for its 0 and 1. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
 
@@ -157,19 +157,19 @@ function choiceFields(all, first, sensor, onChoice) {
     if (!(target instanceof HTMLInputElement)) return;
     if (unitOf(column()) !== unit && (low.value || high.value)) {
       low.value = high.value = ''; // The same numbers would be another limit in this field's unit.
-      say(cleared, 'This value has another unit, so type its limits again.');
+      say(cleared, 'This value has a different unit, so enter its limits again.');
     }
     isAnswered = true;
     write();
   });
   fill(delay, [...new Set([...DELAYS, Number(first.delay)])].sort((a, b) => a - b)
-    .map(seconds => [String(seconds), seconds ? 'after ' + delayText(seconds) : 'at once']), first.delay);
+    .map(seconds => [String(seconds), seconds ? delayText(seconds) : 'none']), first.delay);
   sensor.addEventListener('change', fillQuantities);
   quantity.addEventListener('change', fillConditions);
   [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
   fillQuantities();
   return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
-    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Ring', delay)), cleared, limits, conversion];
+    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Alarm delay', delay)), cleared, limits, conversion];
 }
 
 /** @type {(seconds: number) => string} exact, unlike `length` */
@@ -177,13 +177,13 @@ export const delayText = seconds => durationOf(seconds).replace(/\D$/, unit => (
 
 /** @type {(rule: string, place: Element) => Promise<void>} */
 async function tryRule(rule, place) {
-  say(place, 'Looking …');
+  say(place, 'Testing …');
   const refused = await attempt(async () => {
     /** @type {{text: string, count: number, alarms: {raised: string}[]}} */
     const {text, count, alarms} = await ask('alarms/try', {rule, unit: degrees()});
     const times = names(alarms.map(one => moment(Date.parse(one.raised), now())), 3, count);
     const often = count === 1 ? 'once' : count + ' times';
-    say(place, `${text} ` + (count ? `It would have rung ${often}: ${times}.` : 'It would not have rung.'));
+    say(place, `${text} ` + (count ? `It would have raised an alarm ${often}: ${times}.` : 'It would not have raised an alarm.'));
   }).catch(() => 'This host did not answer in time.');
   if (refused) say(place, refused);
 }
@@ -228,13 +228,13 @@ function ruleFields(all, first, edited, scope) {
     say(tried, '');
     answers().forEach(answer => { answer.required = false; }); // A typed rule says by itself what it monitors.
   });
-  const asText = field('The rule', text, `Such as: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
+  const asText = field('Rule', text, `Example: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const missing = () => answers().some(answer => answer.matches(':invalid')) ? NO_FIELD : NO_LIMIT;
   const trial = () => text.value ? tryRule(text.value, tried) : say(tried, missing());
-  const folded = make('details', {}, make('summary', {}, 'As text: for several sensors, certain hours or people'));
+  const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
   if (first) folded.append(asText);
   return [scope?.length > 1 ? field('Change it for', scope) : null, caution, ...choices, first ? folded : asText,
-    button('Would it have rung in the last 30 days?', trial, {class: 'link'}), tried];
+    button('Test against the last 30 days', trial, {class: 'link'}), tried];
 }
 
 /** @type {(values: {rule: string}) => string} */
@@ -279,7 +279,8 @@ export async function chooseField(id) {
     return;
   }
   const first = {...choicesOf(rule), quantity};
-  form({title: 'Choose the value of ' + sensor.name, about: advice + 'Its limit will apply to the value that you choose.', action: 'Save',
+  form({title: 'Choose the value to monitor for ' + sensor.name, action: 'Save',
+    about: advice + 'The sensor’s limit will apply to the value that you choose.',
     fields: ruleFields(all, first, {...rule, editable: textOf(first) || rule.editable}, scopeList(rule, sensor)),
     send: (/** @type {{rule: string}} */ values) => commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
 }
@@ -298,7 +299,7 @@ function removeRule({rule, editable, text}) {
 export async function editRule(rule, title = 'Edit the rule', sensor) {
   const scope = sensor && scopeList(rule, sensor);
   const unit = degrees(), fields = ruleFields(await everySensor(), choicesOf(rule), rule, scope);
-  const about = board.alarms.some(alarm => alarm.rule === rule.rule) ? 'The open alarm goes on if it is past the new limit too.' : '';
+  const about = board.alarms.some(alarm => alarm.rule === rule.rule) ? 'The alarm stays open if the value is also past the new limit.' : '';
   /** @param {{rule: string}} values */
   async function send(values) {
     if (values.rule === rule.editable) return;
@@ -316,5 +317,6 @@ export function changeLimit(sensor) {
   if (rules.length === 1) return editRule(rules[0], title, sensor);
   const label = (/** @type {Rule} */ {name, limit_text: limit, for_seconds: delay, during}) =>
     [capital(limit), delay && 'after ' + delayText(delay), during, name.includes('*') && 'for all ' + name].filter(text => text).join(', ');
-  return menu(title, 'It has several, and each rings by itself.', rules.map(rule => [label(rule), () => editRule(rule, title, sensor)]));
+  return menu(title, 'This sensor has several limits, and each raises its own alarm.',
+    rules.map(rule => [label(rule), () => editRule(rule, title, sensor)]));
 }

@@ -1,6 +1,7 @@
 // The card "Alarm rules": rules, snoozes and past alarms.
 
-import {acknowledge, board, endSnooze, placed} from './alarms.js';
+import {acknowledge, board, placed} from './alarms.js';
+import {endButton} from './defrost.js';
 import {act, done, entry, form, inform} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
 import {alternativesOf, fieldLabel, TEMPERATURE} from './fields.js';
@@ -38,7 +39,7 @@ export function showRules() {
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
-    entry(`${one.name} is snoozed ${untilText(one, now())}.`, `by ${one.by}${one.comment && ': “' + one.comment + '”'}`, button('End snooze', () => endSnooze(one.sensor)))));
+    entry(`${one.name} is ${one.until_recovered ? 'in maintenance' : 'snoozed'} ${untilText(one, now())}.`, `by ${one.by}${one.comment && ': “' + one.comment + '”'}`, endButton(one))));
   $('past').parentNode.hidden = !ended.length;
   const unseen = ended.filter(isUnseen).length;
   say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));
@@ -49,7 +50,7 @@ export function showRules() {
 
 /** The peer's count has each probe, and the owner counts freezers. */
 function reach({rule, name, sensor_count: probes}) {
-  if (probes === 0) return 'watches nothing: there is no such sensor';
+  if (probes === 0) return 'monitors nothing: there is no such sensor';
   const ids = knownLimits().filter(limit => limit.rule === rule).map(limit => limit.sensor);
   const count = new Set(ids.map(id => Object.hasOwn(board.names, id) ? board.names[id] : id)).size;
   return name?.includes('*') && count ? `${count} ${count === 1 ? 'sensor' : 'sensors'}` : '';
@@ -58,17 +59,17 @@ function reach({rule, name, sensor_count: probes}) {
 /** A row of the table. What is unusual about the rule stands in small print. */
 function ruleRow(rule) {
   const small = text => text ? make('small', {}, text) : null;
-  const delay = rule.for_seconds ? delayText(rule.for_seconds) : rule.kind === 'silent' ? 'usual time' : 'at once';
+  const delay = rule.for_seconds ? delayText(rule.for_seconds) : rule.kind === 'silent' ? 'automatic' : 'none';
   return make('tr', {},
     make('th', {scope: 'row'}, rule.host ? 'Host ' + rule.host : rule.name, small(reach(rule))),
-    make('td', {}, rule.limit_text.replaceAll(' °', '\u00a0°'), small([rule.during, rule.to && 'tells only ' + rule.to].filter(text => text).join(', '))),
+    make('td', {}, rule.limit_text.replaceAll(' °', '\u00a0°'), small([rule.during, rule.to && 'notifies only ' + rule.to].filter(text => text).join(', '))),
     make('td', {}, delay), make('td', {}, button('Edit', () => editRule(rule), {'aria-label': 'Edit the rule ' + rule.rule})));
 }
 
 function useSuggestion(sensor, suggestion) {
   if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit: 'C'});
   const origin = sensor.temperature_c === null ? 'all its temperatures' : fieldLabel(sensor, TEMPERATURE);
-  return addRule(sensor.id, suggestion, `This limit fits the history of ${origin}. Check it if you choose another value.`);
+  return addRule(sensor.id, suggestion, `This limit is based on the history of ${origin}. Check it if you choose another value.`);
 }
 
 /** Offers limits that fit the sensor's history. If there are none, it opens the empty form, or with `explainsNone` says why. */
@@ -80,9 +81,9 @@ export const suggestRule = (id, explainsNone = false) => inform('Set a limit for
     return [];
   }
   const hasLimit = sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
-  return [make('p', {class: 'caution'}, hasLimit ? 'It has a limit already, which still rings if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}, i) => rule
+  return [make('p', {class: 'caution'}, hasLimit ? 'This sensor already has a limit, which still raises alarms if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}, i) => rule
     ? entry(words, text, button('Use this', () => useSuggestion(sensorOf(id), suggestions[i]), {class: 'main'})) : entry(text))),
-  button('Type my own limit', () => addRule(id))];
+  button('Enter my own limit', () => addRule(id))];
 });
 
 /** Words the receipts of a test as a response. Each channel that was not reached gets a warning, so that no failure is folded away. */
@@ -94,7 +95,7 @@ export function testResponse(receipts) {
 }
 
 function testChannels() {
-  form({title: 'Send a test message', about: 'Every channel gets one. This can take half a minute.', action: 'Send', async send() {
+  form({title: 'Send a test message', about: 'Every channel gets a test message. This can take half a minute.', action: 'Send', async send() {
     const {receipts} = await tell('alarms/test', {});
     done(testResponse(receipts));
   }});

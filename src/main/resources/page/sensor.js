@@ -17,7 +17,7 @@ import {described, length} from './units.js';
 function probeFact(probe, isShared) {
   const calibration = calibrationOf(probe.id);
   const absence = `${probe.role === 'lost' ? 'missing' : 'silent'} for ${length(probe.age_seconds)}`;
-  const facts = [probe.role === 'living' ? 'reports' : absence,
+  const facts = [probe.role === 'living' ? 'reporting' : absence,
     !isShared && probe.host && 'host ' + probe.host, !['', 'none'].includes(calibration) && 'calibrated ' + calibration];
   return ['Probe ' + probe.id, facts.filter(fact => fact).join(' · ')];
 }
@@ -26,7 +26,7 @@ function probeFact(probe, isShared) {
 export function factsOf({sensor, allLimits}, receivers) {
   const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
   const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
-  const ifSilent = silence ? 'it rings after ' + length(silence) : 'nothing rings';
+  const ifSilent = silence ? 'alarm after ' + length(silence) : 'no alarm';
   /** @type {[string, string][]} */
   const rules = [['Limits', allLimits.join('; ') || 'none'], ...monitoringFacts(sensor), ['If it falls silent', ifSilent]];
   if (isPair(sensor)) {
@@ -34,7 +34,7 @@ export function factsOf({sensor, allLimits}, receivers) {
     return receivers ? [...rules, ['Host', receivers], ...probes] : [...rules, ...probes];
   }
   return [...rules,
-    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'shown once it has a limit')],
+    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'shown once the sensor has a limit')],
     ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
     ['Calibration', calibrationOf(sensor.newestId)]];
 }

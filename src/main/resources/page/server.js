@@ -61,11 +61,11 @@ export async function tell(path, body) {
   const headers = {'Authorization': 'Bearer ' + recall('change'), 'Content-Type': 'application/json'};
   if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
   const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(CHANGE_PATIENCE_MS)})
-    .catch(() => { throw new Refusal('This host did not answer. The change may have been made: look before you try again.', 0); });
+    .catch(() => { throw new Refusal('This host did not answer. The change may have been made, so check before you try again.', 0); });
   sent++;
   if (answer.status === 401) {
     remember('change', '');
-    throw new Refusal('Nothing was changed: this host does not accept that link. Get a new one there. In a group without a key, each host has its own.', 401);
+    throw new Refusal('Nothing was changed: this host does not accept that link. Run peer link --change on this host to get a new one. In a group without a key, each host has its own link.', 401);
   }
   return read(answer);
 }

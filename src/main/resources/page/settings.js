@@ -29,10 +29,10 @@ function choose(degrees) {
 
 function edit() {
   const before = group;
-  form({title: 'Settings', about: 'They hold for the whole group.', action: 'Save',
+  form({title: 'Settings', about: 'These settings apply to the whole group.', action: 'Save',
     fields: [field('Title', make('input', {name: 'title', maxlength: 100, autocomplete: 'off', value: before.title})),
       field('Temperatures', select('unit', [['C', '°C'], ['F', '°F']], before.unit),
-        'For the page, messages and reports. Rules keep their meaning, and the record stays in °C.')],
+        'Used in the dashboard, messages and reports. Rules keep their meaning, and readings are still stored in °C.')],
     /** @param {Record<string, string>} values */
     async send({title, unit}) {
       const answers = [];
@@ -62,13 +62,13 @@ export async function invitation() {
   if (name && new URL(url).origin === page.origin) page.hostname = name;
   const {link, rows} = await ask('share', {page: page.origin});
   return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, LOOPBACK.test(page.hostname)
-    ? 'This address works on this machine only. For a phone, run peer setup on this host, and choose its network.'
-    : 'Whoever scans this in your network can look, but change nothing. “Add to Home Screen” in the browser’s menu keeps it at hand.')];
+    ? 'This address works on this machine only. To allow phones, run peer setup on this host, and choose their network.'
+    : 'Anyone on your network who scans this code gets read-only access. For a shortcut, choose “Add to Home Screen” in the browser.')];
 }
 
 export function listen() {
   $('settings').addEventListener('click', edit);
-  $('share').addEventListener('click', () => inform('Show a colleague', invitation));
+  $('share').addEventListener('click', () => inform('Share with a colleague', invitation));
   $('degrees').querySelectorAll('button').forEach(one => one.addEventListener('click',
     () => choose(one.dataset.degrees === group.unit.toLowerCase() ? '' : one.dataset.degrees)));
 }

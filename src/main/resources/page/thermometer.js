@@ -8,7 +8,7 @@ import {allSensors, sensorOf} from './sensors.js';
 import {tell} from './server.js';
 import {degrees} from './units.js';
 
-const DELAYS = [['5m', 'after 5 min'], ['20m', 'after 20 min'], ['90m', 'after 90 min, for a freezer that defrosts itself']];
+const DELAYS = [['5m', '5 min'], ['20m', '20 min'], ['90m', '90 min, for a freezer that defrosts itself']];
 
 /** @param {Glance} one */
 export function isNew({sensor, isUnwatched}) {
@@ -46,9 +46,9 @@ function adopt(id, model) {
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
   const hasChoice = alternativesOf(sensorOf(id)).length > 0; // The rule's dialog then follows, and asks which temperature is meant.
   const limit = [make('div', {class: 'row'}, field(`Alarm below, °${unit}`, number('low')), field(`Alarm above, °${unit}`, number('high'))),
-    field('Ring', select('delay', DELAYS, '20m'), 'With a limit, it also rings when the thermometer falls silent.')];
-  form({title: 'Your ' + model, about: 'Give it a name and a limit, and it rings when it is past that.', action: 'Save',
-    fields: [field('Name', text({name: 'name', required: true}), 'Such as Freezer 1. Under the name of another sensor, both become one.'),
+    field('Alarm delay', select('delay', DELAYS, '20m'), 'With a limit, you also get an alarm if the thermometer stops reporting.')];
+  form({title: 'Your ' + model, about: 'Name this thermometer, and set a limit to get alarms.', action: 'Save',
+    fields: [field('Name', text({name: 'name', required: true}), 'Example: Freezer 1. Probes with the same name count as one sensor.'),
       field('Place (optional)', text({name: 'place', list: 'places'})),
       make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))), ...hasChoice ? [] : limit],
     async send(/** @type {Record<string, string>} */ values) {

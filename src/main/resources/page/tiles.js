@@ -32,7 +32,7 @@ export function showTiles(groups, never, mock, shared) {
     tiles.clear();
     all.forEach(({sensor: {id}}) => tiles.set(id, before.get(id) ?? tile(id)));
     const rooms = groups.map(({title, members}) => [title, members.map(one => tiles.get(one.sensor.id).box)]);
-    if (rooms[0]?.[0]) rooms.push(['Not heard yet', never.map(neverSeen)]);
+    if (rooms[0]?.[0]) rooms.push(['No readings yet', never.map(neverSeen)]);
     else rooms[0] = ['', [...rooms[0]?.[1] ?? [], ...never.map(neverSeen)]];
     return rooms.filter(([, boxes]) => boxes.length).map(room);
   });
@@ -98,13 +98,13 @@ function update(t, glance, isMock) {
   t.gauge = {present: glance.isOld ? undefined : main?.[1], limits: glance.bounds, unit: about?.unit};
   drawSpark(t);
   say(t.name, nameOf(sensor.id));
-  t.menu.setAttribute('aria-label', 'More for ' + nameOf(sensor.id));
+  t.menu.setAttribute('aria-label', 'Actions for ' + nameOf(sensor.id));
   say(t.big, shown?.text ?? 'no value');
   say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
   say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) && about.label !== 'On' ? [about.label] : [],
     ...values.filter(pair => pair !== main).map(pair => small(sensor.id, ...pair))].join(' · '));
   t.more.title = t.more.textContent;
-  say(t.age, glance.age + (isMock ? ' · made up' : ''));
+  say(t.age, glance.age + (isMock ? ' · mock' : ''));
   say(t.status, glance.status);
   showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));

@@ -11,10 +11,10 @@ const UNLESS = ' unless somebody acknowledges';
 function sentence({state, at}, now, channels) {
   const who = names(channels), time = Date.parse(at ?? '');
   if (state === 'sent') return `Sent to ${who} at ${moment(time, now)}.`;
-  if (state === 'failing') return `A message to ${who} waits, because sending fails.`;
-  if (state !== 'due') return `There was no need to tell ${who}.`;
+  if (state === 'failing') return `A message to ${who} is waiting because sending fails.`;
+  if (state !== 'due') return `There was no need to notify ${who}.`;
   if (time <= now) return `A message to ${who} is waiting to be sent.`;
-  return `${who} ${channels.length > 1 ? 'are' : 'is'} told at ${moment(time, now)}${UNLESS}.`;
+  return `${who} will be notified at ${moment(time, now)}${UNLESS}.`;
 }
 
 /** @type {(all: Told[], now: number) => string} channels of which the same is to be said share a sentence */

@@ -65,7 +65,7 @@ const DATE = times({weekday: 'short', day: 'numeric', month: 'short'}), SHORT = 
 const MONTH = times({month: 'short', year: 'numeric'}), FULL = times({day: 'numeric', month: 'short', year: 'numeric'});
 
 export const zoneId = Intl.DateTimeFormat().resolvedOptions().timeZone;
-export const zone = zoneId || 'the zone of this device';
+export const zone = zoneId || 'this device’s time zone';
 export const month = at => MONTH.format(at);
 export const clock = at => HMS.format(at);
 

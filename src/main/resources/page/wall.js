@@ -25,7 +25,7 @@ export function columnsFor(cells, width, height) {
 /** @type {(one: Glance, isMock: boolean) => Cell} */
 function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMock) {
   const shown = newest(sensor.id, quantity);
-  const notes = [isMock && 'made up', isOld && level === 'maintenance' && status, isOld ? age : status || isUnwatched && 'no limit',
+  const notes = [isMock && 'mock', isOld && level === 'maintenance' && status, isOld ? age : status || isUnwatched && 'no limit',
     sensor.place, !isOld && sensor.age_seconds > JUST_NOW_S && age];
   return {id: sensor.id, look: level + (isOld ? ' old' : ''), name: sensor.name, text: shown?.text ?? '–',
     unit: described(quantity).unit + (shown?.kind === 'today' ? ' today' : ''), note: notes.filter(note => note).join(' · ')};
