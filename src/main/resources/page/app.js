@@ -54,7 +54,7 @@ async function round(isFirst) {
   if (!isWall) homescreen.show();
   if (!isWall && (isFirst || !document.hidden)) await details(status);
   document.body.classList.remove('loading');
-  if (isFirst && cameFrom) dialog.done(`${cameFrom} stopped answering. This page now comes from ${status.peer.id}.`);
+  if (isFirst && cameFrom) dialog.done(`${cameFrom} stopped answering. The dashboard has switched to ${status.peer.id}.`);
   if (isFirst) await attempt(async () => setGroupName((await ask('address')).name));
   if (!isAsked && !isFirst) others = steady(await ask('neighbours')); // last: it waits for hosts that do not answer
 }

@@ -74,7 +74,7 @@ function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, no
   showCauses($('notes'), notes);
   refill($('maintenance'), JSON.stringify(maintenance), () => maintenance.map(line => make('li', {'data-icon': 'defrost'}, line)));
   const problems = more.length && `${more.length} more ${more.length === 1 ? 'problem' : 'problems'}`;
-  const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'how to be safer'].filter(part => part);
+  const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'recommendations'].filter(part => part);
   $('further').hidden = !folded.length;
   say($('further').firstChild, capital(names(folded)));
   showCauses($('hints'), [...more, ...advice]);
@@ -89,9 +89,9 @@ export function showOffline(refusal) {
   say($('coverage'), '');
   const id = $('peer').textContent;
   showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
-    head: id ? `No present values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
-    text: (isWall || !id ? '' : 'What you see is old. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'This page moves to another host as soon as one answers.'
-      : 'Is the host switched on? This page goes on by itself when it is back.'), notes: []});
+    head: id ? `No current values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
+    text: (isWall || !id ? '' : 'The values shown are out of date. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'The dashboard switches to another host as soon as one answers.'
+      : 'Is the host switched on? The dashboard reconnects automatically.'), notes: []});
   refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',
     ...others().flatMap((name, i) => [i ? ', ' : '', link(name)]))] : []);
 }

@@ -13,7 +13,7 @@ import {ask, attempt, clockAhead, now} from './server.js';
 import {count, length, moment} from './units.js';
 
 const WRONG_CLOCK_S = 60;
-const CHECK_IT = 'Check its cable, its battery, or whether it is in range.';
+const CHECK_IT = 'Check its cable, its battery, and its wireless range.';
 let findings = [];
 
 /** Maintenance has lines of its own, and snoozes are worded in the viewer's time zone. */
@@ -23,7 +23,7 @@ const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 
 export async function refreshFindings() {
   const problem = await attempt(async () => { findings = forBanner((await ask('findings')).findings); }) || board.problem;
   learnDoubts(findings);
-  if (problem) findings = [{kind: 'cannot_judge', severity: 'trouble', text: 'This page cannot say whether your sensors are within their limits: ' + problem, remedy: ''}];
+  if (problem) findings = [{kind: 'cannot_judge', severity: 'trouble', text: 'The dashboard cannot check whether your sensors are within their limits: ' + problem, remedy: ''}];
 }
 
 /**
@@ -75,11 +75,11 @@ function causes(s, group) {
     ...pastLimits.map(one => ({...causeOf(one), key: one.subject + ' is past its limit.',
       head: placed(causeOf(one).head, {sensor: allSensors().find(sensor => sensor.name === one.subject)?.id ?? one.subject})})),
     !group.isMissing ? group.kinds && group : unrung.length > 0 && {...group, kinds, isUnwatched: Boolean(first),
-      head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} not watched. ${group.head}`},
+      head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} unmonitored. ${group.head}`},
     others.length > 0 && {level: 'warn', head: quietSentence(others), text: CHECK_IT, kinds: ['sensor_quiet'], isUnwatched: true},
     lostProbes.length > 0 && {level: 'warn', text: CHECK_IT, kinds: ['sensor_quiet'],
       head: lostProbes.length === 1 ? lostProbeSentence(lostProbes[0])
-        : `${lostProbes.length} probes are silent, and the other probe of each still watches: ${names(lostProbes.map(one => one.name), 4)}.`},
+        : `${lostProbes.length} probes are silent, but another probe still monitors each sensor: ${names(lostProbes.map(one => one.name), 4)}.`},
   ].filter(cause => cause);
 }
 
@@ -87,21 +87,21 @@ function sentence(s) {
   const id = s.peer.id, held = count(readingsUpTo(s.log.delivered, s)), missing = Object.keys(s.missing_since);
   const there = s.view ? s.view.members.map(m => m.id) : [id];
   if (s.view && !s.view.quorate) {
-    return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: only ${there.length} of at least ${s.view.quorum} hosts are there.`,
-      text: 'New readings wait and are recorded later. Start the other hosts, or repair the network between them.'};
+    return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: the group has only ${there.length} of the ${s.view.quorum} hosts that it needs.`,
+      text: 'New readings are queued and recorded later. Start the other hosts, or repair the network between them.'};
   }
   if (!s.peer.ready && s.peer.fetching) {
     return {level: 'plain', kinds: ['not_recording'], head: `No new values just now: ${id} is copying the group's readings.`,
-      text: `It gets them ${s.peer.fetching}. Its own new readings wait.`};
+      text: `It is fetching them ${s.peer.fetching}. Its own new readings are queued.`};
   }
   if (!s.peer.ready && (!s.view || !s.view.in_force)) {
-    return {level: 'plain', kinds: ['not_recording'], head: `No new values just now: ${id} is looking for the other hosts.`, text: 'After a start or a failure this takes some seconds. New readings wait.'};
+    return {level: 'plain', kinds: ['not_recording'], head: `No new values just now: ${id} is looking for the other hosts.`, text: 'This takes a few seconds after startup or a failure. New readings are queued.'};
   }
-  if (!s.peer.ready) return {level: 'bad', kinds: [], head: `No new values on this page: the other hosts cannot reach ${id}.`, text: s.peer.not_ready};
+  if (!s.peer.ready) return {level: 'bad', kinds: [], head: `No new values on this dashboard: the other hosts cannot reach ${id}.`, text: s.peer.not_ready};
   if (missing.length) return missed(s, missing, there);
   if (!s.log.delivered) {
     return {level: 'plain', head: there.length > 1 ? `${there.length} hosts are ready. There are no readings yet.` : `${id} is ready. There are no readings yet.`,
-      text: 'The next step is a sensor: connect one to a host, and run peer setup there.'};
+      text: 'Next, connect a sensor to a host, and run peer setup there.'};
   }
   if (there.length > 1) {
     const all = there.length === 2 ? 'Both hosts' : `All ${there.length} hosts`;
@@ -115,9 +115,9 @@ function missed(s, missing, there) {
   const since = Math.min(...Object.values(s.missing_since).map(Date.parse)), one = missing.length === 1;
   return {
     level: 'warn', isMissing: true, kinds: [], head: `The ${one ? 'host' : 'hosts'} ${names(missing)} ${one ? 'has' : 'have'} been missing since ${moment(since, now())}.`,
-    text: `${one ? 'Is ' + missing[0] : 'Are they'} switched on, and in the network? `
-      + (there.length > 1 ? 'The others go on, and no recorded reading is lost. ' : `${s.peer.id} goes on alone, and no recorded reading is lost. `)
-      + `${one ? 'It catches' : 'They catch'} up without help when ${one ? 'it is' : 'they are'} back. If ${one ? 'it does' : 'they do'} not come back at all, `
+    text: `${one ? 'Is ' + missing[0] : 'Are they'} switched on and connected to the network? `
+      + (there.length > 1 ? 'The other hosts keep running, and no recorded reading is lost. ' : `${s.peer.id} keeps running alone, and no recorded reading is lost. `)
+      + `${one ? 'It catches' : 'They catch'} up automatically when ${one ? 'it is' : 'they are'} back. If ${one ? 'it is' : 'they are'} gone permanently, `
       + `retire ${one ? 'it' : 'them'} under Hosts.`,
   };
 }
@@ -127,8 +127,8 @@ function clockNotes({id, isSelf, clock_ahead_seconds: ahead}) {
   const wrong = isSelf ? clockAhead() / 1000 : ahead;
   if (Math.abs(wrong) > WRONG_CLOCK_S) {
     notes.push({head: `Times may be wrong: the clock of ${id} is ${length(Math.abs(wrong))} ${wrong > 0 ? 'ahead of' : 'behind'} `
-      + (isSelf ? 'that of the device you are looking at' : 'that of this host') + '.',
-    text: 'Readings carry the time of their host: let it get the time from the network.'});
+      + (isSelf ? 'your device’s clock' : 'this host’s clock') + '.',
+    text: 'Readings get their timestamps from the host’s clock. Turn on network time (NTP) on that host.'});
   }
   return notes;
 }
