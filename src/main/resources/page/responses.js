@@ -17,10 +17,10 @@ export function splitResponse(text) {
 /** @type {(lines: string[]) => HTMLElement[]} */
 const paragraphs = lines => lines.map(line => make('p', {}, line.replaceAll(' °', '\u00a0°')));
 
-/** @type {(message: Element, lines: string[]) => void} */
-function addDetails(message, lines) {
+/** @type {(message: Element, label: string, lines: string[]) => void} */
+function addDetails(message, label, lines) {
   if (!lines.length) return;
-  if (!message.querySelector('details')) message.firstElementChild.append(make('details', {}, make('summary', {}, 'Details')));
+  if (!message.querySelector('details')) message.firstElementChild.append(make('details', {}, make('summary', {}, label)));
   message.querySelector('details').append(...paragraphs(lines));
 }
 
@@ -30,6 +30,7 @@ export function showWarning(text) {
   const message = [...$('done').children].find(one => one.getAttribute('data-text') === text)
     ?? make('div', {class: 'warning', 'data-text': text}, make('div', {}, ...paragraphs(text.split('\n'))),
       button('×', () => message.remove(), {'aria-label': 'Dismiss the warning'}));
+  message.querySelector('summary')?.replaceChildren('Also from an earlier change');
   $('done').prepend(message);
   $('done').scrollTop = 0;
   return message;
@@ -50,7 +51,7 @@ export function showResponse(text, undo) {
   }, CONFIRMATION_MS);
   function close() {
     clearInterval(timer);
-    if (warning && message.isConnected) addDetails(warning, [summary, ...details]); // The warning still says which change caused it.
+    if (warning && message.isConnected) addDetails(warning, 'From an earlier change', [summary, ...details]);
     message.remove();
   }
   function undoChange() {
@@ -58,7 +59,7 @@ export function showResponse(text, undo) {
     if (!earlier.includes(warning)) warning?.remove();
     undo();
   }
-  addDetails(message, details);
+  addDetails(message, 'Details', details);
   $('done').append(message);
   closeConfirmation = close;
 }
