@@ -63,7 +63,7 @@ export async function refreshSensors() {
   // /sensors names the host only for monitored sensors and for probes with a serial number.
   const readers = new Map(Object.entries(await askReaders()));
   const withHosts = (/** @type {Sensor} */ sensor) => sensor.probes.map(probe => ({...probe, host: probe.host ?? readers.get(probe.id)}));
-  sensors = (await everySensor()).map(sensor => ({...sensor, probes: withHosts(sensor)}));
+  sensors = (await everySensor()).map((/** @type {Sensor} */ sensor) => ({...sensor, probes: withHosts(sensor)}));
   sensorsDue = performance.now() + SENSORS_EVERY_MS;
 }
 
@@ -74,11 +74,13 @@ export async function refreshSensors() {
  */
 export function sensorsOf(host, all, shared, living) {
   const sharedById = new Map(shared.map(one => [one.id, one]));
+  const withoutRule = new Set(board.unwatched); // The state of such a sensor may also be 'silent'.
   return all.flatMap(sensor => {
     const ways = sensor.probes.filter(probe => probe.role !== 'lost')
       .map(probe => sharedById.get(probe.id) ?? {hosts: [probe.host], lost: NOBODY});
     const readers = ways.flatMap(way => way.hosts), former = living.includes(host) ? [] : ways.flatMap(way => way.lost);
-    const isOnly = sensor.state !== 'no_rule' && !readers.some(other => other !== host && living.includes(other));
+    const isMonitored = sensor.state !== 'no_rule' && !sensor.ids.some(id => withoutRule.has(id));
+    const isOnly = isMonitored && !readers.some(other => other !== host && living.includes(other));
     return [...readers, ...former].includes(host) ? [{name: sensor.name, isOnly}] : [];
   }).sort((a, b) => Number(b.isOnly) - Number(a.isOnly));
 }

@@ -31,22 +31,22 @@ public final class PeerOptions {
     /** Adds the options that the other methods read. */
     public static void addTo(CommandSpec spec) {
         spec.addOption(OptionSpec.builder("--peer").type(String.class).paramLabel("HOST:PORT")
-                .description("The page of one peer. Default: all peers that answer on this machine and its networks.")
+                .description("Query only this peer, at its HTTP port. Default: all peers that answer on this machine and its networks.")
                 .build());
         spec.addOption(OptionSpec.builder("--group").type(String.class).paramLabel("NAME")
-                .description("As given to the peers; also PEER_GROUP. Default: " + Opt.GROUP.byDefault + ".").build());
+                .description("The group's name; also PEER_GROUP. Default: " + Opt.GROUP.byDefault + ".").build());
         spec.addOption(OptionSpec.builder("--broadcast-port").type(String.class).paramLabel("N")
-                .description("As given to the peers; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
+                .description("The peers' UDP discovery port; also PEER_BROADCAST_PORT. Default: " + Opt.BROADCAST_PORT.byDefault + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.DATA_DIR.flag).type(String.class).paramLabel("D")
-                .description("As given to a peer that runs on this host: whoever can read it may change things, and needs no key. Also "
+                .description("The --data-dir of a peer running on this host. Anyone who can read it can make changes without the key. Also "
                         + Opt.DATA_DIR.variable() + ". Default: " + Opt.DATA_DIR.byDefault + ", or else " + ChangeOptions.OF_SERVICE + ".")
                 .build());
         spec.addOption(OptionSpec.builder(Opt.KEY_FILE.flag).type(String.class).paramLabel(Opt.KEY_FILE.label)
                 .description("The group's key, if the peers have one; also " + Opt.KEY_FILE.variable() + ".").build());
         for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE)) {
             spec.addOption(OptionSpec.builder(opt.flag).type(String.class).paramLabel(opt.label)
-                    .description("As for a peer, if the peers use TLS: the file of any peer of the group; also " + opt.variable()
+                    .description("If the group uses keystores: the file that any of its peers uses for this option; also " + opt.variable()
                             + ".").build());
         }
     }
@@ -169,8 +169,8 @@ public final class PeerOptions {
         String peer = line.matchedOptionValue("--peer", null);
         if (peer != null) {
             if (!peer.matches("(https?://)?[A-Za-z0-9._\\[\\]:%-]+:\\d{1,5}/?")) {
-                throw new UsageException("--peer " + peer + " must be HOST:PORT, the address of a peer's page (the peer logs it at"
-                        + " its start)");
+                throw new UsageException("--peer " + peer
+                        + " must be HOST:PORT, the address of a peer's dashboard (the peer logs it at startup)");
             }
             return List.of(peer.replaceFirst("^http://", "").replaceFirst("/$", ""));
         }
@@ -185,7 +185,7 @@ public final class PeerOptions {
             throw new IOException(found.isEmpty() ? "no peer of group " + group + " answers on UDP port " + port
                     + ": " + advice(line, group, port)
                     : "the peers " + found.stream().map(f -> f.member().id()).toList()
-                    + " have no page that this machine can reach: start them with --http-bind, or run this command on their machines");
+                    + " have no dashboard that this machine can reach: start them with --http-bind, or run this command on their machines");
         }
         if (!isGiven(line, Opt.TLS_KEYSTORE) && !isGiven(line, Opt.KEY_FILE) && pages.stream().allMatch(p -> p.startsWith("https://"))) {
             Optional<ChangeAccess> local = ChangeOptions.keyedPeer(line).filter(here -> pages.contains("https://" + here.page()));
@@ -201,8 +201,8 @@ public final class PeerOptions {
 
     private static String advice(ParseResult line, String group, int port) throws UsageException {
         return ChangeOptions.localPeer(line).filter(here -> !here.group().equals(group) || here.broadcastPort() != port)
-                .map(here -> "for the one that runs on this host, add " + ChangeOptions.optionsOf(here))
-                .orElse("is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT)"
-                        + " or behind a firewall. On its own host, sudo or --data-dir finds it");
+                .map(here -> "for the peer that runs on this host, add " + ChangeOptions.optionsOf(here))
+                .orElse("is one running? It may have another --group or --broadcast-port, or be on another network (--peer HOST:PORT) or"
+                        + " behind a firewall. On the peer's own host, try sudo or --data-dir");
     }
 }

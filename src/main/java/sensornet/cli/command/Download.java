@@ -69,25 +69,27 @@ final class Download {
         formats.stream().filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format))
                 .forEach(format -> values.putIfAbsent("format", List.of(format)));
         if (!values.containsKey("format") && file.matches(OTHER_FORMATS)) {
-            throw new UsageException("--output " + Texts.shown(file) + " would not be what its name says: end it in ."
-                    + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the page from a browser" : ""));
+            throw new UsageException("--output " + Texts.shown(file) + " has the extension of an unsupported format: use ."
+                    + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the HTML file from a browser" : ""));
         }
     }
 
     /** Adds the options that choose sensors and quantities. */
     static void addChoice(CommandSpec spec) {
         spec.addOption(OptionSpec.builder("--sensor").type(List.class).auxiliaryTypes(String.class).paramLabel("ID")
-                .description("An id, a name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
+                .description("A sensor's id or name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
         spec.addOption(OptionSpec.builder("--quantity").type(List.class).auxiliaryTypes(String.class).paramLabel("NAME")
                 .description("A column such as temperature_c. Repeatable. Default: all that were measured.").build());
-        addFlag(spec, "--hidden", "Also hidden sensors.");
+        addFlag(spec, "--hidden", "Include hidden sensors.");
     }
 
     /** Adds the options that say how and where to write, and those that find a peer. */
     static void addOutput(CommandSpec spec, List<String> formats) {
-        addText(spec, "--time-zone", "ZONE", "Such as Europe/Berlin or UTC. Default: that of this machine.");
-        addText(spec, "--format", String.join("|", formats), "Default: as the name of the file ends, or else " + formats.get(0) + ".");
-        addText(spec, "--output", "FILE", "Written, or replaced, only when it is complete. Default: standard output.");
+        addText(spec, "--time-zone", "ZONE", "A time zone such as Europe/Berlin or UTC. Default: this machine's time zone.");
+        addText(spec, "--format", String.join("|", formats),
+                "The output format. Default: the extension of --output, or else " + formats.get(0) + ".");
+        addText(spec, "--output", "FILE",
+                "The output file. It is created or replaced only once the result is complete. Default: standard output.");
         PeerOptions.addTo(spec);
     }
 
@@ -121,7 +123,7 @@ final class Download {
                 } else {
                     out.writeBytes(Terminal.recoded(Arrays.copyOf(buffer, n), answer.body()));
                     if (out.checkError()) {
-                        throw new IOException("standard output takes no more, so the result is incomplete");
+                        throw new IOException("cannot write to standard output, so the result is incomplete");
                     }
                 }
             }
@@ -139,7 +141,7 @@ final class Download {
         try {
             return body.readNBytes(buffer, 0, buffer.length);
         } catch (IOException e) {
-            throw new IOException("the peer's answer broke off (" + e.getMessage() + "), so "
+            throw new IOException("the peer's response was interrupted (" + e.getMessage() + "), so "
                     + (output == null ? "the result is incomplete" : output + " was not written") + ": see its log, and try again", e);
         }
     }

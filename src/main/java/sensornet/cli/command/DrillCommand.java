@@ -17,7 +17,7 @@ final class DrillCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("drill");
-        spec.usageMessage().header("Rings each phone regularly, and records who answers.", "",
+        spec.usageMessage().header("Schedules regular phone tests, and records who answers.", "",
                 "  java -jar peer.jar drill set 'monthly Mon 12:00 Europe/Berlin'", "  java -jar peer.jar drill show", "");
         SummaryCommand.add(spec, "set", "Sets the schedule. 'monthly Mon' is the first Monday, and 'monthly' the 1st.")
                 .addPositional(SummaryCommand.words("SCHEDULE", "(daily | weekly Mon | monthly Mon | monthly) HH:MM ZONE"));
@@ -29,7 +29,7 @@ final class DrillCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("drill needs one more word: there are set, show and off; see drill --help");
+            throw new UsageException("drill needs a subcommand: choose from set, show and off; see drill --help");
         }
         ParseResult line = all.subcommand();
         JsonWriter body = new JsonWriter().beginObject();
@@ -54,9 +54,9 @@ final class DrillCommand implements Subcommand {
         Table table = new Table("channel", "phone");
         phones.forEach(phone -> table.row(phone.text("name"), phone.text("text")));
         String plan = answer.text("schedule").isEmpty() ? "No drill is scheduled: see drill set --help."
-                : "The drill is " + answer.text("schedule") + ". The next comes at " + answer.text("next") + ". " + answer.text("waits");
+                : "The drill is " + answer.text("schedule") + ". The next one is at " + answer.text("next") + ". " + answer.text("waits");
         String hint = phones.stream().allMatch(phone -> phone.is("confirmed")) ? ""
-                : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap I hear it.\n";
+                : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap 'I hear it'.\n";
         return Table.printable(plan.strip()) + "\n"
                 + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table + hint);
     }

@@ -28,37 +28,40 @@ final class PersonCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("person");
         spec.usageMessage().header("Adds and removes colleagues who get alarms, for all hosts at once.", "",
                 "  java -jar peer.jar person add Anna --after 30m", "  java -jar peer.jar person set Anna --after 0s", "");
-        named(spec, "add", "Adds a person, prints her topic for the app ntfy, and sends a test to it.")
+        named(spec, "add", "Adds a person, prints their topic for the ntfy app, and sends a test to it.")
                 .addOption(after(" Default: 30m.")).addOption(base());
-        named(spec, "set", "Changes her delay, or gives her a new topic.").addOption(after("")).addOption(base())
-                .addOption(OptionSpec.builder(NEW_CODE).description("Replace her topic. Her phone has to subscribe anew.").build());
-        named(spec, "remove", "Removes her. She gets nothing more, and her buttons do nothing.");
-        SummaryCommand.add(spec, "list", "Shows the people, when each is told, and whether her phone has answered.")
+        named(spec, "set", "Changes a person's delay, or gives them a new topic.").addOption(after("")).addOption(base())
+                .addOption(OptionSpec.builder(NEW_CODE)
+                        .description("Replace the person's topic. Their phone must subscribe again.").build());
+        named(spec, "remove", "Removes a person. They get no more messages, and their buttons stop working.");
+        SummaryCommand.add(spec, "list", "Shows the people, when each is notified, and whether their phone has answered.")
                 .addOption(Format.option("table", "json"));
-        named(spec, "show", "Prints her topic and its QR code again.");
-        named(spec, "test", "Rings her phone, and no other.");
+        named(spec, "show", "Prints a person's topic and its QR code again.");
+        named(spec, "test", "Sends a test to this person's phone only.");
         return spec;
     }
 
     private static CommandSpec named(CommandSpec parent, String word, String purpose) {
         return SummaryCommand.add(parent, word, purpose)
-                .addPositional(AlarmCommand.parameter(0, "NAME", "Up to 32 letters; in quotes if it has a blank."));
+                .addPositional(AlarmCommand.parameter(0, "NAME", "Up to 32 letters; in quotes if it contains a space."));
     }
 
     private static OptionSpec after(String byDefault) {
         return OptionSpec.builder(AFTER).type(String.class).paramLabel("DURATION")
-                .description("Tell her only if nobody has acknowledged an alarm by then; 0s tells her at once." + byDefault).build();
+                .description("Notify the person only if an alarm is still unacknowledged after this delay; 0s notifies them at once."
+                        + byDefault).build();
     }
 
     private static OptionSpec base() {
         return OptionSpec.builder(BASE).type(String.class).paramLabel("CHANNEL")
-                .description("Your own ntfy channel, from which a new topic is made. Needed once, if several could be yours.").build();
+                .description("Your own ntfy channel, from which new topics are derived."
+                        + " Needed only once, if there are several to choose from.").build();
     }
 
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("person needs one more word: there are add, set, remove, list, show and test; see person --help");
+            throw new UsageException("person needs a subcommand: choose from add, set, remove, list, show and test; see person --help");
         }
         ParseResult line = all.subcommand();
         for (String arg : line.originalArgs()) {
@@ -69,7 +72,7 @@ final class PersonCommand implements Subcommand {
             return GroupQuestion.show(line, "/people", AlarmCommand.ASK_MS, json -> list(new Answer(json)), out);
         }
         if (word.equals("set") && !line.hasMatchedOption(NEW_CODE) && (line.hasMatchedOption(BASE) || !line.hasMatchedOption(AFTER))) {
-            throw new UsageException("person set needs --after DURATION, or --new-code, which --base may go with");
+            throw new UsageException("person set needs --after DURATION or --new-code; --base works only with --new-code");
         }
         Answer answer = post(line, word, out);
         if (word.equals("test") && !answer.is("sent")) {
@@ -77,11 +80,11 @@ final class PersonCommand implements Subcommand {
         }
         if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
             post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
-            out.println("When the phone has subscribed, this rings it: peer person test " + Table.printable(answer.text("name")));
-            out.println("A tap on 'I hear it' in that message confirms the phone.");
+            out.println("Once the phone has subscribed, test it with: peer person test " + Table.printable(answer.text("name")));
+            out.println("Tap 'I hear it' in that message to confirm the phone.");
         }
         if (word.equals("add")) {
-            out.println("To let that phone open the page too, show it the read-only code: peer link");
+            out.println("To open the dashboard on that phone, scan the read-only QR code from: peer link");
         }
         return OK;
     }
