@@ -128,8 +128,8 @@ export function headline() {
 export const quietOnes = () => board.quiet.filter(one => !alarmsOf(one.sensor).length && !isInMaintenance(nameOf(one.sensor)));
 
 /** Some of those, in a sentence. */
-export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is unmonitored.`
-  : `${quiet.length} sensors are silent, so they are unmonitored: ${names(quiet.map(subject), 4)}.`;
+export const quietSentence = quiet => quiet.length === 1 ? `${subject(quiet[0])} has been silent since ${at(quiet[0].since)}, so it is not monitored.`
+  : `${quiet.length} sensors are silent, so they are not monitored: ${names(quiet.map(subject), 4)}.`;
 
 /** How the sensors are while none has an alarm. */
 export function calmSentence() {

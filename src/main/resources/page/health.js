@@ -75,7 +75,7 @@ function causes(s, group) {
     ...pastLimits.map(one => ({...causeOf(one), key: one.subject + ' is past its limit.',
       head: placed(causeOf(one).head, {sensor: allSensors().find(sensor => sensor.name === one.subject)?.id ?? one.subject})})),
     !group.isMissing ? group.kinds && group : unrung.length > 0 && {...group, kinds, isUnwatched: Boolean(first),
-      head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} unmonitored. ${group.head}`},
+      head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} not monitored. ${group.head}`},
     others.length > 0 && {level: 'warn', head: quietSentence(others), text: CHECK_IT, kinds: ['sensor_quiet'], isUnwatched: true},
     lostProbes.length > 0 && {level: 'warn', text: CHECK_IT, kinds: ['sensor_quiet'],
       head: lostProbes.length === 1 ? lostProbeSentence(lostProbes[0])
