@@ -2,11 +2,9 @@
 
 import {mayChange, recall, remember, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
+import {showResponse, showWarning} from './responses.js';
 import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
-
-const DONE_MS = 12_000;
-const MOST_MESSAGES = 10;
 
 export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
 
@@ -43,7 +41,7 @@ export function menu(title, about, choices, others = [], groups = []) {
 
 /** Shows the elements that `load` gets from the peer, or why there are none. `further` are buttons beside Close. */
 export async function inform(title, load, ...further) {
-  const box = make('div', {class: 'told', role: 'status'}, 'Looking …');
+  const box = make('div', {class: 'told', role: 'status'}, 'Loading …');
   open(title, box, make('p', {class: 'buttons'}, button('Close', close), ...further));
   box.replaceChildren(...await load().catch(error => [error instanceof Refusal ? error.message : 'This host did not answer in time.']));
 }
@@ -51,12 +49,12 @@ export async function inform(title, load, ...further) {
 function tokenBox() {
   const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   return make('div', {class: 'locked'},
-    make('p', {}, 'This browser may look, but not change anything. Ask the owner to make this change, or to send you the link that allows changes.'),
-    make('details', {}, make('summary', {}, 'I am the owner'), 'On a device that may change things, choose Menu, then “Allow changes on another device”. Or run ',
+    make('p', {}, 'This browser is read-only. Ask the owner to make this change, or to send you the link that allows changes.'),
+    make('details', {}, make('summary', {}, 'I am the owner'), 'On a device with write access, choose Menu, then “Allow changes on another device”. Or run ',
       make('code', {}, 'sudo peer link --change'), ' on the host ', make('b', {}, $('peer').textContent),
-      ' (with ', make('code', {}, '--key-file'), ' if you started it with one).'),
-    navigator.standalone === false ? make('small', {}, 'Safari forgets it after a week without a visit. Add this page to your Home Screen, and paste it there.') : null,
-    field('The link', input));
+      ' (with ', make('code', {}, '--key-file'), ' if the peer was started with that option).'),
+    navigator.standalone === false ? make('small', {}, 'Safari forgets the link after a week without a visit. Add the dashboard to your Home Screen, and paste the link there.') : null,
+    field('Link that allows changes', input));
 }
 
 /**
@@ -85,7 +83,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       if (box.isConnected && $('dialog').open) say(problem, error.message);
-      else done(error.message);
+      else showWarning(error.message);
     } finally {
       submit.disabled = false;
       locked.hidden = !isLocked();
@@ -109,36 +107,29 @@ export async function act(title, path, body, undo) {
     await commit(path, body, undo);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    if (mayChange()) done(error.message);
+    if (mayChange()) showWarning(error.message);
     else act(title, path, body, undo);
   }
   refresh();
 }
 
-/** Shows a response. A warning stays until it is dismissed, below any later response. Only the newest change can be undone. */
-export function done(text, undo) {
-  const isWarning = text.includes('Warning: '), hide = () => message.remove();
-  const message = make('span', {class: isWarning ? 'kept' : null}, make('span', {}, text),
-    undo ? button('Undo', () => { hide(); act('Undo', ...undo); }, {class: 'undo'}) : null, button('×', hide, {'aria-label': 'Close'}));
-  $('done').querySelector('.undo')?.remove();
-  $('done').replaceChildren(...[message, ...$('done').querySelectorAll('.kept')].slice(0, MOST_MESSAGES));
-  if (!isWarning) setTimeout(hide, DONE_MS);
-}
+/** Shows a response. `undo` has the path and body of the opposite change. */
+export const done = (text, undo) => showResponse(text, undo && (() => act('Undo', ...undo)));
 
 export function showAccess() {
-  say($('access'), mayChange() ? 'This browser may change things.' : 'This browser may only look.');
+  say($('access'), mayChange() ? 'Write access.' : 'Read-only.');
   say($('lock'), mayChange() ? 'Stop allowing changes here' : 'Allow changes here');
 }
 
 export function allowChanges() {
-  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser may now change things.')});
+  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser now has write access.')});
 }
 
 export function listen() {
   addEventListener('popstate', close); // it would stand over another view, or another sensor
   $('lock').addEventListener('click', () => {
     if (!mayChange()) return allowChanges();
-    const about = 'This browser will only look. To change things here again, you need the link that allows it.';
+    const about = 'This browser will become read-only. To get write access again, you need the link that allows changes.';
     form({title: 'Stop allowing changes here?', about, action: 'Stop', isChange: false, send: () => remember('change', '')});
   });
 }
