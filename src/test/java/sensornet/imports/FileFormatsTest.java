@@ -126,7 +126,7 @@ class FileFormatsTest {
     void otherFormatsAreNamed() throws IOException {
         Path file = directory.resolve("file");
         assertRefused(Files.writeString(file, "%PDF-1.4"), "PDF");
-        assertRefused(Files.write(file, new byte[] {1, 2, 3, 4, 5, 6, 7, 8}), "no text");
+        assertRefused(Files.write(file, new byte[] {1, 2, 3, 4, 5, 6, 7, 8}), "not a text file");
         assertRefused(Files.writeString(file, "PK\3\4 and no more"), "damaged");
         assertRefused(Files.writeString(file, ""), "no table");
         assertRefused(directory, "directory");

@@ -116,7 +116,7 @@ class ImportIntoPeerTest {
             assertThrows(UsageException.class, () -> run(peer, "--undo", "0000"));
             assertThrows(UsageException.class, () -> run(peer, "--undo", "last", "--dry-run"));
             run(peer, "--undo", "last");
-            assertEquals(1, count(run(peer, "--undo", "last"), "undone already"));
+            assertEquals(1, count(run(peer, "--undo", "last"), "already been undone"));
             assertTrue(peer.get("/sensors").contains("-19.5"), peer.get("/sensors"));
             run(peer, "--undo", run(peer, "--list").lines().toList().get(2).split(" ")[0]);
             assertFalse(peer.get("/sensors").contains("freezer"));

@@ -21,6 +21,7 @@ public final class ZoneText {
      */
     public static ZoneId given(String text) {
         return ZoneNames.parse(text, ZoneId.systemDefault()).orElseThrow(
-                () -> new IllegalArgumentException("--time-zone " + text + " is no zone: give one such as Europe/Berlin, UTC or +01:00"));
+                () -> new IllegalArgumentException("--time-zone " + text
+                        + " is not a valid time zone: give one such as Europe/Berlin, UTC or +01:00"));
     }
 }

@@ -18,18 +18,18 @@ public final class FileLimits {
     }
 
     static UnreadableFile longLine(long line) {
-        return new UnreadableFile("line " + line + " is longer than " + LINE + " characters: export the readings as a table, one a line");
+        return new UnreadableFile("line " + line + " is longer than " + LINE + " characters: export the readings with one row per line");
     }
 
     static void checkColumns(int count, long line) throws UnreadableFile {
         if (count > COLUMNS) {
-            throw new UnreadableFile("line " + line + " has more than " + COLUMNS + " columns: export fewer");
+            throw new UnreadableFile("line " + line + " has more than " + COLUMNS + " columns: export fewer columns");
         }
     }
 
     static void checkSize(long unpacked, long packed) throws UnreadableFile {
         if (unpacked > SIZE) {
-            throw new UnreadableFile("it holds more than " + (SIZE >> 30) + " GiB: split it");
+            throw new UnreadableFile("it is larger than " + (SIZE >> 30) + " GiB: split it");
         }
         if (unpacked > ANY_RATIO_BELOW && unpacked / RATIO > packed) {
             throw new UnreadableFile("it unpacks to more than " + RATIO + " times its size: unpack it yourself if it is a table");

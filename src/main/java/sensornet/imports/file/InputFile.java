@@ -69,12 +69,12 @@ public final class InputFile implements Closeable {
         bytesExpected = (isPacked ? 3 : 2) * size; // to plan, to convert, and to check an archive
         if (magic.equals("PK\3\4")) {
             if (copy != null) {
-                throw new UnreadableFile("a workbook cannot come through a pipe: name its file");
+                throw new UnreadableFile("a workbook cannot be read from a pipe: give its file name");
             }
             return new XlsxFile().read(path, scratch());
         }
         if (magic.equals("\u00d0\u00cf\u0011\u00e0")) {
-            throw new UnreadableFile("it is a workbook of the old format or with a password: save it as XLSX or CSV, without a password");
+            throw new UnreadableFile("it is an old-format or password-protected workbook: save it as XLSX or CSV, without a password");
         }
         if (magic.equals("%PDF")) {
             throw new UnreadableFile("it is a PDF: export the readings as CSV or XLSX with the logger's own program");

@@ -65,7 +65,7 @@ final class TextFile {
         long controls = text.chars().filter(c -> c > 0 && c < '\t').count();
         boolean hasOnlyZeros = head.length > 0 && evenZeros + oddZeros == head.length;
         if (controls > 2 || hasOnlyZeros) {
-            throw new UnreadableFile("it is no text: export it as CSV or XLSX with the logger's own program");
+            throw new UnreadableFile("it is not a text file: export it as CSV or XLSX with the logger's own program");
         }
         return StandardCharsets.ISO_8859_1;
     }

@@ -119,7 +119,7 @@ final class XlsxFile {
     private void check(Path path) throws IOException {
         try (ZipFile zip = new ZipFile(path.toFile())) {
             if (zip.getEntry("[Content_Types].xml") == null || zip.stream().noneMatch(entry -> entry.getName().startsWith("xl/"))) {
-                throw new UnreadableFile("it is an archive or a document, but no XLSX workbook: unpack it, or save it as XLSX or CSV");
+                throw new UnreadableFile("it is an archive or a document, not an XLSX workbook: unpack it, or save it as XLSX or CSV");
             }
             long all = 0;
             long kept = 0;
@@ -134,7 +134,7 @@ final class XlsxFile {
                 }
             }
             if (kept > MOST_KEPT) {
-                throw new UnreadableFile("the workbook has more than " + (MOST_KEPT >> 20) + " MiB of texts: save it as CSV");
+                throw new UnreadableFile("the workbook has more than " + (MOST_KEPT >> 20) + " MiB of text: save it as CSV");
             }
         } catch (ZipException | IllegalArgumentException e) {
             throw damaged(e);

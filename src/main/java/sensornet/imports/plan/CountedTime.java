@@ -72,7 +72,7 @@ final class CountedTime implements RowTime {
     private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {
         Optional<ZoneId> zone = ZoneText.find(stamp.zone()).stream().findFirst().or(options::zone);
         if (zone.isEmpty()) {
-            findings.ask(OpenQuestion.zone("--start has no zone"));
+            findings.ask(OpenQuestion.zone("--start has no time zone"));
         }
         return stamp.date(DateOrder.YEAR_FIRST).atStartOfDay().plusNanos(Math.max(0, stamp.nanoOfDay()))
                 .atZone(zone.orElse(ZoneOffset.UTC));

@@ -20,9 +20,9 @@ final class DecimalMarks {
             Optional<Boolean> comma = usesComma(List.of(column)).or(options::decimalComma).or(() -> usesComma(columns));
             if (comma.isEmpty() && hasComma) {
                 findings.ask(OpenQuestion.choice("the comma in " + Texts.shown(column.values().openExample())
-                        + " may be a decimal one or group thousands", "give --decimal comma or --decimal point",
+                        + " may be a decimal comma or a thousands separator", "give --decimal comma or --decimal point",
                         List.of(new OpenQuestion.Choice("a decimal comma", ImportOptions.DECIMAL, "comma"),
-                                new OpenQuestion.Choice("it groups thousands", ImportOptions.DECIMAL, "point"))));
+                                new OpenQuestion.Choice("a thousands separator", ImportOptions.DECIMAL, "point"))));
             }
             if (comma.isPresent() && comma.get() != hasComma) {
                 column.groupsThousands();

@@ -69,17 +69,17 @@ final class Factors {
 
     /** Asks about a factor that names no column. If the numbers have decimals, they are probably scaled already, and a note is enough. */
     private static void doubt(String line, FactorText said, List<ValueColumn> columns, Findings findings) {
-        String text = "a line may give a factor, " + Texts.error(line);
+        String text = "this line may state a scale factor: " + Texts.error(line);
         Quantity about = Measure.of(line, "").quantity();
         List<ValueColumn> named = columns.stream().filter(column -> about != null && column.measure().quantity() == about).toList();
         List<ValueColumn> meant = (named.isEmpty() ? columns : named).stream().filter(column -> !column.isScaled())
                 .filter(column -> !said.mayBeValue() || !speaksForItself(column)).toList();
         Optional<ValueColumn> whole = meant.stream().filter(column -> column.values().isWhole()).findFirst();
         if (whole.isPresent()) {
-            findings.ask(new OpenQuestion(text, "give " + ImportOptions.FACTOR + " for each column that it holds for, such as "
+            findings.ask(new OpenQuestion(text, "give " + ImportOptions.FACTOR + " for each column that it applies to, such as "
                     + whole.get().handle() + ':' + said.factor().toPlainString() + ", or '*:1' for none", List.of(), ""));
         } else if (!meant.isEmpty() && !said.mayBeValue()) {
-            findings.note(text + ", which is not applied; " + ImportOptions.FACTOR + " TITLE:N applies one");
+            findings.note(text + ". It is not applied; to apply it, give " + ImportOptions.FACTOR + " TITLE:N");
         }
     }
 
@@ -101,7 +101,7 @@ final class Factors {
         String option = ImportOptions.FACTOR + ' ' + column.handle() + ':';
         return OpenQuestion.choice(text, "give " + option + likely.toPlainString() + " to multiply by that, or " + option
                 + "1 if the numbers are right", Stream.of(likely.toPlainString(), "1")
-                        .map(each -> new OpenQuestion.Choice("times " + each, ImportOptions.FACTOR, column.handle() + ':' + each))
+                        .map(each -> new OpenQuestion.Choice("multiply by " + each, ImportOptions.FACTOR, column.handle() + ':' + each))
                         .toList());
     }
 }

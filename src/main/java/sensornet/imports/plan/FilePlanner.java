@@ -100,7 +100,7 @@ public final class FilePlanner {
                 .toList();
         return !sure.isEmpty() ? sure : List.of(all.stream().filter(survey -> survey.rows() > 0)
                 .max(Comparator.comparing(SheetSurvey::hasReadings).thenComparing(SheetSurvey::rows))
-                .orElseThrow(() -> new UnreadableFile("it has no table of readings: rows need a time and a number; if they have, give "
+                .orElseThrow(() -> new UnreadableFile("it has no table of readings: rows need a time and a number; if they have both, give "
                         + ImportOptions.SEPARATOR + " or " + ImportOptions.HEADER)));
     }
 
@@ -133,7 +133,7 @@ public final class FilePlanner {
             used.addAll(converter.usedRules());
             options.factors().stream().filter(converter::uses).forEach(usedFactors::add);
             plans.add(converter.plan(source(survey.sheet(), head), others.isEmpty() || plans.size() + 1 < converters.size() ? List.of()
-                    : List.of(others.sentence("other line", "no reading"))));
+                    : List.of(others.sentence("other line", "ignored"))));
         });
         return plans;
     }

@@ -69,9 +69,9 @@ public final class ImportOptions {
             case SENSOR -> checkSensor(value);
             case ZONE -> ZoneText.given(value);
             case FORCED_ZONE -> require(ZoneNames.parse(value, ZoneOffset.UTC).isPresent(), option, value, "a zone such as UTC or +01:00");
-            case HEADER -> require(value.matches("none|\\d{1,4}"), option, value, "the number of a line below 10000, or none");
+            case HEADER -> require(value.matches("none|\\d{1,4}"), option, value, "a line number below 10000, or none");
             case SEPARATOR -> require(SEPARATORS.containsKey(value) || value.matches("[\\p{Punct} \\t&&[^\"]]"), option, value,
-                    "comma, semicolon, tab, bar, blank, or one sign");
+                    "comma, semicolon, tab, bar, blank, or a single character");
             case FACTOR -> FactorRule.parse(value);
             case MAP -> ColumnRule.parse(value);
             case UNIT -> require(value.matches("(?i)\u00b0?[CFK]|celsius|fahrenheit|kelvin"), option, value, "C, F or K");
@@ -90,7 +90,7 @@ public final class ImportOptions {
         try {
             SensorIds.check(SENSOR, value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(e.getMessage() + "; a name needs a running peer that knows it", e);
+            throw new IllegalArgumentException(e.getMessage() + "; a sensor's name works only with a running peer that knows it", e);
         }
     }
 

@@ -20,7 +20,7 @@ final class LineCount {
     }
 
     String sentence(String noun, String what) {
-        return count + " " + noun + (count == 1 ? " is " : "s are ") + what + (count == 1 ? ": line " : ", first line ") + first.line()
-                + (first.width() == 0 ? "" : " " + Texts.shown(String.join(" ", first.cells())));
+        return count + " " + noun + (count == 1 ? " is " : "s are ") + what + (count == 1 ? ": line " : ", starting with line ")
+                + first.line() + (first.width() == 0 ? "" : " " + Texts.shown(String.join(" ", first.cells())));
     }
 }

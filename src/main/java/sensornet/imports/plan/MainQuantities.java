@@ -70,7 +70,8 @@ final class MainQuantities {
         }
         if (columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
             columns.stream().filter(column -> column.rule().isEmpty() && fitsTemperature(column) && isMisleading(column))
-                    .forEach(column -> findings.note(Texts.shown(column.title()) + " keeps its name; if it is the temperature, give "
+                    .forEach(column -> findings.note(Texts.shown(column.title())
+                            + " is recorded as an extra field; if it is the temperature, give "
                             + ImportOptions.MAP + ' ' + column.handle() + ":temperature"));
         }
     }
@@ -90,8 +91,9 @@ final class MainQuantities {
             } else if (!closer.isEmpty() && main.rule().isEmpty() && !placeOf(main).isEmpty()) {
                 askWhich(Stream.concat(Stream.of(main), closer.stream()).toList());
             } else {
-                findings.note(Texts.shown(humidity.title()) + " is of another place than the temperature, and keeps its name; "
-                        + ImportOptions.CHANNELS + " makes a sensor of each place");
+                findings.note(Texts.shown(humidity.title())
+                        + " is recorded as an extra field, because the temperature is from another location; "
+                        + ImportOptions.CHANNELS + " creates one sensor per location");
             }
         }
         return kept;
@@ -176,11 +178,12 @@ final class MainQuantities {
 
     private void askWhich(List<ValueColumn> temperatures) {
         Stream<OpenQuestion.Choice> one = temperatures.stream().map(column -> new OpenQuestion.Choice(
-                column.title() + " is the temperature; the others keep their names", ImportOptions.MAP, column.handle() + ":temperature"));
-        findings.ask(OpenQuestion.choice((temperatures.size() > 1 ? "there are several temperatures (" : "a probe may be a limit (")
+                column.title() + " is the temperature; the others are extra fields", ImportOptions.MAP, column.handle() + ":temperature"));
+        findings.ask(OpenQuestion.choice((temperatures.size() > 1 ? "there are several temperatures ("
+                : "a column may hold either a temperature or an alarm limit (")
                 + temperatures.stream().limit(6).map(column -> Texts.shown(column.title())).collect(Collectors.joining(", ")) + ")",
-                "choose the sensor's own with --map TITLE:temperature, or make each a sensor with " + ImportOptions.CHANNELS,
-                Stream.concat(one, Stream.of(new OpenQuestion.Choice("each is a sensor", ImportOptions.CHANNELS, ""))).toList()));
+                "choose the main temperature with --map TITLE:temperature, or create one sensor per column with " + ImportOptions.CHANNELS,
+                Stream.concat(one, Stream.of(new OpenQuestion.Choice("one sensor per column", ImportOptions.CHANNELS, ""))).toList()));
     }
 
     private boolean isCandidate(ValueColumn column, Quantity quantity) {

@@ -167,8 +167,9 @@ final class MainUnits {
             return;
         }
         if (ruled.isEmpty() && !column.title().contains("%") && column.most() <= 1 && column.mean() > 0) {
-            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1", "give --map " + column.handle()
-                    + ":humidity_fraction, or humidity_pct if it is in percent", Stream.of(ColumnRule.FRACTION, "pct").map(each ->
+            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1, so it may be a fraction",
+                    "give --map " + column.handle() + ":humidity_fraction, or humidity_pct if it is in percent",
+                    Stream.of(ColumnRule.FRACTION, "pct").map(each ->
                             new OpenQuestion.Choice(each, ImportOptions.MAP, column.handle() + ":humidity_" + each)).toList()));
         }
         column.becomeMain(Quantity.HUMIDITY, "", null, "");
@@ -188,7 +189,7 @@ final class MainUnits {
                     .map(each -> new OpenQuestion.Choice(SHOWN.get(each), ImportOptions.MAP, column.handle() + ":pressure_" + each))
                     .toList();
             findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " has no unit",
-                    "give --map " + column.handle() + ":pressure_hpa, or pressure_mmhg and the like", choices));
+                    "give --map " + column.handle() + ":pressure_hpa, or another unit such as pressure_mmhg", choices));
         }
         become(column, Quantity.PRESSURE, unit.isEmpty() ? "hpa" : unit, " by its values");
     }

@@ -81,7 +81,7 @@ final class RowValues {
             }
         }
         if (further > Payload.MOST_FURTHER) {
-            throw new UnreadableFile("line " + row.line() + " has " + further + " further quantities, and a reading has at most "
+            throw new UnreadableFile("line " + row.line() + " has " + further + " extra fields, but a reading can have at most "
                     + Payload.MOST_FURTHER + ": leave some out with --map TITLE:-, or name the wanted ones and add --map '*:-'");
         }
         return text.toString();

@@ -220,9 +220,9 @@ final class SensorNaming {
     private static OpenQuestion questionAbout(ColumnSurvey column) {
         String number = String.valueOf(column.index() + 1);
         return OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
-                "give --map " + number + ":sensor, or --map " + number + ":- if all rows are of one",
+                "give --map " + number + ":sensor, or --map " + number + ":- if all rows belong to one sensor",
                 List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
-                        new OpenQuestion.Choice("all rows are of one sensor", ImportOptions.MAP, number + ":-")));
+                        new OpenQuestion.Choice("all rows belong to one sensor", ImportOptions.MAP, number + ":-")));
     }
 
     /** The column that goes like 1, 2, 1, 2 while the time stands still, unless a column of labels explains why times repeat. */
@@ -324,7 +324,7 @@ final class SensorNaming {
         if (ids.size() == ColumnSurvey.MOST_IDS && !ids.containsKey(key)) {
             throw new UnreadableFile("column " + columns.get(0).shown() + " names more than " + ColumnSurvey.MOST_IDS
                     + " sensors: give --map "
-                    + (columns.get(0).index() + 1) + ":- if these are ids of rows");
+                    + (columns.get(0).index() + 1) + ":- if these are row ids");
         }
         return ids.computeIfAbsent(key, this::idOfCell);
     }

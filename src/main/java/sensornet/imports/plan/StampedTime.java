@@ -73,7 +73,7 @@ final class StampedTime implements RowTime {
         TableZone.Chosen chosen = new TableZone(options, someTimes(table), needsZone ? findings : new Findings())
                 .choose(titles, table.head().remarks(), table.besideHead());
         zone = chosen.zone();
-        zoneText = needsZone ? chosen.describe() : "each has its zone";
+        zoneText = needsZone ? chosen.describe() : "each includes its time zone";
         long[] times = table.sample().stream().mapToLong(this::rough).filter(time -> time != NONE).toArray();
         descending = runsBackwards(times);
         beginsAfterStep = zone != null && leavesWithoutStep(times);
@@ -139,7 +139,7 @@ final class StampedTime implements RowTime {
         }
         ZoneId own = isForced || stamp.zone().isEmpty() ? zone : zoneOfCell(stamp.zone());
         if (own == null) {
-            throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has no zone that is certain")));
+            throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has a missing or ambiguous time zone")));
         }
         usesGiven = usesGiven || (stamp.zone().isEmpty() && zoneText.endsWith(ImportOptions.ZONE));
         ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, onClock, stamp.hasClock(), row, series, content);
@@ -173,7 +173,7 @@ final class StampedTime implements RowTime {
             clock.pass(onClock);
             if (!missed && clock.missedStep()) {
                 findings.note("the clock does not step back when summer time ends before line " + row.line()
-                        + ": if the logger keeps one time all year, give that offset as --time-zone");
+                        + ": if the logger uses the same UTC offset all year, give that offset as --time-zone");
             }
             return time == null ? steady.offset() : own.getRules().getOffset(time);
         }
@@ -185,7 +185,7 @@ final class StampedTime implements RowTime {
         }
         String option = isForced ? ImportOptions.FORCED_ZONE : ImportOptions.ZONE;
         throw new OpenQuestions(List.of(OpenQuestion.choice("the time " + time + " in line " + row.line() + " does not exist in " + own
-                + ", so the logger did not change to summer time", "give the offset that it kept, such as " + option + " "
+                + ", so the logger did not change to summer time", "give the logger's UTC offset, such as " + option + " "
                 + change.getOffsetBefore(), List.of(change.getOffsetBefore(), change.getOffsetAfter()).stream()
                         .map(offset -> new OpenQuestion.Choice(TableZone.name(offset), option, offset.getId())).toList())));
     }

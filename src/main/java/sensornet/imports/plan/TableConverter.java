@@ -34,8 +34,8 @@ final class TableConverter {
 
     /** Why a row is no reading. */
     private enum Skip {
-        TOO_WIDE("more cells than titles"), NO_TIME("no time that exists"), UNSET_CLOCK("a time in January 1970, when no clock was set"),
-        RESET_CLOCK("a time in January 2000, when no clock was set"), FUTURE("a time in the future"), NO_VALUE("no value");
+        TOO_WIDE("more cells than the header"), NO_TIME("no valid time"), UNSET_CLOCK("a time in January 1970 (the clock was not set)"),
+        RESET_CLOCK("a time in January 2000 (the clock was not set)"), FUTURE("a time in the future"), NO_VALUE("no value");
 
         private final String words;
 
@@ -80,14 +80,14 @@ final class TableConverter {
         }
         if (options.rules().isEmpty() && options.headerLine().isEmpty() && time instanceof StampedTime && isHeaderInDoubt()) {
             String line = Long.toString(table.head().line());
-            findings.ask(OpenQuestion.choice("line " + line + " names too few quantities or units, and may be no header",
+            findings.ask(OpenQuestion.choice("line " + line + " names too few quantities or units, so it may not be a header",
                     "give --header " + line + " if it is one, or --header none and names such as --map 2:temperature_c",
                     List.of(new OpenQuestion.Choice("it is the header", ImportOptions.HEADER, line),
-                            new OpenQuestion.Choice("there is none", ImportOptions.HEADER, "none"))));
+                            new OpenQuestion.Choice("there is no header", ImportOptions.HEADER, "none"))));
         }
         if (time.lacksClock() && roles.mapped(ColumnRule.TIME).isEmpty() && hidesClock()) {
-            findings.ask(new OpenQuestion("there are several rows a day, and no time of day",
-                    "give --map TITLE:time for the column of hours, or for the date to put them all at midnight", List.of(),
+            findings.ask(new OpenQuestion("there are several rows per day, but no time of day",
+                    "give --map TITLE:time with the hour column, or with the date column to put all rows at midnight", List.of(),
                     ImportOptions.MAP));
         }
         columns.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList()))
@@ -151,7 +151,7 @@ final class TableConverter {
         long nanos = time.of(row, label.isEmpty() ? sensor : sensor + ' ' + label, () -> content(row));
         if (nanos > now + NEAREST_ZONE && nanos < now + FARTHEST_ZONE && time.usesGivenZone()) {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line()
-                    + " lies in the future, so the zone is wrong")));
+                    + " is in the future, so the time zone is wrong")));
         }
         Skip why = faultOfTime(nanos);
         if (why != null) {
@@ -242,7 +242,7 @@ final class TableConverter {
         lines.sort(Comparator.comparingInt(TablePlan.Line::number));
         List<String> notes = new ArrayList<>(findings.notes());
         if (!roles.isOwnFile() && columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
-            notes.add("no column becomes the temperature; if one is, give --map TITLE:temperature");
+            notes.add("no column was recognised as the temperature; to choose one, give --map TITLE:temperature");
         }
         notes.addAll(leftOut());
         notes.addAll(more);

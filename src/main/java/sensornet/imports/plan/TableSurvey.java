@@ -87,12 +87,13 @@ final class TableSurvey {
         int titled = IntStream.range(0, columns.size()).filter(i -> !head.title(i).isEmpty()).max().orElse(columns.size()) + 1;
         if (titled < columns.size() && columns.get(titled).isNumbers() && options.decimalComma().isEmpty()
                 && columns.stream().noneMatch(ColumnSurvey::hasFractions)) {
-            findings.ask(OpenQuestion.choice("column " + (titled + 1) + " has no title, and may come from decimal commas between commas",
-                    "give " + ImportOptions.DECIMAL + " point if it does not, or export with semicolons",
-                    List.of(new OpenQuestion.Choice("the numbers are whole", ImportOptions.DECIMAL, "point"))));
+            findings.ask(OpenQuestion.choice("column " + (titled + 1) + " has no title, so decimal commas may have been read as separators",
+                    "give " + ImportOptions.DECIMAL + " point if the file has no decimal commas, or export with semicolons",
+                    List.of(new OpenQuestion.Choice("the file has no decimal commas", ImportOptions.DECIMAL, "point"))));
         }
         if ((tooWide > 1 && 4 * tooWide > rows) || (rows == 0 && tooWide > 0)) {
-            throw new UnreadableFile("line " + firstTooWide.line() + " has " + firstTooWide.width() + " cells under " + head.titles().size()
+            throw new UnreadableFile("line " + firstTooWide.line() + " has " + firstTooWide.width() + " cells, but the header has "
+                    + head.titles().size()
                     + " titles: give each column a title, or export with semicolons if the numbers have decimal commas");
         }
     }

@@ -32,7 +32,7 @@ final class TableZone {
 
         /** For the plan. */
         String describe() {
-            return zone == null ? "in a zone that is still open" : "in " + name(zone) + ", " + reason;
+            return zone == null ? "time zone not known yet" : "in " + name(zone) + ", " + reason;
         }
     }
 
@@ -54,7 +54,7 @@ final class TableZone {
         }
         List<ZoneId> titled = ZoneNames.find(titles);
         if (!titled.isEmpty()) {
-            return said(titled, "the title");
+            return said(titled, "the column title");
         }
         boolean isLocal = titles.matches("(?i).*(?:local|lst).*");
         List<ZoneRemark> remarks = Stream.concat(lines.stream().flatMap(line -> ZoneRemark.in(line).stream()),
@@ -72,7 +72,7 @@ final class TableZone {
         if (titles.contains(Vocabulary.TIME_IN_UTC)) {
             return new Chosen(ZoneOffset.UTC, "as usual for such files");
         }
-        return ask("the times have no zone" + (remarks.isEmpty() ? "" : ", though the file says " + quoted(remarks)));
+        return ask("the times have no time zone" + (remarks.isEmpty() ? "" : ", though the file says " + quoted(remarks)));
     }
 
     private Chosen stated(List<ZoneRemark> all) {
@@ -86,7 +86,7 @@ final class TableZone {
         if (!picksAnother && first.meanings().stream().anyMatch(zone -> remarks.stream().allMatch(each -> agrees(each, zone)))) {
             return said(first.meanings(), ABOVE);
         }
-        String two = "the file names two zones (" + quoted(remarks) + ")";
+        String two = "the file names two time zones (" + quoted(remarks) + ")";
         if (given.isEmpty()) {
             return ask(two);
         }
@@ -101,7 +101,7 @@ final class TableZone {
     private Chosen said(List<ZoneId> meanings, String where) {
         Optional<ZoneId> given = options.zone();
         if (meanings.size() > 1 && given.isEmpty()) {
-            return ask("the zone in " + where + " has several meanings");
+            return ask("the time zone in " + where + " is ambiguous");
         }
         ZoneId zone = given.map(user -> among(meanings, user)).orElse(meanings.get(0));
         if (meanings.size() == 1 && given.isPresent() && !given.get().normalized().equals(zone.normalized())) {
@@ -115,10 +115,10 @@ final class TableZone {
         boolean isTitled = STANDARD_TIME.matcher(titles).find();
         if (!times.isEmpty() && (isTitled || lines.stream().anyMatch(line -> NO_SUMMER_TIME.matcher(line).find()))) {
             return new Chosen(zone.getRules().getStandardOffset(times.get(0).toInstant(ZoneOffset.UTC)),
-                    "since " + (isTitled ? "the title" : ABOVE) + " says the standard time of " + ImportOptions.ZONE);
+                    "by " + ImportOptions.ZONE + " without summer time, as " + (isTitled ? "the column title" : ABOVE) + " says");
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC) && !zone.normalized().equals(ZoneOffset.UTC)) {
-            findings.note("such files usually have their times in UTC, which is taken without --time-zone");
+            findings.note("files of this kind usually have their times in UTC; omit --time-zone to use UTC");
         }
         return new Chosen(zone, "by " + ImportOptions.ZONE);
     }
@@ -126,13 +126,13 @@ final class TableZone {
     private void doubt(ZoneRemark remark, ZoneId given) {
         String says = "the file says " + Texts.error(remark.line());
         if (remark.weight() == Weight.ASIDE) {
-            findings.note(says + ", and the times are read in " + name(given));
+            findings.note(says + ", but the times are read in " + name(given));
             return;
         }
         List<OpenQuestion.Choice> both = List.of(remark.meanings().get(0), given).stream()
                 .map(zone -> new OpenQuestion.Choice(name(zone), ImportOptions.FORCED_ZONE, name(zone))).toList();
-        findings.ask(OpenQuestion.choice(says + ", and --time-zone says " + name(given),
-                "give the zone of the rows with " + ImportOptions.FORCED_ZONE, both));
+        findings.ask(OpenQuestion.choice(says + ", but --time-zone says " + name(given),
+                "give the correct time zone with " + ImportOptions.FORCED_ZONE, both));
     }
 
     /** A line that only mentions an offset may give the one of its season. */

@@ -74,13 +74,13 @@ public final class ImportDesk {
      */
     public String answer(String path, String author, byte[] body) throws IOException {
         if (body.length > MOST_BYTES) {
-            throw new IllegalArgumentException("a request of an import has at most " + MOST_BYTES + " bytes");
+            throw new IllegalArgumentException("an import request can have at most " + MOST_BYTES + " bytes");
         }
         return inTurn(left -> switch (path) {
             case CHECK -> check(ReadingBatch.parse(body), left);
             case DECLARE -> declare(author, new String(body, StandardCharsets.UTF_8).lines().toList(), left);
             case ROWS -> rows(ReadingBatch.parse(body), left);
-            default -> throw new IllegalArgumentException(path + " is no step of an import");
+            default -> throw new IllegalArgumentException(path + " is not a valid import step");
         });
     }
 
@@ -97,7 +97,7 @@ public final class ImportDesk {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the peer stops");
+            throw new InterruptedIOException("the peer is shutting down");
         }
     }
 
@@ -127,10 +127,10 @@ public final class ImportDesk {
 
     private String declare(String author, List<String> lines, Duration left) throws IOException, InterruptedException {
         if (lines.size() < 2 || lines.size() > 3 || lines.get(0).length() > MOST_SUMMARY) {
-            throw new IllegalArgumentException("a declaration has a short summary and a line of spans");
+            throw new IllegalArgumentException("an import declaration must have a short summary and a line of spans");
         }
         List<ImportSpan> declared = Arrays.stream(lines.get(1).split(" ")).map(text -> ImportSpan.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException("a span is SENSOR,FROM,TO"))).toList();
+                .orElseThrow(() -> new IllegalArgumentException("a span must be SENSOR,FROM,TO"))).toList();
         String id = lines.size() > 2 ? lines.get(2) : "";
         BlockingQueue<Logbook.Outcome> outcome = new ArrayBlockingQueue<>(1);
         try {

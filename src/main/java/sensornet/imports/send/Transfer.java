@@ -119,8 +119,9 @@ public final class Transfer {
 
     /** One line, if rows would begin a second sensor beside one that has their id as its name. */
     public Optional<String> nameTakenForId() {
-        return sensors.keySet().stream().filter(idsByName::containsKey).findFirst().map(name -> name + " is the name of a sensor, and"
-                + " rows are recorded by id: give --sensor " + idsByName.get(name) + ", or first rename that sensor if this is another");
+        return sensors.keySet().stream().filter(idsByName::containsKey).findFirst().map(name -> name + " is the name of a sensor, but"
+                + " rows are recorded by id: give --sensor " + idsByName.get(name)
+                + ", or first rename that sensor if you mean a different one");
     }
 
     /** The group's {@code --keep-for}; 0 without. */
@@ -178,7 +179,7 @@ public final class Transfer {
                 }
             }
         }
-        throw new IOException("the group does not confirm (peer status shows why)");
+        throw new IOException("the group has not confirmed the rows (peer status shows why)");
     }
 
     private static long number(Map<?, ?> answer, String name) {

@@ -91,7 +91,7 @@ public class ImportUndo {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the peer stops");
+            throw new InterruptedIOException("the peer is shutting down");
         }
     }
 
@@ -150,7 +150,8 @@ public class ImportUndo {
         PastImport past = undo.past();
         if (past.undone().isPresent()) {
             done.accept(Logbook.Outcome.CONFIRMED);
-            return "The " + past.summary() + " (" + past.id() + ") is undone already. To undo another, give its id from import --list.";
+            return "The " + past.summary() + " (" + past.id()
+                    + ") has already been undone. To undo another, give its id from import --list.";
         }
         logbook.append(author, undo.edits(), done);
         undone.changed();

@@ -72,8 +72,8 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
                 .reduce((earlier, later) -> later).orElseThrow(() -> new IllegalArgumentException(id.equals("last")
                         ? "nothing has been imported" : "there is no import " + Texts.shown(id) + ": import --list shows the ids"));
         if (found.ranges.isEmpty()) {
-            throw new IllegalArgumentException("import " + found.id + " sent no rows, or was made by release 0.3.0, which did not note"
-                    + " which rows are its own: note --exclude leaves out a stretch of time");
+            throw new IllegalArgumentException("import " + found.id + " sent no rows, or was made by release 0.3.0, which did not track"
+                    + " imported rows: to exclude a period, use peer note --exclude");
         }
         return found;
     }
