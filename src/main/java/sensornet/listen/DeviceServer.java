@@ -73,7 +73,7 @@ final class DeviceServer implements AutoCloseable {
         } catch (IOException e) {
             fresh.close();
             throw new IOException("--sensor listen:" + port + " cannot listen on " + address.getHostAddress() + " (" + e.getMessage()
-                    + "): choose another port" + (port < 1024 ? ", from 1024 on" : ", or stop the program that has it"), e);
+                    + "): choose another port" + (port < 1024 ? ", 1024 or higher" : ", or stop the program that uses it"), e);
         }
     }
 

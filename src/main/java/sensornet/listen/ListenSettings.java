@@ -44,12 +44,12 @@ public final class ListenSettings {
         for (SensorSpec spec : listeners) {
             int port = port(spec.argument());
             if (port != 0 && all.stream().anyMatch(other -> other.port == port)) {
-                throw new IllegalArgumentException("--sensor listen:" + port + " is there twice: one port serves all devices");
+                throw new IllegalArgumentException("--sensor listen:" + port + " is given twice: one port serves all devices");
             }
             String file = tokenFile(spec, listeners);
             if (file == null && !isThisMachineOnly) {
                 throw new IllegalArgumentException("--sensor listen:" + port + " would let everybody on the network add readings: give"
-                        + " --sensor-option token-file=FILE (openssl rand -hex 12 > FILE), or token-file=none if that is meant");
+                        + " --sensor-option token-file=FILE (openssl rand -hex 12 > FILE), or token-file=none to allow that");
             }
             List<SensorOption> others = spec.options().all().stream().filter(option -> !isTokenFile(option)).toList();
             SensorOptions options = new SensorOptions(others, spec.options().calibrated(), spec.options().choices());
@@ -85,8 +85,8 @@ public final class ListenSettings {
             } else if (option.sensor().equals(spec.id())) {
                 own = option.value();
             } else if (listeners.stream().noneMatch(other -> other.id().equals(option.sensor()))) {
-                throw new IllegalArgumentException("--sensor-option " + option.sensor() + ":token-file names no listen: source: a token"
-                        + " holds for a whole port, such as that of " + spec.id());
+                throw new IllegalArgumentException("--sensor-option " + option.sensor()
+                        + ":token-file does not name a listen source: a token applies to a whole port, such as that of " + spec.id());
             }
         }
         return own == null ? general : own;
@@ -96,7 +96,7 @@ public final class ListenSettings {
         try {
             return new DeviceToken(SecretFiles.lines(TOKEN_FILE, Path.of(file)));
         } catch (TlsException | InvalidPathException e) {
-            throw new IllegalArgumentException("--sensor-option " + e.getMessage().replaceFirst(" \\(scripts/.*", ""), e);
+            throw new IllegalArgumentException("--sensor-option " + e.getMessage(), e);
         }
     }
 

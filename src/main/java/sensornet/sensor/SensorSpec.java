@@ -34,13 +34,13 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         SensorIds.check("sensor id", id);
         Sources.Source known = Sources.named(source);
         if (known == null) {
-            throw new IllegalArgumentException("there is no source " + Texts.shown(source) + ": known are " + Sources.names());
+            throw new IllegalArgumentException("there is no source " + Texts.shown(source) + ": choose one of " + Sources.names());
         }
         if (known.needsArgument() && argument.isBlank()) {
-            throw new IllegalArgumentException("the source " + source + " needs more: " + known.form());
+            throw new IllegalArgumentException("the source " + source + " needs an argument: " + known.form());
         }
         if (known.argument().isEmpty() && !argument.isEmpty()) {
-            throw new IllegalArgumentException("the source " + source + " takes nothing behind its name, and not "
+            throw new IllegalArgumentException("the source " + source + " takes no argument: remove "
                     + Texts.shown(":" + argument));
         }
         if (source.equals(Sources.SERIAL)) {
@@ -129,7 +129,7 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         SensorSpec spec = new SensorSpec(id, colon < 0 ? rest : rest.substring(0, colon),
                 colon < 0 ? "" : rest.substring(colon + 1), SensorOptions.NONE, !named && rest.matches("(?s)(hwmon|iio)(:.*)?"));
         if (colon >= 0 && spec.argument.isEmpty()) {
-            throw new IllegalArgumentException("there is nothing behind the colon of " + Texts.shown(rest));
+            throw new IllegalArgumentException("there is nothing after the colon in " + Texts.shown(rest));
         }
         // The user's options come later, so shared=false overrules this.
         SensorOptions shared = new SensorOptions(List.of(new SensorOption("", OptionKey.SHARED, "true")));
@@ -151,7 +151,7 @@ public record SensorSpec(String id, String source, String argument, SensorOption
             SensorSpec spec = parse(texts.get(i), i == 0 ? peerId : peerId + "-" + (i + 1));
             // Where file names ignore case, ids that differ only in case would share one CSV file.
             if (!ids.add(spec.id.toLowerCase(Locale.ROOT))) {
-                throw new IllegalArgumentException("the sensor id '" + spec.id + "' is there twice: every sensor needs its own");
+                throw new IllegalArgumentException("the sensor id '" + spec.id + "' is given twice: every sensor needs its own");
             }
             if (Sources.named(spec.source).once() && !once.add(spec.source)) {
                 throw new IllegalArgumentException("a peer can have the source '" + spec.source + "' only once");
@@ -189,7 +189,7 @@ public record SensorSpec(String id, String source, String argument, SensorOption
         }
         if (meant.stream().noneMatch(s -> Sources.named(s.source).keys().contains(option.key()))) {
             Sources.Source source = Sources.named(meant.get(0).source);
-            throw new IllegalArgumentException("the source " + source.name() + " takes no " + option.key().word() + ": it takes "
+            throw new IllegalArgumentException("the source " + source.name() + " does not support " + option.key().word() + ": it supports "
                     + OptionKey.words(source.keys()));
         }
     }

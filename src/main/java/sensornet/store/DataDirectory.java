@@ -71,7 +71,7 @@ public final class DataDirectory implements AutoCloseable {
             FileLock lock = tryLock(taken);
             if (lock == null) {
                 throw new IOException("data directory " + path + " is in use by another process" + pid(taken)
-                        + "; stop that one, or choose another --peer-id or --data-dir");
+                        + "; stop that process, or choose another --peer-id or --data-dir");
             }
             writePid(taken);
             synchronized (guard) {

@@ -21,7 +21,8 @@ final class HeapNeed {
         long sensors = disk.count(CsvName.SUFFIX);
         if (sensors * LEAST_BYTES > heapBytes) {
             throw new IOException("data directory " + disk + " holds " + sensors + " sensors, too many for a heap of " + (heapBytes >> 20)
-                    + " MB: start with java -Xmx" + (sensors * AMPLE_BYTES >> 20) + "m (the service: JAVA_OPTS in peer.env); --max-sensors "
+                    + " MB: start with java -Xmx" + (sensors * AMPLE_BYTES >> 20)
+                    + "m (for the service, set JAVA_OPTS in peer.env); --max-sensors "
                     + "stops new sensors, and --keep-for lets old ones expire; nothing was changed");
         }
     }

@@ -22,7 +22,7 @@ public final class ReadingBatch {
     private ReadingBatch(byte[] payloads) {
         int count = payloads.length == 0 ? 0 : Payload.count(payloads, 0, payloads.length);
         if (count > payloads.length / "DATA|s|0000-00-00T00:00Z|0||".length()) {
-            throw new IllegalArgumentException("these are no readings"); // before any memory is taken for them
+            throw new IllegalArgumentException("the data is not a valid batch of readings"); // before any memory is taken for them
         }
         this.payloads = payloads;
         starts = new int[count + 1];

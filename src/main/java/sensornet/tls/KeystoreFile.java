@@ -43,7 +43,7 @@ record KeystoreFile(KeyStore keys, KeyStore authorities, List<X509Certificate> c
                     ? new TlsException("the password in " + passwordFile + " does not open " + file
                             + ": use the password file that was made with it", e)
                     : new TlsException(file + " is not a " + (isPem(bytes) ? "PKCS12 keystore but a PEM file: 'openssl pkcs12 -export"
-                            + " -inkey KEY -in CERTIFICATE -certfile CA -out KEYSTORE' makes one of such files"
+                            + " -inkey KEY -in CERTIFICATE -certfile CA -out KEYSTORE' converts PEM files to a keystore"
                             : (bytes.length == 0 ? "keystore: it is empty" : "PKCS12 keystore, or is damaged")
                                     + ": scripts/make-certs.sh makes one"), e);
         } catch (GeneralSecurityException e) {
@@ -64,7 +64,7 @@ record KeystoreFile(KeyStore keys, KeyStore authorities, List<X509Certificate> c
         }
         if (own.size() != 1) {
             throw new TlsException(file + " holds " + (own.isEmpty() ? "no key" : own.size() + " keys")
-                    + ": it must hold the key and the certificate of this one peer");
+                    + ": it must hold the key and the certificate of this peer only");
         }
         Certificate[] chain = keys.getCertificateChain(own.get(0));
         if (chain == null || chain.length == 0) {
@@ -93,7 +93,7 @@ record KeystoreFile(KeyStore keys, KeyStore authorities, List<X509Certificate> c
         authorities.load(null, null);
         for (X509Certificate ca : found) {
             if (ca.getBasicConstraints() < 0) {
-                throw new TlsException(file + " holds " + Names.shown(ca) + " as trusted, which is not a CA: put the"
+                throw new TlsException(file + " trusts " + Names.shown(ca) + ", which is not a CA: put the"
                         + " certificate of the group's CA there");
             }
             authorities.setCertificateEntry("ca" + authorities.size(), ca);

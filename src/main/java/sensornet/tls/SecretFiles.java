@@ -33,16 +33,16 @@ public final class SecretFiles {
             }
             if (Files.size(file) > MOST_BYTES) {
                 throw new TlsException(option + " " + file + " is larger than " + (MOST_BYTES >> 20)
-                        + " MiB: is the name right?");
+                        + " MiB: check the path");
             }
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
-            throw new TlsException(option + " " + file + " does not exist: is the name right?"
+            throw new TlsException(option + " " + file + " does not exist: check the path"
                     + (option.equals(GroupKey.OPTION) ? " ('peer key --output FILE' makes a key)"
-                    : " (scripts/make-certs.sh makes keystores and their password files)"), e);
+                    : option.startsWith("--tls-") ? " (scripts/make-certs.sh makes keystores and their password files)" : ""), e);
         } catch (AccessDeniedException e) {
-            throw new TlsException(option + " " + file + " cannot be read (access denied): let the user that runs the peer"
-                    + " or the command read it", e);
+            throw new TlsException(option + " " + file + " cannot be read (access denied): give read access to the user that runs the peer"
+                    + " or the command", e);
         } catch (TlsException e) {
             throw e;
         } catch (IOException e) {

@@ -53,7 +53,7 @@ class ListenSettingsTest {
         assertRefused("must end in a port", List.of("listen:0.0.0.0:80"));
         assertRefused("must end in a port", List.of("listen:65536"));
         assertRefused("twice", List.of("listen:1", "listen:1"), "token-file=none");
-        assertRefused("names no listen: source", List.of("a=listen:1"), "b:token-file=none");
+        assertRefused("does not name a listen source", List.of("a=listen:1"), "b:token-file=none");
         assertRefused("does not exist", List.of("listen:1"), "token-file=" + dir.resolve("missing"));
     }
 }

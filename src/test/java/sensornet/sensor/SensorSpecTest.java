@@ -31,9 +31,9 @@ class SensorSpecTest {
 
     @Test
     void mistakesAreOneLine() {
-        assertEquals("there is no source 'mok': known are mock, iio[:NAME|PATH], hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], bluetooth[:ADDRESS,...], listen:PORT, stdin, none", refusal("mok"));
-        assertEquals("there is no source '': known are mock, iio[:NAME|PATH], hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], bluetooth[:ADDRESS,...], listen:PORT, stdin, none", refusal(""));
-        assertEquals("the sensor id 'A' is there twice: every sensor needs its own", refusal("a=mock", "A=mock"));
+        assertEquals("there is no source 'mok': choose one of mock, iio[:NAME|PATH], hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], bluetooth[:ADDRESS,...], listen:PORT, stdin, none", refusal("mok"));
+        assertEquals("there is no source '': choose one of mock, iio[:NAME|PATH], hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], bluetooth[:ADDRESS,...], listen:PORT, stdin, none", refusal(""));
+        assertEquals("the sensor id 'A' is given twice: every sensor needs its own", refusal("a=mock", "A=mock"));
         assertEquals("a peer can have the source 'stdin' only once", refusal("a=stdin", "b=stdin"));
         assertTrue(refusal("a b=mock").startsWith("sensor id 'a b' must be"));
         assertTrue(refusal("=mock").startsWith("sensor id '' must be"));
@@ -53,17 +53,17 @@ class SensorSpecTest {
 
     @Test
     void aSourceThatNeedsACommandOrTakesNoneSaysSo() {
-        assertEquals("the source exec needs more: exec:COMMAND", refusal("exec"));
-        assertEquals("the source follow needs more: follow:COMMAND", refusal("follow: "));
-        assertEquals("the source mock takes nothing behind its name, and not ':bme280'", refusal("mock:bme280"));
-        assertEquals("there is nothing behind the colon of 'iio:'", refusal("iio:"));
+        assertEquals("the source exec needs an argument: exec:COMMAND", refusal("exec"));
+        assertEquals("the source follow needs an argument: follow:COMMAND", refusal("follow: "));
+        assertEquals("the source mock takes no argument: remove ':bme280'", refusal("mock:bme280"));
+        assertEquals("there is nothing after the colon in 'iio:'", refusal("iio:"));
     }
 
     @Test
     void anOptionThatNoSensorCanHaveIsRefused() {
-        assertEquals("the source mock takes no temperature-offset: it takes none", refusedOption("a:temperature-offset=1", "a=mock"));
+        assertEquals("the source mock does not support temperature-offset: it supports none", refusedOption("a:temperature-offset=1", "a=mock"));
         assertEquals("there is no sensor 'b': this peer has a", refusedOption("b:temperature-offset=1", "a=mock"));
-        assertEquals("the source exec takes no humidity-unit: it takes temperature-offset, humidity-offset, pressure-offset,"
+        assertEquals("the source exec does not support humidity-unit: it supports temperature-offset, humidity-offset, pressure-offset,"
                 + " temperature-range, humidity-range, pressure-range, time-limit, map, only, drop, dedup, time-zone, shared", refusedOption("a:humidity-unit=percent", "a=exec:x"));
         // A program reports ids of its own, so that it may be the one meant.
         assertEquals("b", SensorSpec.withOption(SensorSpec.parseAll(List.of("a=follow:x", "c=mock"), "p"), "b:temperature-offset=1",

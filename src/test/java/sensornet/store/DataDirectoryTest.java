@@ -33,7 +33,7 @@ class DataDirectoryTest {
             Files.writeString(data.resolve("s1.csv"), "untouched");
             IOException e = assertThrows(IOException.class, () -> DataDirectory.lock(data));
             assertEquals("data directory " + data + " is in use by another process (pid " + holder.pid()
-                    + "); stop that one, or choose another --peer-id or --data-dir", e.getMessage());
+                    + "); stop that process, or choose another --peer-id or --data-dir", e.getMessage());
             assertEquals("untouched", Files.readString(data.resolve("s1.csv")));
             assertEquals(holder.pid() + "\n", Files.readString(data.resolve("lock")));
         } finally {

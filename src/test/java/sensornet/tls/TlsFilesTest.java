@@ -107,7 +107,7 @@ class TlsFilesTest {
         refuses(TestCa.write(bare, dir, "bare"), "holds a key without its certificate");
         KeyStore leaf = open(good);
         leaf.setCertificateEntry("friend", other.getCertificate("peer"));
-        refuses(TestCa.write(leaf, dir, "leaf"), "CN=other as trusted, which is not a CA");
+        refuses(TestCa.write(leaf, dir, "leaf"), "trusts CN=other, which is not a CA");
     }
 
     @Test

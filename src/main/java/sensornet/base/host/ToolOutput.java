@@ -21,6 +21,11 @@ public record ToolOutput(boolean succeeded, String text) {
         return of(QUESTION, command);
     }
 
+    /** Returns the result for a program that cannot be started. */
+    public static ToolOutput missing(String program) {
+        return new ToolOutput(false, "there is no " + program);
+    }
+
     /** For programs whose whole output fits into a pipe. */
     public static ToolOutput of(Duration limit, String... command) {
         try {
@@ -35,7 +40,7 @@ public record ToolOutput(boolean succeeded, String text) {
                 process.destroy();
             }
         } catch (IOException e) {
-            return new ToolOutput(false, "there is no " + command[0]);
+            return missing(command[0]);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ToolOutput(false, "interrupted");

@@ -32,7 +32,7 @@ public final class MomentText {
      */
     public static Instant parse(String name, String text, ZoneId zone, Instant now) {
         return ago(text, now).or(() -> absolute(text, zone)).orElseThrow(() -> new IllegalArgumentException(
-                name + " must be a time such as 2026-03-01T09:30:00Z, or a day, and is '" + text + "'"));
+                name + " must be a time such as 2026-03-01T09:30:00Z, or a date, but is '" + text + "'"));
     }
 
     /** In whole seconds; empty unless the text is a duration with a unit. */

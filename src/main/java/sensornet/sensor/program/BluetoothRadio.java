@@ -36,7 +36,8 @@ public record BluetoothRadio(Path sysfs, String python) {
     /** @throws IllegalArgumentException with one line. The text goes into a command, so it may hold nothing else */
     public static void checkAddresses(String list) {
         if (!list.isEmpty() && !list.matches(ADDRESS + "(," + ADDRESS + ")*+")) {
-            throw new IllegalArgumentException(Texts.shown(list) + " is no list of addresses: write A4:C1:38:00:00:01,A4:C1:38:00:00:02");
+            throw new IllegalArgumentException(Texts.shown(list)
+                    + " is not a valid list of addresses: write A4:C1:38:00:00:01,A4:C1:38:00:00:02");
         }
     }
 
@@ -83,10 +84,10 @@ public record BluetoothRadio(Path sysfs, String python) {
             return new Check(hardwareProblem().stream().toList(), "");
         }
         ToolOutput said = ToolOutput.of(Duration.ofMinutes(2), python, script(), "--check");
-        String last = said.text().substring(said.text().lastIndexOf('\n') + 1).replace("there is no " + python, NO_PYTHON);
+        String last = said.text().substring(said.text().lastIndexOf('\n') + 1);
         List<String> problems = new ArrayList<>(hardwareProblem().stream().toList());
         if (!said.succeeded()) {
-            problems.add(last);
+            problems.add(said.equals(ToolOutput.missing(python)) ? NO_PYTHON : last);
         }
         return new Check(problems, said.succeeded() ? last : "");
     }

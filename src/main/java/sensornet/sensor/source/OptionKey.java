@@ -20,7 +20,7 @@ public enum OptionKey {
     MAP, ONLY, DROP, DEDUP, TIME_ZONE,
     TOKEN_FILE, SHARED;
 
-    private static final String NAME = "such as co2_ppm: a to z, then also 0 to 9 and _, at most " + QuantityNames.MAX_LENGTH
+    private static final String NAME = "such as co2_ppm: a lowercase letter followed by a-z, 0-9 or _, at most " + QuantityNames.MAX_LENGTH
             + " characters";
 
     /** The keys of every source whose values are checked. */
@@ -128,7 +128,7 @@ public enum OptionKey {
         }
         boolean known = QuantityNames.COLUMNS.contains(name) && !name.equals("sequence");
         if (!known && !QuantityNames.isName(name)) {
-            throw new IllegalArgumentException("must end in a name of a quantity, " + NAME);
+            throw new IllegalArgumentException("must end in a quantity name " + NAME);
         }
         return FieldNames.of(value.substring(0, colon)) + ':' + name;
     }
@@ -140,7 +140,7 @@ public enum OptionKey {
             }
         }
         if (!QuantityNames.isName(name)) {
-            throw new IllegalArgumentException("must be names of quantities with commas between them, each " + NAME);
+            throw new IllegalArgumentException("must be comma-separated quantity names " + NAME);
         }
         return name;
     }

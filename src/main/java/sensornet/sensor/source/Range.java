@@ -24,7 +24,7 @@ public record Range(BigDecimal least, BigDecimal most) {
         }
         Range range = of(m.group(1), m.group(2));
         if (range.least.compareTo(range.most) > 0) {
-            throw new IllegalArgumentException("must have its smaller end first");
+            throw new IllegalArgumentException("must have the smaller number first");
         }
         return range;
     }

@@ -30,7 +30,7 @@ public record SensorOption(String sensor, OptionKey key, String value) {
         String word = text.substring(colon + 1, equals);
         OptionKey key = OptionKey.named(word);
         if (key == null) {
-            throw new IllegalArgumentException("there is no key " + Texts.shown(word) + ": known are "
+            throw new IllegalArgumentException("there is no key " + Texts.shown(word) + ": choose one of "
                     + OptionKey.words(EnumSet.allOf(OptionKey.class)));
         }
         String value = text.substring(equals + 1);

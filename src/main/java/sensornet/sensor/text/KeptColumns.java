@@ -93,7 +93,8 @@ final class KeptColumns {
     void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing, List<String> candidates) {
         String option = "--sensor-option " + sensor + ":map=";
         group.doubt(changing, Finding.trouble("reading_in_doubt", sensor,
-                (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first + ", but it may be " + other,
+                (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first
+                        + ", but the correct value may be " + other,
                 "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
                         + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
     }
@@ -102,9 +103,9 @@ final class KeptColumns {
     void doubtMissing(String sensor, String expected, ColumnOffers.Offer extra, String column) {
         Quantity quantity = extra.unit().quantity();
         group.doubt(quantity.column, Finding.trouble("reading_in_doubt", sensor,
-                "it sends " + extra.field().asSent() + ", which is an extra field, but not " + expected,
-                "if that value is measured, run sudo peer setup --sensor-option " + sensor + ":map=" + extra.field().sentName() + ':'
-                        + extra.unit().mapped() + " on each host that receives it")
+                "it sends " + extra.field().asSent() + ", which is recorded as an extra field, but does not send " + expected,
+                "if the extra field is the measured value, run sudo peer setup --sensor-option " + sensor + ":map="
+                        + extra.field().sentName() + ':' + extra.unit().mapped() + " on each host that receives it")
                 .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
     }
 
@@ -113,7 +114,8 @@ final class KeptColumns {
         Quantity quantity = substitute.unit().quantity();
         String map = measured + ':' + Unit.of(quantity, FieldTitles.of(measured).unit()).mapped();
         group.doubt(SeenFields.SUBSTITUTES + quantity.column, Finding.trouble("reading_in_doubt", sensor,
-                "it records " + substitute.field().asSent() + " in place of " + measured + ", which is right only for a replaced device",
+                "it records " + substitute.field().asSent() + " in place of " + measured
+                        + ", which is correct only if the device was replaced",
                 "if that value is a set point, run sudo peer setup --sensor-option " + sensor + ":map=" + map
                         + " on each host that receives it")
                 .meaning(sensor + " may show a set point as its " + quantity.word));
@@ -122,7 +124,8 @@ final class KeptColumns {
     /** Raises a trouble, since a field has the name of a mapped column, and only arrives without the mapped field. */
     void doubtNumbered(String sensor, NamedField field, String column, String numbered) {
         group.doubt(column, Finding.trouble("reading_in_doubt", sensor,
-                "it records " + field.asSent() + " as " + numbered + ", since map= gives " + column + " to a field that no longer arrives",
+                "it records " + field.asSent() + " as " + numbered + ", because map= assigns " + column
+                        + " to a field that no longer arrives",
                 "if its device was replaced, run sudo peer setup --sensor-option " + sensor + ":map=" + field.sentName() + ':' + column
                         + " on each host that receives it")
                 .meaning(sensor + " may record a value where no rule monitors it"));

@@ -60,7 +60,7 @@ class BluetoothRadioTest {
         assertEquals(two, SensorSpec.parse("bluetooth:" + two, "a").argument());
         for (String list : List.of("A4:C1:38:00:00", "A4:C1:38:00:00:01,", "A4:C1:38:00:00:01;true", "--check")) {
             assertTrue(assertThrows(IllegalArgumentException.class, () -> SensorSpec.parse("bluetooth:" + list, "a")).getMessage()
-                    .contains("is no list of addresses"), list);
+                    .contains("is not a valid list of addresses"), list);
         }
     }
 

@@ -37,13 +37,13 @@ class SensorOptionTest {
     @Test
     void mistakesAreOneLineThatNamesWhatThereIs() {
         assertEquals("is not [ID:]KEY=VALUE, such as attic:temperature-offset=-0.7", mistake("attic"));
-        assertEquals("there is no key 'offset': known are temperature-offset, humidity-offset, pressure-offset, temperature-range,"
+        assertEquals("there is no key 'offset': choose one of temperature-offset, humidity-offset, pressure-offset, temperature-range,"
                 + " humidity-range, pressure-range, temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file, shared", mistake("attic:offset=1"));
         assertEquals("temperature-offset '1,5' must be a number such as -0.7", mistake("attic:temperature-offset=1,5"));
         assertEquals("temperature-offset '1e9' must be a number such as -0.7", mistake("temperature-offset=1e9"));
         assertEquals("humidity-unit 'per-mille' must be one of auto, percent, milli-percent", mistake("a:humidity-unit=per-mille"));
         assertEquals("pressure-range '300' must be MIN..MAX such as -40..85", mistake("a:pressure-range=300"));
-        assertEquals("pressure-range '2..1' must have its smaller end first", mistake("a:pressure-range=2..1"));
+        assertEquals("pressure-range '2..1' must have the smaller number first", mistake("a:pressure-range=2..1"));
         assertEquals("time-limit '0S' must be at least 1ms", mistake("a:time-limit=0S"));
         assertEquals("sensor id 'a b' must be 1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit", mistake("a b:time-limit=1S"));
     }
@@ -59,15 +59,15 @@ class SensorOptionTest {
 
     @Test
     void aRuleThatCannotWorkIsOneLine() {
-        String name = "such as co2_ppm: a to z, then also 0 to 9 and _, at most 48 characters";
+        String name = "such as co2_ppm: a lowercase letter followed by a-z, 0-9 or _, at most 48 characters";
         assertEquals("map 'co2' must be PATH:NAME such as BME280.Temperature:temperature_c", mistake("map=co2"));
         assertEquals("map ':co2' must be PATH:NAME such as BME280.Temperature:temperature_c", mistake("map=:co2"));
-        assertEquals("map 'a:CO2' must end in a name of a quantity, " + name, mistake("map=a:CO2"));
-        assertEquals("map 'a:' must end in a name of a quantity, " + name, mistake("map=a:"));
-        assertEquals("map 'a:sequence' must end in a name of a quantity, " + name, mistake("map=a:sequence"));
-        assertEquals("only '' must be names of quantities with commas between them, each " + name, mistake("only="));
-        assertEquals("drop 'a,,b' must be names of quantities with commas between them, each " + name, mistake("drop=a,,b"));
-        assertEquals("drop 'timestamp' must be names of quantities with commas between them, each " + name, mistake("drop=timestamp"));
+        assertEquals("map 'a:CO2' must end in a quantity name " + name, mistake("map=a:CO2"));
+        assertEquals("map 'a:' must end in a quantity name " + name, mistake("map=a:"));
+        assertEquals("map 'a:sequence' must end in a quantity name " + name, mistake("map=a:sequence"));
+        assertEquals("only '' must be comma-separated quantity names " + name, mistake("only="));
+        assertEquals("drop 'a,,b' must be comma-separated quantity names " + name, mistake("drop=a,,b"));
+        assertEquals("drop 'timestamp' must be comma-separated quantity names " + name, mistake("drop=timestamp"));
         assertEquals("dedup '0S' must be at least 1ms", mistake("dedup=0S"));
         assertEquals("time-zone 'Berlin' must be a time zone such as Europe/Berlin, UTC or +01:00", mistake("time-zone=Berlin"));
     }
