@@ -2,6 +2,7 @@ package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -185,6 +186,40 @@ class CompatibilityIT {
         WrittenRows rows = Peers.awaitSameRows(400, List.of(second, present));
         assertEquals(Readings.rows(1, 200), rows.readings("old"));
         assertEquals(Readings.rows(1, 200), rows.readings("new"));
+    }
+
+    @Test
+    void responsesTablesAndMessagesKeepTheirFixedParts() throws IOException {
+        List<String> before = ScriptedPeer.play(peers, OldRelease.V0_10_0.launch());
+        List<String> now = new ArrayList<>(ScriptedPeer.play(peers, PeerProcess.Launch.PLAIN));
+        for (String part : List.of(FixedParts.WARNING, "status: exit 3", "status: ! ALARM", "ntfy title", "log: INFO Alarm raised")) {
+            assertTrue(before.toString().contains(part), () -> "the script no longer covers '" + part + "': " + before);
+        }
+        now.removeIf(part -> part.endsWith(FixedParts.WARNING) && !before.contains(part));
+        assertSameParts(before, now);
+    }
+
+    @Test
+    void answersToSetupSelectTheSameThings() throws IOException {
+        assertSameParts(ScriptedSetup.play(peers, OldRelease.V0_10_0.launch()), ScriptedSetup.play(peers, PeerProcess.Launch.PLAIN));
+    }
+
+    private static void assertSameParts(List<String> before, List<String> now) {
+        assertEquals(before.stream().filter(part -> !now.contains(part)).toList(),
+                now.stream().filter(part -> !before.contains(part)).toList(), "the parts that differ");
+        assertIterableEquals(before, now);
+    }
+
+    @Test
+    void logStatementsKeepTheirWords() throws IOException {
+        String commit = OldRelease.V0_10_0.commit;
+        Commands.assumeWorks("git", "cat-file", "-e", commit + "^{commit}");
+        Commands.run("sh", "-c", "git archive " + commit + " src/main/java | tar -x -C \"$0\"", peers.dir().toString());
+        Set<String> gone = LogFormats.logged(peers.dir());
+        assertTrue(gone.size() > 300, "only " + gone.size());
+        Set<String> present = LogFormats.all(Path.of("src", "main", "java"));
+        gone.removeIf(literal -> LogFormats.isAmong(literal, present));
+        assertEquals(Set.of(), gone);
     }
 
     @Test
