@@ -88,7 +88,8 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
                     person.isEmpty() ? "add its --" + option() + " option to more hosts" : newCode(person)));
         }
         if (!problem.isEmpty()) {
-            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy()));
+            return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy())
+                    .withCommand(person.isEmpty() ? Finding.TEST_COMMAND : ""));
         }
         boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,

@@ -121,7 +121,7 @@ public final class PeopleDesk {
         entries.forEach(this::checkRules);
         String name = newest(entries).name();
         List<Edit> edits = entries.stream().map(each -> each.removal("Removed " + name)).toList();
-        String text = "Removed " + name + ", who gets no more alarms. Dashboard links stay valid until the group key is changed.";
+        String text = "Removed " + name + ", who gets no more alarms.\nWarning: dashboard links stay valid until the group key is changed.";
         return new Decision(name, text, edits, Optional.empty());
     }
 

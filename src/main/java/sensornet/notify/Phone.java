@@ -66,15 +66,15 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
         }
         String names = overdue.stream().map(Phone::name).collect(Collectors.joining(", "));
         return List.of(new Finding(FINDING, severity, "", "alarms may not reach " + names + ", whose phones have not answered a drill",
-                "check the ntfy app on those phones, run peer alarm test, and tap \"I hear it\""));
+                "check the ntfy app on those phones, run peer alarm test, and tap \"I hear it\"").withCommand(Finding.TEST_COMMAND));
     }
 
     private Finding finding(Finding.Severity severity, long now, ZoneId zone) {
         String text = "alarms may not reach " + name + ", whose phone has not answered the drill of "
                 + day(asked.orElseThrow().waitsSince(), now, zone);
-        String test = isPerson ? "peer person test " + name : "peer alarm test";
+        String test = isPerson ? "peer person test " + name : Finding.TEST_COMMAND;
         return new Finding(FINDING, severity, name, text,
-                "check the ntfy app on that phone, run " + test + ", and tap \"I hear it\"");
+                "check the ntfy app on that phone, run " + test + ", and tap \"I hear it\"").withCommand(test);
     }
 
     private static String day(long time, long now, ZoneId zone) {

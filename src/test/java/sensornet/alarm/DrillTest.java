@@ -186,7 +186,7 @@ class DrillTest {
         g.add("f1 above -15");
         g.run(HOUR + MINUTE);
         g.ask((desk, now) -> desk.acknowledge("f1", "", now));
-        assertEquals("The last one was put off, since an alarm was not acknowledged.", shown("waits"));
+        assertEquals("The last drill was postponed because an alarm was not acknowledged.", shown("waits"));
         assertEquals("2026-11-03T04:00:00Z", shown("next"));
         fastForward(2 * DAY);
         assertBothRangOnlyAt("03T04:00");
@@ -212,7 +212,7 @@ class DrillTest {
         g.pause(2 * MINUTE);
         g.start("a", "b", "c");
         g.run(HOUR);
-        assertEquals("The last one has not been sent: the hosts have to run at its time.", shown("waits"));
+        assertEquals("The last drill has not been sent: the hosts must be running at the scheduled time.", shown("waits"));
         fastForward(DAY);
         assertBothRangOnlyAt("03T04:00");
     }
@@ -250,7 +250,7 @@ class DrillTest {
         g.run(HOUR);
         assertEquals(List.of(), rung);
         assertTrue(book().phones().get().stream().noneMatch(phone -> phone.isOverdue(now() + 30 * DAY)));
-        assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben, owner:"));
+        assertTrue(((String) shown("waits")).startsWith("The last drill has not reached Ben, owner."));
         g.offline.addAll(List.of("a", "b", "c"));
         fastForward(21 * HOUR);
         g.run(HOUR + 20 * MINUTE);
@@ -285,6 +285,7 @@ class DrillTest {
         assertEquals(List.of(), findings());
         g.run(HOUR + 2 * MINUTE);
         assertEquals(List.of("trouble Ben", "trouble owner"), findings());
+        assertEquals(List.of("peer person test Ben", "peer alarm test"), book().findings(now()).stream().map(Finding::command).toList());
         tap("owner");
         assertEquals(List.of("advice Ben"), findings());
         assertEquals(List.of("not confirmed yet; no answer to the drill of 2 Nov", "answered on 5 Nov"),
@@ -307,7 +308,7 @@ class DrillTest {
         append(List.of(new Person("Cleo", 0, "third", "owner").edit("Added")));
         g.run(2 * HOUR);
         g.unreachable.clear();
-        assertTrue(((String) shown("waits")).startsWith("The last one has not reached Ben:"));
+        assertTrue(((String) shown("waits")).startsWith("The last drill has not reached Ben."));
         set(MONTHLY); // again, which must not forget him
         fastForward(2 * DAY);
         assertEquals(List.of("02T04:00 owner", "03T04:00 Ben"), rung);
@@ -319,7 +320,7 @@ class DrillTest {
         g.view("a", "b", "c");
         set(MONTHLY);
         g.run(2 * HOUR);
-        assertEquals("It waits while an older release than 0.9.0 runs on c.", shown("waits"));
+        assertEquals("Drills are paused while a release before 0.9.0 runs on c.", shown("waits"));
         g.logbooks.noDeputies.clear();
         g.view("a", "b", "c");
         fastForward(DAY);
@@ -351,6 +352,7 @@ class DrillTest {
         g.run(2 * HOUR);
         assertEquals(List.of("alarms may not reach Ben, Cleo, Dan, owner, whose phones have not answered a drill"),
                 book().findings(now() + 3 * DAY).stream().map(Finding::text).toList());
+        assertEquals("peer alarm test", book().findings(now() + 3 * DAY).get(0).command());
     }
 
     @Test

@@ -129,19 +129,19 @@ class PeerCommandTest {
                 Map.entry("--peer-id a --peer-id b", "--peer-id is given 2 times, a and b: a peer has only one id"),
                 Map.entry("--peer-id nul", "--peer-id nul: peer id 'nul' is a device name on Windows: choose another"),
                 Map.entry("--group -", "--group -: group name '-' must be 1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit"),
-                Map.entry("--sensor mok", "--sensor mok: there is no source 'mok': known are mock, iio[:NAME|PATH],"
+                Map.entry("--sensor mok", "--sensor mok: there is no source 'mok': choose one of mock, iio[:NAME|PATH],"
                         + " hwmon[:CHIP[/LABEL]|PATH], exec:COMMAND, follow:COMMAND, serial:DEVICE[@BAUD], bluetooth[:ADDRESS,...], listen:PORT, stdin, none"),
                 Map.entry("--sensor stdin --sensor a=stdin", "--sensor stdin --sensor a=stdin: a peer can have the source 'stdin'"
                         + " only once"),
-                Map.entry("--sensor exec", "--sensor exec: the source exec needs more: exec:COMMAND"),
+                Map.entry("--sensor exec", "--sensor exec: the source exec needs an argument: exec:COMMAND"),
                 Map.entry("--sensor-option x:temperature-offset=1", "--sensor-option x:temperature-offset=1: there is no sensor 'x': this"
                         + " peer has p"),
-                Map.entry("--sensor iio --sensor-option offset=1", "--sensor-option offset=1: there is no key 'offset': known are"
+                Map.entry("--sensor iio --sensor-option offset=1", "--sensor-option offset=1: there is no key 'offset': choose one of"
                         + " temperature-offset, humidity-offset, pressure-offset, temperature-range, humidity-range, pressure-range,"
                         + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file, shared"),
                 Map.entry("--sensor stdin --sensor-option map=co2", "--sensor-option map=co2: map 'co2' must be PATH:NAME such as"
                         + " BME280.Temperature:temperature_c"),
-                Map.entry("--sensor mock --sensor-option only=co2", "--sensor-option only=co2: the source mock takes no only: it takes none"),
+                Map.entry("--sensor mock --sensor-option only=co2", "--sensor-option only=co2: the source mock does not support only: it supports none"),
                 Map.entry("--sensor iio --sensor-option time-limit=1w", "--sensor-option time-limit=1w: time-limit '1w' is not a duration"
                         + " such as 500ms, 5s, 2m or 30d"),
                 Map.entry("--priority uuid", "--priority uuid must be one of id, numeric"),

@@ -38,8 +38,8 @@ class ChannelFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"ntfy-618df2,,,,the phone gets no alarms", "Ben,Ben,,,Ben gets no alarms", "sms,,,,channel sms gets no alarms",
-        "mail-618df2,,a,,the mail channel gets no alarms when a dies", "ntfy-618df2,,a,HTTP 500,messages may not reach the phone",
-        "ntfy-618df2,,a,dark=: HTTP 500,you may not hear of a power cut",
+        "mail-618df2,,a,,the mail channel gets no alarms if a fails", "ntfy-618df2,,a,HTTP 500,messages may not reach the phone",
+        "ntfy-618df2,,a,dark=: HTTP 500,you may not be notified of a power failure",
         "Ben,Ben,a,listening for buttons: HTTP 500,buttons such as Acknowledge may not work for Ben"})
     void theTextSaysWhatItMeansAndTheRemedyNamesTheChannel(String id, String person, String host, String problem, String expected) {
         Finding finding = new ChannelHealth(id, "ntfy", 0, Stream.ofNullable(host).toList(), 0, Objects.toString(problem, ""), false, 0,
@@ -78,7 +78,7 @@ class ChannelFindingsTest {
 
     @Test
     void aPingThatOneHostCannotSendIsNotCalledByItsGeneratedName() {
-        assertEquals(List.of("not every host can reach the service that notices a power cut"),
+        assertEquals(List.of("not every host can reach the service that detects power failures"),
                 texts(channel("ping", "a"), channel("ntfy")));
         assertEquals("check the network of a, and then try it with peer alarm test",
                 ChannelFindings.of(List.of(channel("ping", "a")), true).get(0).remedy());

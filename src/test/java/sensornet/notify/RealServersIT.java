@@ -186,9 +186,9 @@ class RealServersIT {
             context.ringing.put("a1", context.label("1", ""));
             phone.perform(summary, context);
             assertEquals(List.of(
-                    "null: [Acknowledge, Status, Open page http://lab.invalid/#sensor=f]",
+                    "null: [Acknowledge, Status, Dashboard http://lab.invalid/#sensor=f]",
                     "null: [Acknowledge, Status]",
-                    "https://wiki.invalid/: [Acknowledge, Status, Open page http://lab.invalid/#sensor=f]",
+                    "https://wiki.invalid/: [Acknowledge, Status, Dashboard http://lab.invalid/#sensor=f]",
                     "http://lab.invalid/#sensor=f: []",
                     "http://lab.invalid/#sensor=f: [Status]",
                     "http://lab.invalid/: [Checked, Status]",

@@ -135,7 +135,7 @@ class BluetoothIT {
         Await.until("both are counted", () -> HttpIT.get(host, "/findings").contains("2 Bluetooth thermometers"));
         change(host, "name", OURS, "Attic");
         for (String view : List.of(HttpIT.get(host, "/findings"), peers.ask(host, "summary", "show").out())) {
-            assertTrue(view.contains("1 Bluetooth thermometer that nobody has named or watched"), view);
+            assertTrue(view.contains("1 Bluetooth thermometer with no name or alarm rule"), view);
             assertTrue(view.contains("Attic"), view);
             assertFalse(view.contains(THEIRS), view);
         }
@@ -216,7 +216,7 @@ class BluetoothIT {
         return new TerminalSession(peers.dir(), "unshare", "--map-root-user", "--mount", "sh", "-ec",
                 "cd \"$0\"; mount --bind class /sys/class; PATH=$0/bin:$PATH; exec \"$1\" -jar \"$2\" setup --no-start --config-dir etc",
                 peers.dir().toAbsolutePath().toString(), PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString())
-                .answer("What do you want to do", "1").answer("Which to record", "");
+                .answer("What do you want to do", "1").answer("Sensors to record", "");
     }
 
     private PeerProcess start(String id, boolean isInRange) throws IOException {

@@ -165,10 +165,10 @@ class CalibrateTest {
         String reading = "DATA|%s|2026-03-01T%d:00:00Z||||co2_ppm=600|%s=4.0";
         peer.record(List.of(reading.formatted("c", 10, "probe_c"), reading.formatted("f", 10, "probe_f"),
                 reading.formatted("two", 10, "probe_c"), reading.formatted("two", 11, "probe_f")));
-        assertEquals("0 c is calibrated: offset -0.5 °C on probe_c", run("calibrate", "c", "--offset", "-0.5").split("\\. ")[0]);
+        assertEquals("0 c is calibrated: offset -0.5 °C on probe_c", run("calibrate", "c", "--offset", "-0.5").split("\\.\n")[0]);
         run("calibrate", "c", "--certificate", "K-1");
         run("calibrate", "f", "--offset", "1");
-        assertTrue(run("calibrate", "two", "--offset", "1").contains("gives probe_c and probe_f: choose one"));
+        assertTrue(run("calibrate", "two", "--offset", "1").contains("reports probe_c and probe_f: choose one"));
         peer.record(List.of(reading.formatted("c", 11, "probe_c"), reading.formatted("f", 11, "probe_f")));
         peer.record(List.of(peer.get("/readings?format=json&from=7").substring("200 ".length()).strip()));
         restartListening();

@@ -115,7 +115,7 @@ class CareOfTheRecordTest {
         assertEquals("0 Alarms of old end with '{name} $1'", run("instruct", "old", "{name} $1"));
         run("name", "old", "Freezer");
         assertEquals(List.of("{name} $1", "Call Anna."), List.of(instructionOf("Freezer"), instructionOf("new")));
-        assertEquals("0 The text on what to do that was given to Freezer is removed", run("instruct", "Freezer", "--undo"));
+        assertEquals("0 The \"What to do\" text for Freezer is removed", run("instruct", "Freezer", "--undo"));
         assertEquals("Call Anna.", instructionOf("Freezer"));
         assertEquals("0 Alarms of Freezer do not say what to do", run("instruct", "Freezer", "--undo"));
         assertEquals(List.of("null", "Basement"), List.of(instructionOf("Freezer"), placeOf("Freezer")));
@@ -161,15 +161,16 @@ class CareOfTheRecordTest {
         run("name", "new", "Freezer 1");
         assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
         assertEquals("0 Freezer 1 is now called Freezer 2", run("name", "new", "Freezer 2"));
-        assertEquals("0 Freezer 2 is now called Seeds\nWarning: the rule 'Freezer* above 30' no longer watches Seeds."
+        assertEquals("0 Freezer 2 is now called Seeds\nWarning: the rule 'Freezer* above 30' no longer monitors Seeds."
                 + "\nWarning: no longer monitored: host a.", run("name", "new", "Seeds"));
         run("name", "new", "Freezer 2");
-        assertTrue(run("hide", "n*").contains("\nWarning: the rule 'Freezer* above 30' no longer watches Freezer 2."));
+        assertTrue(run("hide", "n*").contains("\nWarning: the rule 'Freezer* above 30' no longer monitors Freezer 2."));
         run("hide", "n*", "--undo");
-        assertTrue(run("name", "new", "--undo").contains("no longer watches new."));
+        assertTrue(run("name", "new", "--undo").contains("no longer monitors new."));
 
         run("alarm", "add", "new below 0");
-        assertTrue(run("hide", "new", "--stop-recording").endsWith("\nThe rule 'new below 0' will report new as silent: remove it."));
+        assertTrue(run("hide", "new", "--stop-recording")
+                .endsWith("\nWarning: the rule 'new below 0' will report new as silent: remove the rule."));
         assertEquals("0 new is hidden, and recorded again", run("hide", "new"));
         assertEquals("0 new is shown again", run("hide", "new", "--undo"));
     }

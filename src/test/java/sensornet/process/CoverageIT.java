@@ -95,13 +95,14 @@ class CoverageIT {
             browser.awaitText("[data-sensor=lab1] .limits", "-10");
             browser.awaitText("[data-sensor=lab1-2] .limits", "-15");
 
-            choose("Snooze its alarms");
+            choose("Snooze");
             browser.press("dialog", "Snooze");
-            browser.awaitText("#done", "^Snoozed Freezer 1[^]*Warning: the rule for Freezer");
+            browser.awaitText("#done .confirmation", "^Snoozed Freezer 1");
+            browser.awaitText("#done .warning", "Warning: the rule for Freezer");
             assertTrue(HttpIT.get(lab1, "/alarms").contains("\"sensor_only\":true"));
             picture("kept-warning");
-            browser.press("#done .kept", "×");
-            browser.await("the warning is dismissed", "!document.querySelector('#done .kept')");
+            browser.press("#done .warning", "×");
+            browser.await("the warning is dismissed", "!document.querySelector('#done .warning')");
             undoARemovalAfterARename();
             rejoinAnEarlierProbe();
             assertEquals(List.of(), browser.errors());
@@ -116,7 +117,7 @@ class CoverageIT {
         browser.press("dialog", "Remove");
         browser.awaitText("#done", "no longer monitored: Seeds");
         browser.press("#done", "Undo");
-        browser.awaitText("#done", "^Alarm when Seeds is above -10");
+        browser.awaitText("#done .confirmation", "^Alarm when Seeds is above -10");
     }
 
     private void rejoinAnEarlierProbe() throws IOException {
@@ -124,11 +125,11 @@ class CoverageIT {
         run(lab1, "name", "lab1-3", "Seeds");
         browser.awaitText("#hidden", "^An earlier probe of Seeds");
         browser.evaluate("document.getElementById('hidden').closest('details').open = true");
-        browser.press("#hidden", "Watch again");
+        browser.press("#hidden", "Monitor again");
         browser.awaitText("dialog[open]", "Another probe is called Seeds now");
         picture("earlier-probe");
-        browser.press("dialog", "Watch again");
-        browser.awaitText("#done", "^No longer retired: Seeds");
+        browser.press("dialog", "Monitor again");
+        browser.awaitText("#done .confirmation", "^No longer retired: Seeds");
         assertEquals(false, browser.evaluate("Boolean(document.querySelector('#done .undo'))"));
     }
 

@@ -29,7 +29,7 @@ import sensornet.store.csv.FileWatch;
 @Tag("long")
 class DamagedRowsTest {
     private static final String REFUSED =
-            "503 the file freezer.csv differs from the record, and is being rebuilt from the journal: ask again in a moment\n";
+            "503 the file freezer.csv differs from the record, and is being rebuilt from the journal: try again in a moment\n";
     private static final String EXPORT = "/export?time-zone=UTC";
     private static final String REPORT = "/report?month=2025-01&time-zone=UTC&format=csv";
     /** Their export is longer than what an answer holds back. */

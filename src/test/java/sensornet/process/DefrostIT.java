@@ -103,7 +103,7 @@ class DefrostIT {
             browser.tap(".menu summary");
             look(browser, "more");
             browser.press("dialog", "What to do");
-            browser.awaitText("dialog", "no place for a door code");
+            browser.awaitText("dialog", "Do not include secrets such as a door code");
             browser.fill("text", "Move the <b>boxes to Freezer 3 in room 2.16. Then call the service.");
             look(browser, "instruction");
             browser.press("dialog", "Save");
@@ -201,16 +201,16 @@ class DefrostIT {
 
     private static void beginDefrost(Browser browser) throws IOException {
         browser.press(TILE, "⋯");
-        browser.press("dialog", "Defrost or service");
+        browser.press("dialog", "Start maintenance");
         browser.fill("comment", "yearly defrost");
         browser.fill("author", "Anna");
         browser.await("no length is preselected", "document.querySelector('dialog [name=length]').validity.valueMissing");
-        browser.awaitText("dialog .caution", "Tap “End now” on the tile when you have finished.* each door opening");
-        browser.awaitText("dialog", "heat cycle, use “Snooze its alarms”");
+        browser.awaitText("dialog .caution", "Tap “End maintenance” on the tile when you have finished.* each door opening");
+        browser.awaitText("dialog", "heat cycle, use “Snooze”");
         look(browser, "dialog");
         browser.fill("length", "8h");
-        browser.press("dialog", "Begin");
-        browser.awaitText(TILE + ":not(.within) .snoozed", "^yearly defrost .by Anna., until .* at the latest. End now$");
+        browser.press("dialog", "Start");
+        browser.awaitText(TILE + ":not(.within) .snoozed", "^yearly defrost .by Anna., until .* at the latest. End maintenance$");
     }
 
     private static void look(Browser browser, String name) throws IOException {

@@ -102,7 +102,7 @@ class DrillIT {
     }
 
     private String addAndConfirmOnThePage(String name) throws IOException {
-        browser.awaitText("#channels", "Not confirmed yet.*not confirmed.*cannot be checked");
+        browser.awaitText("#channels", "Not confirmed yet.*not confirmed.*cannot check whether");
         browser.evaluate("document.getElementById('add-person').click()");
         browser.fill("name", name);
         browser.evaluate("document.querySelector('dialog [name=base]').value = 'maria'");
@@ -178,7 +178,7 @@ class DrillIT {
         kill("b");
         launch("b", OldRelease.V0_8_0.launch());
         start();
-        Await.until("it says why", () -> ask("drill", "show").contains("It waits while an older release than 0.9.0 runs on b."));
+        Await.until("it says why", () -> ask("drill", "show").contains("Drills are paused while a release before 0.9.0 runs on b."));
         kill("a", "b");
         start("b");
         assertNotNull(phone("maria").get("answered"));

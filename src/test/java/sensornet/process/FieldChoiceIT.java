@@ -110,7 +110,7 @@ class FieldChoiceIT {
         browser.awaitText("dialog", "has no unit, so it counts as °C");
         pictures("choose-f");
         browser.press("dialog", "Save");
-        browser.awaitText("#done", "limit of hall moved to 'current temperature', and no longer monitors 'temperature'.×$");
+        browser.awaitText("#done .warning", "limit of hall moved to 'current temperature', and no longer monitors 'temperature'.×$");
         pictures("moved-f");
         browser.awaitText("[data-sensor=hall] .limits", "≤ 30$");
     }
@@ -126,7 +126,7 @@ class FieldChoiceIT {
         browser.press("#sensor-facts", "Change the limit");
         browser.awaitText("dialog[open] .fields", "Probe40.0 °F");
         browser.tap("dialog .fields [value=probe_f]");
-        browser.awaitText("dialog", "another unit, so type its limits again.Below, °F");
+        browser.awaitText("dialog", "a different unit, so enter its limits again.Below, °F");
         assertEquals("", browser.evaluate("document.querySelector('dialog [name=high]').value"));
         pictures("other-unit");
     }
@@ -150,10 +150,12 @@ class FieldChoiceIT {
         browser.tap("dialog .fields [value=temperature_2_c]");
         pictures("only-this-one-c");
         browser.press("dialog", "Save");
-        browser.awaitText("#done", "applies to Fridge 2[^]*limit of Fridge 1 moved to 'temperature 2'");
+        browser.awaitText("#done .confirmation", "applies to Fridge 2");
+        browser.awaitText("#done .warning", "limit of Fridge 1 moved to 'temperature 2'");
         browser.awaitText("#quantities", "^Temperature 2TemperatureHumidity");
         browser.awaitText("#panels", "^Temperature 2");
-        browser.press("#done", "×");
+        browser.press("#done .warning", "×");
+        browser.evaluate("document.querySelector('#done .confirmation')?.remove()");
         pictures("charts-c");
         browser.evaluate("document.querySelector('[data-degrees=f]').click()");
         browser.awaitText("#panels", "^Temperature 2.*°F");

@@ -67,7 +67,7 @@ class FindingsIT {
     static Stream<Row> rows() {
         return Stream.of(
                 new Row("buttons_local", "channel phone, such as Acknowledge, may not work", true, 0, lab -> lab.start(-20, RULE)),
-                new Row("no_value", "has never given a value", false, 3,
+                new Row("no_value", "has never reported a value", false, 3,
                         lab -> lab.start(-20, RULE, "--sensor", "fz9=exec:echo bad password hunter2 >&2; exit 1")),
                 new Row("channel_failing", "503", false, 0, lab -> {
                     lab.start(-20, RULE);
@@ -79,15 +79,15 @@ class FindingsIT {
                     lab.start(-20, RULE);
                     assertEquals(1, lab.peers.ask(lab.hosts.get(0), "alarm", "test").code());
                 }),
-                new Row("no_limit", "fz1 has rules, but no limit", false, 0, lab -> lab.start(18, "fz1 silent for 1h")),
-                new Row("limit_far", "fz1 can hardly ring", false, 0, lab -> lab.start(-20, "fz1 above 15")),
+                new Row("no_limit", "fz1 has rules but no limit", false, 0, lab -> lab.start(18, "fz1 silent for 1h")),
+                new Row("limit_far", "fz1 is unlikely to raise an alarm", false, 0, lab -> lab.start(-20, "fz1 above 15")),
                 new Row("past_limit", "fz1 is at 6 °C, above -15 °C for 25 h", false, 0, "past_limit",
                         lab -> lab.start(6, RULE + " for 2d")),
-                new Row("sensor_quiet", "not watched", false, 0, "silent", lab -> {
+                new Row("sensor_quiet", "not monitored", false, 0, "silent", lab -> {
                     lab.silentSeconds = 35 * 60;
                     lab.start(-20, RULE + " for 90m");
                 }),
-                new Row("no_rule", "o rule watches fz1", true, 0, "no_rule", lab -> {
+                new Row("no_rule", "o rule monitors fz1", true, 0, "no_rule", lab -> {
                     lab.start(-20, RULE);
                     lab.change("alarm", "remove", RULE);
                 }),
@@ -100,7 +100,7 @@ class FindingsIT {
                     lab.start(-20, RULE);
                     lab.change("retire", "b");
                 }),
-                new Row("old_release", "alarms may not ring, since z runs an old release", false, 0, lab -> {
+                new Row("old_release", "alarms may not be raised, since z runs an old release", false, 0, lab -> {
                     lab.peers.startAt(lab.peers.dir().resolve("data"), "z", OldRelease.V0_3_0.launch(),
                             lab.options("--sensor", "none")).awaitLogged("leader=z");
                     lab.start(-20, RULE + " during Mon-Fri UTC");

@@ -89,8 +89,9 @@ class FirstChoicesIT {
         again.peer().awaitLogged("has the same claim to temperature_c");
         List<String> said = Stream.of("frame above 40", "frame box_temp_c above 50").map(rule -> Jar.run("alarm", "add", rule, "--peer",
                 again.peer().httpAddress(), "--data-dir", again.peer().dataDir().toString()).out()).toList();
-        assertTrue(said.get(0).contains("bed_temp") && !said.get(0).contains("does not judge"), said.get(0));
-        assertTrue(said.get(1).contains("not judge the temperature 'bed_temp") && !said.get(1).contains("the temperature of"), said.get(1));
+        assertTrue(said.get(0).contains("bed_temp") && !said.get(0).contains("does not monitor"), said.get(0));
+        assertTrue(said.get(1).contains("not monitor the temperature 'bed_temp")
+                && !said.get(1).contains("the temperature of"), said.get(1));
     }
 
     @Test

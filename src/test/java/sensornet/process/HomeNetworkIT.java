@@ -158,7 +158,7 @@ class HomeNetworkIT {
 
         lan = new Lan(1);
         String stale = doctor(withEtc);
-        assertTrue(stale.contains("use the time of Europe/London, although this host is set to America/Chicago:"
+        assertTrue(stale.contains("use the time zone Europe/London, although this host is set to America/Chicago:"
                 + " echo America/Chicago | sudo tee /etc/timezone && sudo reboot"), stale);
         Files.writeString(etc.resolve("timezone"), "US/Central\n");
         assertFalse(doctor(withEtc).contains("/etc/timezone"), "another name of the same zone");

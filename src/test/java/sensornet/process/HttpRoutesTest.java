@@ -87,7 +87,7 @@ class HttpRoutesTest {
 
     @Test
     void aParameterThatIsUnknownOrMalformedIsNamed() throws IOException {
-        assertEquals("400 unknown parameter sensr: there are from, after, identity, limit, follow, format, sensor, "
+        assertEquals("400 unknown parameter sensr: valid parameters are from, after, identity, limit, follow, format, sensor, "
                 + "since, until, quantity\n",
                 peer.get("/readings?sensr=attic"));
         for (String bad : List.of("/readings?from=0", "/readings?from=1&from=2", "/readings?format=xml", "/readings?since=yesterday",
@@ -162,11 +162,11 @@ class HttpRoutesTest {
                 + "{\"time\":\"2026-03-01T10:01:00Z\",\"count\":0,\"mean\":null,\"min\":null,\"max\":null},"
                 + "{\"time\":\"2026-03-01T10:02:00Z\",\"count\":1,\"mean\":19.0,\"min\":19.0,\"max\":19.0}]",
                 peer.get(asked));
-        assertEquals("400 unknown parameter color: there are sensor, quantity, from, to, points, format, empty\n",
+        assertEquals("400 unknown parameter color: valid parameters are sensor, quantity, from, to, points, format, empty\n",
                 peer.get("/query?sensor=s&color=red"));
-        assertEquals("400 sensor must be given: the id of a sensor\n", peer.get("/query"));
-        assertEquals("400 points must be a whole number from 1 on, and is '0'\n", peer.get("/query?sensor=s&points=0"));
-        assertEquals("400 from must be a time such as 2026-03-01T09:30:00Z, or a day, and is 'yesterday'\n",
+        assertEquals("400 sensor is required, and must be the id of a sensor\n", peer.get("/query"));
+        assertEquals("400 points must be a whole number of at least 1, but is '0'\n", peer.get("/query?sensor=s&points=0"));
+        assertEquals("400 from must be a time such as 2026-03-01T09:30:00Z, or a date, but is 'yesterday'\n",
                 peer.get("/query?sensor=s&from=yesterday"));
     }
 

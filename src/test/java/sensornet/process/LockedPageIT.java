@@ -35,7 +35,7 @@ class LockedPageIT {
             // Another host has printed this link. Its tokens hold here too.
             paste(browser, " http://127.0.0.1:1/?token=" + key.viewToken() + "#change=" + key.changeToken());
             browser.awaitText("#sensor h2", "attic");
-            browser.awaitText("#access", "may change things");
+            browser.awaitText("#access", "^Write access");
             browser.open(page + "index.html");
             browser.awaitText("#peer", "attic");
             assertEquals(List.of(), browser.errors().stream().filter(error -> !error.contains("status of 401")).toList());

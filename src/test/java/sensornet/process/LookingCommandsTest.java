@@ -84,7 +84,7 @@ class LookingCommandsTest {
                     .openConnection();
             assertEquals(400, device.getResponseCode());
             Await.until("the peer knows", () -> peer.get("/status").contains("got 400"));
-            assertSays("3 ", "has never given a value", run("status"));
+            assertSays("3 ", "has never reported a value", run("status"));
         }
     }
 }

@@ -48,10 +48,10 @@ class OwnersPageIT {
         browser.awaitText("#head", "^Alarm: Fridge-1");
 
         choose("Fridge-1", "Add a rule");
-        browser.awaitText("dialog .caution", "^Fridge-1 has another limit, and still rings below 2 °C or above 8 °C");
+        browser.awaitText("dialog .caution", "^Fridge-1 has another limit, which still raises alarms: below 2 °C or above 8 °C");
         browser.press("dialog", "Cancel");
         choose("Fridge-1", "Change the limit");
-        browser.awaitText("dialog .caution", "^This limit holds for Fridge-1, Fridge-2, Fridge-3 and Fridge-4");
+        browser.awaitText("dialog .caution", "^This limit applies to Fridge-1, Fridge-2, Fridge-3 and Fridge-4");
         browser.fill("high", "10");
         browser.press("dialog", "Save");
         browser.awaitText("#head", "^All 4 sensors are within their limits");
@@ -61,16 +61,16 @@ class OwnersPageIT {
         browser.awaitText("[data-sensor=Fridge-3] .limits", "2 to 7 °C");
         choose("Fridge-3", "Change the limit");
         browser.press("dialog", "Above 7 °C, after 1 h");
-        browser.awaitText("dialog .caution", "^Fridge-3 has another limit, and still rings below 2 °C or above 10 °C.$");
+        browser.awaitText("dialog .caution", "^Fridge-3 has another limit, which still raises alarms: below 2 °C or above 10 °C.$");
         browser.press("dialog", "Cancel");
         theLogbook();
         browser.press("#menu", "Help");
-        browser.awaitText("dialog[open]", "When an alarm comes[^]*The colours[^]*Limit and delay[^]*Acknowledge and snooze");
+        browser.awaitText("dialog[open]", "When you get an alarm[^]*Colours[^]*Limit and delay[^]*Acknowledge and snooze");
         assertEquals(List.of(), browser.errors());
     }
 
     private void theLogbook() {
-        choose("Fridge-2", "Its logbook");
+        choose("Fridge-2", "Show in the logbook");
         awaitKinds("note,rule");
         assertEquals(false, browser.evaluate("/\\dT\\d/.test(document.getElementById('story').textContent)"), "no ISO time");
         filter("sensor", "");
@@ -111,7 +111,7 @@ class OwnersPageIT {
 
         browser.press("#menu", "Stop allowing changes here");
         browser.press("dialog", "Stop");
-        browser.awaitText("#access", "may only look");
+        browser.awaitText("#access", "^Read-only");
     }
 
     @Test
@@ -122,7 +122,7 @@ class OwnersPageIT {
 
         browser.prepare("delete Array.prototype.findLast");
         browser.open(page());
-        browser.await("only the notice is shown", "/^This browser is too old[^]*later one.$/.test(document.body.innerText.trim())");
+        browser.await("only the notice is shown", "/^This browser is too old[^]*or later.$/.test(document.body.innerText.trim())");
     }
 
     private void choose(String sensor, String job) {

@@ -51,7 +51,7 @@ class PageIT {
             feed(aDay(), three);
             browser.size(WIDTH, HEIGHT, false);
             browser.open("http://" + ours.httpAddress() + "/#sensors=attic,cellar,greenhouse"); // from before there were views
-            browser.awaitText("#health", "No sensor is watched yet[^]*All 3 hosts hold the same ");
+            browser.awaitText("#health", "No sensor is monitored yet[^]*All 3 hosts hold the same ");
             browser.await("the charts", "document.querySelectorAll('figure .u-over').length >= 3 && !document.body.classList.contains('loading')");
             browser.evaluate(WATCH);
             assertEquals("#range=24h&sensors=attic,cellar,greenhouse", browser.evaluate("location.hash"));
@@ -109,10 +109,10 @@ class PageIT {
 
             Object view = browser.evaluate("location.hash");
             ours.kill9();
-            browser.awaitText("#done", "^" + ours.id() + " stopped answering. This page now comes from " + two.get(1).id());
+            browser.awaitText("#done", "^" + ours.id() + " stopped answering. The dashboard has switched to " + two.get(1).id());
             assertEquals(view, browser.evaluate("location.hash"));
             two.get(1).kill9();
-            browser.awaitText("#head", "^No present values: " + two.get(1).id() + " has not answered since ");
+            browser.awaitText("#head", "^No current values: " + two.get(1).id() + " has not answered since ");
         }
     }
 
@@ -145,7 +145,7 @@ class PageIT {
 
             Object view = browser.evaluate("location.hash");
             first.kill9();
-            browser.awaitText("#done", "^pi1 stopped answering. This page now comes from pi2");
+            browser.awaitText("#done", "^pi1 stopped answering. The dashboard has switched to pi2");
             assertEquals("http://" + second.httpAddress() + "/" + view, browser.evaluate("location.href"));
             browser.awaitText("#channels", "one host only");
             browser.view("Hosts");
@@ -183,7 +183,7 @@ class PageIT {
         browser.press("dialog", "Add");
         browser.awaitText("#health:not(.good) #head", "^(Alarm: )?cellar has been silent since ");
         removeTheFirstRule(browser);
-        browser.awaitText("#health.plain #head", "^No sensor is watched yet");
+        browser.awaitText("#health.plain #head", "^No sensor is monitored yet");
 
         browser.press("main", "Add a rule");
         browser.fill("sensor", "freezer-1");
@@ -205,7 +205,7 @@ class PageIT {
         browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
-        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentit rings after \\d+ (min|h)"
+        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentalarm after \\d+ (min|h)"
                 + "Hostpi1Probefreezer-1Calibrationnone");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
@@ -223,7 +223,7 @@ class PageIT {
         browser.await("a chart for each kind", "[...document.querySelectorAll('figure')].map(f => f.dataset.kind + ' '"
                 + " + [...f.querySelectorAll('.legend span')].map(s => s.textContent)).join('; ')"
                 + " === 'lines freezer-1,freezer-2; lines incubator; onOff door; counter rain'");
-        browser.awaitText("[data-kind=counter]", "^Rain per day, mm.*" + LabMonth.RAIN_MM + " in these bars");
+        browser.awaitText("[data-kind=counter]", "^Rain per day, mm.*" + LabMonth.RAIN_MM + " in total");
         browser.size(WIDTH, 1135, false);
         browser.screenshot(PICTURES.resolve("page-dark.png"));
         browser.dark(false);
@@ -248,7 +248,7 @@ class PageIT {
         browser.press("dialog", "Snooze");
         browser.awaitText("#snoozes", "freezer-1.* is snoozed until");
         browser.press("#alarms", "End snooze");
-        browser.awaitText("#done", "^Ended the snooze");
+        browser.awaitText("#done .confirmation", "^Ended the snooze");
         browser.press("[data-sensor=fridge]", "fridge");
         browser.awaitText("#history:not(.stale) .legend", "^fridge[^f]*$");
         assertEquals("#sensor=fridge fridge", browser.evaluate("location.hash.split('&')[0] + ' ' + document.getElementById('h-sensor').innerText"));
@@ -307,28 +307,28 @@ class PageIT {
         browser.press("dialog", "Open");
         browser.await("the report of all sensors", "/<html[^]*incubator/.test(window.file)");
 
-        browser.press("#history", "Note");
+        browser.press("#history", "Add a note");
         browser.fill("text", "<u>on the bench</u>");
         browser.fill("from", local(browser, -120));
         browser.fill("to", local(browser, 2));
         browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
         browser.press("dialog", "Add");
-        browser.awaitText("#chart-notes", "^<u>on the bench<.u>freezer-1, .* left out of charts and means. By Zoë");
+        browser.awaitText("#chart-notes", "^<u>on the bench<.u>freezer-1, .* excluded from charts and averages. By Zoë");
         browser.awaitText("figure .legend", "^freezer-1-80.1 to -78.9");
         browser.press("#chart-notes", "Remove");
         browser.awaitText("figure .legend", "^freezer-1-80.1 to -58.6");
         browser.press("#done", "Undo");
-        browser.awaitText("#chart-notes", "left out");
+        browser.awaitText("#chart-notes", "excluded");
 
         browser.evaluate("import('/state.js').then(m => m.change({range: '30d', sensors: ['rain'], quantities: null}))");
-        browser.awaitText("[data-kind=counter]", LabMonth.RAIN_MM + " in these bars");
-        browser.press("#history", "Note");
+        browser.awaitText("[data-kind=counter]", LabMonth.RAIN_MM + " in total");
+        browser.press("#history", "Add a note");
         browser.fill("text", "tried with a hose");
         browser.fill("from", local(browser, -27 * 24 * 60 - 200));
         browser.fill("to", local(browser, -12 * 24 * 60 - 200));
         browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
         browser.press("dialog", "Add");
-        browser.awaitText("[data-kind=counter]", "rain(\\d|[1-3]\\d)(\\.5)? in these bars");
+        browser.awaitText("[data-kind=counter]", "rain(\\d|[1-3]\\d)(\\.5)? in total");
         browser.evaluate("import('/state.js').then(m => m.change({range: '1h'}))");
         browser.view("Sensors");
         browser.press("[data-sensor=freezer-2]", "freezer-2");
@@ -405,7 +405,7 @@ class PageIT {
             browser.await("a sensor of another host, with its own words", "/^roofno reading yetexec: .*<i>no<.i>.*on b$/"
                     + ".test(document.querySelector('.never[data-sensor=roof]')?.textContent)");
             browser.await("a clock that is ahead", "document.querySelector('[data-sensor=late] .age')?.textContent === 'clock 2 h ahead'");
-            browser.await("made-up readings", "document.querySelector('[data-sensor=made] .age')?.textContent.endsWith(' ago · made up')");
+            browser.await("made-up readings", "document.querySelector('[data-sensor=made] .age')?.textContent.endsWith(' ago · mock')");
             browser.awaitText("[data-sensor=tank] .via", "^$");
             browser.awaitText("[data-sensor=early] .more", "^CO₂ 612 ppm$");
             browser.evaluate("document.querySelector('[data-range=all]').click()");

@@ -87,7 +87,7 @@ class PeopleIT {
         String topic = scan();
         copyForAnIphone(topic);
         browser.press("dialog", "Next");
-        browser.awaitText("dialog", "^The page for " + name + "http");
+        browser.awaitText("dialog", "^Dashboard link for " + name + "http");
         assertEquals("http://" + host().httpAddress() + "/", codeIn(picture("page")));
         browser.press("dialog", "Close");
         return topic;
@@ -125,7 +125,7 @@ class PeopleIT {
     }
 
     private void sheBecomesTheDeputy(String topic) throws IOException {
-        browser.awaitText("#channels", PRIYA + "Told if nobody acknowledges in 30 min");
+        browser.awaitText("#channels", PRIYA + "Notified if nobody acknowledges within 30 min");
         picture("list");
         assertEquals(1, ntfy.poll(topic, "scheduled=1").size(), "only the test, and no dark message");
         browser.press("#channels", "Edit");
@@ -156,7 +156,7 @@ class PeopleIT {
         String ben = topicIn(ask("person", "show", "Ben"));
         awaitMessage(ben, "f3 is at");
         browser.view("Logbook");
-        browser.awaitText("#story", "Removed " + PRIYA + ".*Added Ben.*is now told at once.*Added " + PRIYA);
+        browser.awaitText("#story", "Removed " + PRIYA + ".*Added Ben.*is now notified at once.*Added " + PRIYA);
         return ben;
     }
 

@@ -125,8 +125,9 @@ class SetupIT {
 
             String added;
             try (TerminalSession setup = setup("")) {
-                setup.await("13  Add a person").answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m")
-                        .answer("Press Enter", "").answer("go on without it", "").await("Not confirmed yet: Anna.")
+                setup.await("13  Add a person").answer("want to do", "13").answer("Name of the person", "Anna")
+                        .answer("When to notify Anna", "30m")
+                        .answer("Press Enter", "").answer("without tapping", "").await("Not confirmed yet: Anna.")
                         .await("read-only").await("Alarms go to Anna, Maria.").awaitExit(0);
                 added = setup.screen();
             }
@@ -136,7 +137,7 @@ class SetupIT {
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, first)));
             try (TerminalSession setup = setup("")) {
                 setup.answer("want to do", "11").await("stay in the group: Anna").answer("Which to remove", "").answer("Replace the", "yes")
-                        .await("that this host gives up: Anna.").answer("all the same", "no").awaitExit(2);
+                        .await("that you are removing: Anna.").answer("change anyway", "no").awaitExit(2);
             }
             try (TerminalSession setup = setup("--no-start")) {
                 setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("Alarms go to Maria.").awaitExit(0);
@@ -148,10 +149,10 @@ class SetupIT {
     private void withoutARunningPeerSheBecomesAnOption(NtfyServer ntfy) throws IOException {
         running.remove("a").kill9();
         try (TerminalSession setup = change("a", "")) {
-            setup.answer("want to do", "13").answer("Whose phone", "Anna").answer("When is Anna told", "30m");
+            setup.answer("want to do", "13").answer("Name of the person", "Anna").answer("When to notify Anna", "30m");
             start("a", setup);
-            setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").answer("go on without it", "")
-                    .await("when you are alone").awaitExit(0);
+            setup.await("read-only").answer("Press Enter", "").await("Test of Anna from a: sent").answer("without tapping", "")
+                    .await("view it in private").awaitExit(0);
             assertFalse(setup.screen().contains(JoinLine.PREFIX), setup.screen());
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, setup.screen())));
         }
@@ -169,14 +170,14 @@ class SetupIT {
 
     private String setUpForMaria(NtfyServer ntfy) throws IOException {
         try (TerminalSession setup = change("a", "--bind 127.0.0.1 --sensor 'exec:echo temp=-20'")) {
-            setup.answer("title", "Virology").answer("Its name", "Freezer 1").answer("Alarm when", "above -15")
-                    .answer("defrost itself?", "yes").answer("rings [90m]", "").answer("ntfy.sh?", "no")
-                    .answer("own ntfy", "http://" + ntfy.address()).answer("Your name", "Maria").answer("Buttons", "")
-                    .answer("45 minutes", "no").answer("each morning", "no").answer("first Monday", "no").answer("ping URL", "");
+            setup.answer("title", "Virology").answer("Sensor name", "Freezer 1").answer("Alarm limit", "above -15")
+                    .answer("defrost itself?", "yes").answer("Alarm delay [90m]", "").answer("ntfy.sh?", "no")
+                    .answer("own ntfy", "http://" + ntfy.address()).answer("Your name", "Maria").answer("buttons", "")
+                    .answer("45 minutes", "no").answer("daily summary", "no").answer("first Monday", "no").answer("Ping URL", "");
             start("a", setup);
             setup.await("for 1 h 30 min").await("The title is Virology").answer("Press Enter", "").await("Tap 'I hear it'");
             ntfy.tap(ntfy.poll(WalkSite.first(TOPIC, setup.screen()), "").get(0), "I hear it");
-            setup.answer("go on without it", "").await("The phone has answered.")
+            setup.answer("without tapping", "").await("The phone has answered.")
                     .await("The service has recorded a: temperature -20 °C").awaitExit(0);
             return setup.screen();
         }
@@ -198,12 +199,12 @@ class SetupIT {
         install("b");
         try (TerminalSession setup = change("b", "--join --yes --bind 127.0.0.1 --sensor 'exec:echo no probe >&2; exit 1'")) {
             start("b", setup.answer("", WalkSite.first(JoinLine.PREFIX + "\\S+", first)));
-            setup.await("Waiting up to a minute").await("b has given no value", Await.PATIENCE.multipliedBy(2)).await("no probe")
-                    .await("has not read them since: b-2.").await("now lacks them: sms.").awaitExit(0);
+            setup.await("Waiting up to a minute").await("b has reported no value", Await.PATIENCE.multipliedBy(2)).await("no probe")
+                    .await("has not read them since it rejoined: b-2.").await("no longer has these channels: sms.").awaitExit(0);
         }
         assertTrue(doctor().contains("channel sms gets no alarms: no running host has channel sms; b had it"));
         Jar.Ended retired = Jar.run("retire", "sms", "--data-dir", etc.resolve("data").toString());
-        assertTrue(retired.out().contains("Channel sms is no longer missed"), retired::toString);
+        assertTrue(retired.out().contains("Channel sms is no longer reported as missing"), retired::toString);
         assertFalse(doctor().contains("has channel sms"));
     }
 
@@ -274,13 +275,13 @@ class SetupIT {
         String before = Files.readString(etc.resolve("peer.env"));
         for (String option : List.of("--sensor exec:./read.sh", "--sensor 'f=follow:sh read.sh 1'", "--notify 'run:./read.sh?after=5m'")) {
             try (TerminalSession setup = setup("--yes " + option)) {
-                setup.await("it runs in /").await("write /usr/local/bin/read.sh").awaitExit(2);
+                setup.await("it runs in /").await("use /usr/local/bin/read.sh").awaitExit(2);
             }
         }
         assertEquals(before, Files.readString(etc.resolve("peer.env")));
         try (TerminalSession setup = setup("--bind 127.0.0.1 --no-start")) {
-            setup.answer("title", "").answer("Which to record", "exec:./read.sh").await("it runs in /")
-                    .answer("Which to record", "exec:cd " + etc + " && ./read.sh").await("Its name");
+            setup.answer("title", "").answer("Sensors to record", "exec:./read.sh").await("it runs in /")
+                    .answer("Sensors to record", "exec:cd " + etc + " && ./read.sh").await("Sensor name");
         }
     }
 
@@ -292,7 +293,7 @@ class SetupIT {
         String line;
         Files.createFile(etc.resolve("restarting"));
         try (TerminalSession setup = setup(options)) {
-            setup.answer("title", "").answer("Its name", "Freezer 1").answer("Alarm when", "above -15 for 1s")
+            setup.answer("title", "").answer("Sensor name", "Freezer 1").answer("Alarm limit", "above -15 for 1s")
                     .answer("ntfy.sh?", "no").answer("own ntfy", "");
             first = start("a", setup);
             setup.await("Alarm when Freezer 1 is above -15").await("Alarms go to nobody.").await("'Add a channel'").awaitExit(0);
@@ -303,9 +304,9 @@ class SetupIT {
         Path told = etc.resolve("told");
         Files.createFile(etc.resolve("restarting"));
         try (TerminalSession setup = setup("--join --notify 'run:cat >>" + told + "' " + options)) {
-            setup.answer("Paste", line).answer("Its name", "Freezer 1").answer("Alarm when", "above -15 for 1s");
+            setup.answer("Paste", line).answer("Sensor name", "Freezer 1").answer("Alarm limit", "above -15 for 1s");
             start("b", setup);
-            setup.answer("Does b measure Freezer 1 too?", "yes").await("is one sensor with a").await("has this rule already").awaitExit(0);
+            setup.answer("Does b measure Freezer 1 too?", "yes").await("is one sensor with a").await("rule already exists").awaitExit(0);
         }
         first.kill9();
         Files.writeString(air, "{\"temperature\": -5}");
@@ -317,8 +318,9 @@ class SetupIT {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
             setUpForMaria(ntfy);
             try (TerminalSession setup = setup("")) {
-                setup.answer("want to do", "2").answer("Which get a name", "1").answer("Its name", "").answer("Alarm when", "-15 for 2h")
-                        .answer("Remove the older rule", "").await("still rings").await("The group watches Freezer 1.").awaitExit(0);
+                setup.answer("want to do", "2").answer("Sensors to name", "1").answer("Sensor name", "").answer("Alarm limit", "-15 for 2h")
+                        .answer("Remove the older rule", "").await("still raises alarms")
+                        .await("The group monitors Freezer 1.").awaitExit(0);
                 assertFalse(setup.screen().contains(JoinLine.PREFIX), setup::screen);
                 String rule = WalkSite.first("(?<=peer alarm remove ').*(?=')", setup.screen());
                 Jar.Ended removed = Jar.run("alarm", "remove", rule, "--data-dir", etc.resolve("data").toString());
@@ -345,9 +347,9 @@ class SetupIT {
         try (TerminalSession setup = setup("--fsync")) {
             setup.await("Starting");
             assertEquals(before, Files.readString(copy));
-            setup.answer("", TerminalSession.CTRL_C).await("Going back");
+            setup.answer("", TerminalSession.CTRL_C).await("Restoring the old");
             Files.delete(etc.resolve("restarting"));
-            setup.await("the old options are back, and the peer runs").awaitExit(130);
+            setup.await("the old options were restored, and the peer runs").awaitExit(130);
         }
         assertEquals(before, Files.readString(etc.resolve("peer.env")));
         assertFalse(Files.exists(copy));

@@ -104,7 +104,7 @@ class SixtySensorsIT {
                 + " document.getElementById('history').matches('.stale')"), "no earlier chart stands under its name");
         browser.awaitText("#history:not(.stale) .legend", "^ULT-2 patient samples 2019[^U]*$");
         browser.awaitText("#sensor", "ULT-2 patient samples 2019Basement");
-        browser.awaitText("#sensor-facts", "≤ -70 °C.*it rings after \\d+ min.*ProbeULT-2");
+        browser.awaitText("#sensor-facts", "≤ -70 °C.*alarm after \\d+ min.*ProbeULT-2");
         assertEquals(true, browser.evaluate("scrollY === 0 && document.documentElement.scrollWidth === 375"));
         browser.awaitText("#alarms", "^$");
         browser.await("the chart is on the screen", "document.querySelector('.plot').getBoundingClientRect().bottom < innerHeight");

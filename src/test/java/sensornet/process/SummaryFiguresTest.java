@@ -55,7 +55,7 @@ class SummaryFiguresTest {
                     DoubleSummaryStatistics day = record.figures(id, record.time(LAST_DAY), record.time(STEPS));
                     assertEquals(shown(day.getMin(), unit), Double.parseDouble(range.group(1)), ROUNDING, line);
                     assertEquals(shown(day.getMax(), unit), Double.parseDouble(range.group(2)), ROUNDING, line);
-                    assertEquals(id.equals("noted"), line.contains("left out 18 h"), line);
+                    assertEquals(id.equals("noted"), line.contains("excluded 18 h"), line);
                     assertFalse(line.contains("out of range") || line.contains("gaps"), line);
                 }
             }

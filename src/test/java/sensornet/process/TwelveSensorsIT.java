@@ -85,7 +85,7 @@ class TwelveSensorsIT {
 
     private void thaw() throws IOException {
         thawed.putAll(Map.of(2, -4.0, 10, 8.5));
-        look("thaw", "#health.warn", "^Freezer 2 .Basement. is at -4 °C, above -15 °C for .*; it rings in (19|20) min.$");
+        look("thaw", "#health.warn", "^Freezer 2 .Basement. is at -4 °C, above -15 °C for .*; alarm in (19|20) min.$");
         awaitCounts(Map.of("#wall .beyond", 2, "#wall .within", 10));
 
         browser.awaitText("#sound", "^Sound is off$");
@@ -118,7 +118,7 @@ class TwelveSensorsIT {
 
     private void deadHost() throws IOException {
         hosts.get(0).kill9();
-        look("host", "#health.warn", "^Freezer . and 6 more are not watched. The host lab1 has been missing since ");
+        look("host", "#health.warn", "^Freezer . and 6 more are not monitored. The host lab1 has been missing since ");
         awaitCounts(Map.of("#wall .quiet.old", ON_LAB1, "#wall .within", 5, "#notes li", 0));
         change("alarm", "add", "host lab1 missing for 5s");
         look("host-alarm", "#health.bad", "^Alarm: Host lab1 has been missing since .* 7 sensors unwatched.$");
@@ -132,7 +132,7 @@ class TwelveSensorsIT {
         thawed.putAll(Map.of(8, -4.0, 10, 12.0));
         change("alarm", "add", "p8 above -10");
         change("alarm", "add", "p10 above 10");
-        look("three", "#health.bad", "^3 alarms: Freezer 8, Fridge 2 and host lab1. 7 sensors are unwatched.$");
+        look("three", "#health.bad", "^3 alarms: Freezer 8, Fridge 2 and host lab1. 7 sensors are unmonitored.$");
         browser.size(390, 844, true);
         browser.open(page(""));
         awaitCounts(Map.of("#alarms details:not([open])", 3, "#health .main:not([hidden])", 1));

@@ -101,7 +101,7 @@ class TwoProbesIT {
     private void itsOwnView() throws IOException {
         browser.press(TILE, "Freezer 1");
         browser.awaitText("#panels .legend", "^Probe top.* to -4.0 · limit -15.0-4.0Probe bottomlimit -15.0-21.0$");
-        browser.awaitText("#sensor-facts", "Probe topreports · host lab1.*Probe bottomreports · host lab2");
+        browser.awaitText("#sensor-facts", "Probe topreporting · host lab1.*Probe bottomreporting · host lab2");
         picture("view");
         browser.open(page("#view=tiles"));
     }
@@ -150,9 +150,9 @@ class TwoProbesIT {
         browser.awaitText("#head", "^Alarm: Freezer 1 .Cellar. was last at -4.0 °C");
         browser.awaitText(TILE + " .big b", "^-21.0$");
         ask("alarm", "edit", "1", "Freezer 1 above 0");
-        browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*. The other still watches.");
+        browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*. The other probe still monitors it.");
         picture("dead");
-        assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("not watched"));
+        assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("not monitored"));
         assertEquals(List.of("top", "bottom"), listed("id"));
         String status = peers.ask(hosts.get(1), "status").out();
         assertTrue(status.matches("(?s).*\nFreezer 1 \\(top\\) [^\n]*quiet since [^,]*, the other probe still watches.*"), status);

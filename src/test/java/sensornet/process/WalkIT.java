@@ -93,15 +93,15 @@ class WalkIT extends WalkSite {
     private String setUpFirstHost(Lan lan, List<PeerProcess> hosts) throws IOException {
         install(1);
         try (TerminalSession setup = terminal(lan, 1, documented("setup"))) {
-            setup.answer("A name for this host", "lab1").answer("title", "Virology").answer("[" + Lan.INTERFACE + "]", "")
-                    .answer("Which to record", THERMOMETER)
-                    .answer("Its name", "Freezer 1").answer("Alarm when", "warm").answer("Alarm when", "-15")
-                    .answer("defrost itself?", "").answer("rings [20m]", "").answer("through ntfy.sh?", "").await("type yes or no")
+            setup.answer("Unique name", "lab1").answer("title", "Virology").answer("[" + Lan.INTERFACE + "]", "")
+                    .answer("Sensors to record", THERMOMETER)
+                    .answer("Sensor name", "Freezer 1").answer("Alarm limit", "warm").answer("Alarm limit", "-15")
+                    .answer("defrost itself?", "").answer("Alarm delay [20m]", "").answer("through ntfy.sh?", "").await("type yes or no")
                     .answer("through ntfy.sh?", "no").answer("own ntfy server", "http://" + NTFY).answer("Your name", "Maria")
-                    .answer("Buttons", "").answer("45 minutes", "").answer("each morning", "").answer("what time", "")
-                    .answer("first Monday", "").answer("ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
+                    .answer("buttons", "").answer("45 minutes", "").answer("daily summary", "").answer("Time and time zone", "")
+                    .answer("first Monday", "").answer("Ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
             hosts.add(startHost(lan, 1));
-            setup.answer("Press Enter", "").answer("go on without it", "").awaitExit(0);
+            setup.answer("Press Enter", "").answer("without tapping", "").awaitExit(0);
             assertTrue(Files.readString(etc(1).resolve("calls")).endsWith("enable sensornet-peer@lab1\nrestart sensornet-peer@lab1\n"));
             assertIsTheDialogueOfTheGuide(setup.screen());
             return setup.screen();
@@ -126,17 +126,17 @@ class WalkIT extends WalkSite {
     private PeerProcess join(Lan lan, int host, String line) throws IOException {
         install(host);
         try (TerminalSession setup = terminal(lan, host, documented("setup --join"))) {
-            setup.answer("Paste", line.substring(0, 80)).answer("Paste", line).answer("A name for this host", "lab" + host)
-                    .answer("Which one", "").answer("Which to record", "stdin").await("Starting");
+            setup.answer("Paste", line.substring(0, 80)).answer("Paste", line).answer("Unique name", "lab" + host)
+                    .answer("Interface that", "").answer("Sensors to record", "stdin").await("Starting");
             PeerProcess peer = startHost(lan, host);
             String then = YearMonth.now(ZoneOffset.UTC).minusMonths(1).atDay(15) + "T12:00:00Z";
             peer.feed(List.of("{\"timestamp\":\"" + then + "\",\"temperature\":-21.5}", "{\"temperature\":-20}"));
             setup.await("when its sensors have sent");
             String sensors = "/sensors?token=" + GroupKey.read(etc(host).resolve("group.key")).get(0).viewToken();
             Await.until("it lists its sensor", () -> lan.get(host, Lan.address(host) + ":8080", sensors).contains("\"lab" + host + '"'));
-            setup.answer("", "").answer("Which get a name", Integer.toString(host)).answer("Its name", "Freezer " + host)
-                    .answer("Alarm when", "above -15 for 20m").await("The group watches").await("Freezer " + host).awaitExit(0);
-            assertFalse(setup.screen().contains("paste this line"), setup::screen);
+            setup.answer("", "").answer("Sensors to name", Integer.toString(host)).answer("Sensor name", "Freezer " + host)
+                    .answer("Alarm limit", "above -15 for 20m").await("The group monitors").await("Freezer " + host).awaitExit(0);
+            assertFalse(setup.screen().contains("paste this join line"), setup::screen);
             return peer;
         }
     }
@@ -144,11 +144,12 @@ class WalkIT extends WalkSite {
     private void abortAChangeAndThenChangeLimits(Lan lan) throws IOException {
         String before = Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls"));
         try (TerminalSession setup = terminal(lan, 1, "setup")) {
-            setup.answer("want to do", "1").answer("Which to record", "mock").answer("Its name", TerminalSession.CTRL_C).awaitExit(130);
+            setup.answer("want to do", "1").answer("Sensors to record", "mock")
+                    .answer("Sensor name", TerminalSession.CTRL_C).awaitExit(130);
         }
         try (TerminalSession setup = terminal(lan, 1, "setup")) {
-            setup.answer("want to do", "2").answer("Which get a name", "2").answer("Its name", "Freezer 3").answer("Alarm when", "")
-                    .answer("Freezer 3 too?", "").answer("Its name", "").answer("Alarm when", "above -10 for 1s")
+            setup.answer("want to do", "2").answer("Sensors to name", "2").answer("Sensor name", "Freezer 3").answer("Alarm limit", "")
+                    .answer("Freezer 3 too?", "").answer("Sensor name", "").answer("Alarm limit", "above -10 for 1s")
                     .answer("Remove the older rule '\"Freezer 2\" above -15 for 20m'", "yes").await("Removed").awaitExit(0);
         }
         assertEquals(before, Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls")));
@@ -264,8 +265,8 @@ class WalkIT extends WalkSite {
         }
         wipe(host);
         try (TerminalSession setup = change(lan, host, "setup --join")) {
-            setup.answer("Paste", line).answer("A name for this host", "lab" + host).answer("Which one", "")
-                    .answer("Which to record", THERMOMETER).answer("Its name", "").answer("Alarm when", "");
+            setup.answer("Paste", line).answer("Unique name", "lab" + host).answer("Interface that", "")
+                    .answer("Sensors to record", THERMOMETER).answer("Sensor name", "").answer("Alarm limit", "");
             restart(lan, hosts, host, setup);
             setup.await("lab1, lab2, lab3").awaitExit(0);
         }
@@ -274,12 +275,13 @@ class WalkIT extends WalkSite {
     private void replaceAProbeAfterAChangeThatDoesNotStart(Lan lan, List<PeerProcess> hosts) throws IOException {
         String before = Files.readString(etc(1).resolve("peer.env"));
         try (TerminalSession setup = terminal(lan, 1, "setup --port 1")) {
-            setup.await("the old options are back, and the peer runs").awaitExit(1);
+            setup.await("the old options were restored, and the peer runs").awaitExit(1);
         }
         assertEquals(before, Files.readString(etc(1).resolve("peer.env")));
         try (TerminalSession setup = change(lan, 1, "setup")) {
-            setup.await("10  " + recipe("Replace a probe")).answer("want to do", "10").await("Freezer 1").answer("is replaced", "1")
-                    .answer("takes its place", THERMOMETER.replace("-20", "-21"));
+            setup.await("10  " + recipe("Replace a probe")).answer("want to do", "10").await("Freezer 1")
+                    .answer("Probe to replace", "1")
+                    .answer("New probe", THERMOMETER.replace("-20", "-21"));
             restart(lan, hosts, 1, setup);
             setup.await("lab1-2 is now called Freezer 1").awaitExit(0);
         }
@@ -291,8 +293,8 @@ class WalkIT extends WalkSite {
         assertTrue(lan.get(COMPUTER, NTFY, waiting).contains("The site is dark"));
         String screen;
         try (TerminalSession setup = change(lan, 1, "setup")) {
-            setup.await("11  " + recipe("Somebody leaves")).answer("want to do", "11").answer("Which to remove", "")
-                    .answer("Replace the topic", "").await("miss each other").answer("all the same?", "yes");
+            setup.await("11  " + recipe("Revoke access")).answer("want to do", "11").answer("Which to remove", "")
+                    .answer("Replace the topic", "").await("report each other as missing").answer("change anyway?", "yes");
             restart(lan, hosts, 1, setup);
             setup.await("Next: paste the join line").awaitExit(0);
             screen = setup.screen();
@@ -346,7 +348,7 @@ class WalkIT extends WalkSite {
     static final class Phone {
         private static final String SHOWS_FREEZERS = "['Freezer 1', 'Freezer 2'].every("
                 + "name => document.getElementById('tiles')?.innerText.includes(name))"
-                + " && !document.body.innerText.includes('Asking this host')";
+                + " && !document.body.innerText.includes('Connecting')";
 
         private Phone() {
         }

@@ -35,21 +35,21 @@ class WhoIsToldIT {
             measure("fridge", -20);
             measure("freezer", -20);
             Await.until("the deputy is added", () -> peers.ask(host, "person", "add", "deputy").code() == 0);
-            assertTrue(ask("alarm", "add", "fridge above 50 to siren").contains("nobody is told at once"));
-            assertFalse(ask("alarm", "add", "fridge above -15 to deputy").contains("nobody is told"));
-            assertFalse(ask("alarm", "add", "freezer above -15 to owner,deputy,hook").contains("nobody is told"));
+            assertTrue(ask("alarm", "add", "fridge above 50 to siren").contains("nobody is notified immediately"));
+            assertFalse(ask("alarm", "add", "fridge above -15 to deputy").contains("nobody is notified"));
+            assertFalse(ask("alarm", "add", "freezer above -15 to owner,deputy,hook").contains("nobody is notified"));
 
             measure("freezer", -4);
             browser.size(390, 844, true);
             browser.open("http://" + host.httpAddress() + "/");
-            browser.awaitText("#alarms .who", "^Sent to owner at " + TIME + ". A message to hook waits, because sending fails."
-                    + " deputy is told at " + TIME + " unless somebody acknowledges.$");
+            browser.awaitText("#alarms .who", "^Sent to owner at " + TIME + ". A message to hook is waiting because sending fails."
+                    + " deputy will be notified at " + TIME + " unless somebody acknowledges.$");
             browser.awaitText(".tile[data-sensor=freezer]", "-4.0");
             browser.screenshot(Path.of("target", "screenshots", "told.png"));
             theRouteAndTheListAgree();
 
             ask("alarm", "ack", "freezer");
-            browser.awaitText("#alarms .who", "no need to tell deputy.$");
+            browser.awaitText("#alarms .who", "no need to notify deputy.$");
             measure("fridge", -4);
             Await.until("a rule that names only her tells her at once", () -> ask("alarm", "list").contains("    Sent to deputy at "));
             assertEquals(List.of(), browser.errors());
@@ -66,8 +66,8 @@ class WhoIsToldIT {
         List<Instant> times = told.stream().map(one -> Instant.parse((String) ((Map<?, ?>) one).get("at"))).toList();
         assertEquals(30 * 60, Duration.between(times.get(1), times.get(2)).toSeconds(), 1, "the webhook was due at once");
         String list = ask("alarm", "list");
-        assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    A message to hook waits[^\n]*\n"
-                + "    deputy is told at " + TIME + " unless somebody acknowledges.\n.*"), list);
+        assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    A message to hook is waiting because[^\n]*\n"
+                + "    deputy will be notified at " + TIME + " unless somebody acknowledges.\n.*"), list);
         assertFalse(peers.ask(host, "status").out().contains("Sent to"));
     }
 

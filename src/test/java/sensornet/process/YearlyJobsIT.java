@@ -69,7 +69,7 @@ class YearlyJobsIT {
         browser.awaitText("#hidden", "^Freezer 1Retired");
         browser.evaluate("document.getElementById('hidden').closest('details').open = true");
         picture("retired");
-        browser.press("#hidden", "Watch again");
+        browser.press("#hidden", "Monitor again");
         awaitWatched();
         browser.awaitText("#story", "Retired Freezer 1.*Added the rule .Alarm when Freezer 1 is above -15 °C.");
     }
@@ -80,7 +80,7 @@ class YearlyJobsIT {
         browser.awaitText("dialog h2", "^Retire Freezer 1");
         picture("retire");
         browser.press("dialog", "Retire");
-        browser.awaitText("#done", "^Retired Freezer 1[^]*Removed the rule .Alarm when Freezer 1 is above -15 °C");
+        browser.awaitText("#done .confirmation", "^Retired Freezer 1[^]*Removed the rule .Alarm when Freezer 1 is above -15 °C");
         browser.await("its tile is gone", "!document.querySelector('[data-sensor=lab1]')");
         assertFalse(HttpIT.get(host, "/alarms").contains("above -15"));
         assertTrue(HttpIT.get(host, "/alarms").contains("\"retired\":[]"), "the host is still missed");

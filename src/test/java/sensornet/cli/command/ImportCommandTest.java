@@ -201,7 +201,7 @@ class ImportCommandTest {
     @Test
     void aGroupThatDoesNotConfirmIsAnError() throws Exception {
         record.stall(true);
-        assertHas(assertThrows(IOException.class, () -> run(minutes("s.csv", 1, 4))).getMessage(), "does not confirm");
+        assertHas(assertThrows(IOException.class, () -> run(minutes("s.csv", 1, 4))).getMessage(), "has not confirmed");
         record.stall(false);
         assertEquals(3, record.rows().size());
     }
@@ -242,7 +242,7 @@ class ImportCommandTest {
     @Test
     void aRefusalPrintsThePlanSoFar() {
         assertThrows(UsageException.class, () -> run(file("open.csv", "time,temp\n2025-03-04 10:00,5\n")));
-        assertHas(bytes.toString(StandardCharsets.UTF_8), "in a zone that is still open");
+        assertHas(bytes.toString(StandardCharsets.UTF_8), "time zone not known yet");
         assertThrows(IOException.class, () -> run(file("wide.csv", "time,temp\n2025-03-04T10:00Z,5,5\n")));
         assertHas(bytes.toString(StandardCharsets.UTF_8), "separated by commas, header in line 1");
     }
@@ -264,7 +264,7 @@ class ImportCommandTest {
         }
         assertThrows(UsageException.class, () -> run(file, "--day-first", "--month-first"));
         assertHas(assertThrows(UsageException.class, () -> run(file("local.csv", "time,temp\n2026-01-01 13:00,5\n"), "--time-zone=UTC"))
-                .getMessage(), "lies in the future");
+                .getMessage(), "is in the future");
         assertEquals(List.of(ImportDesk.CHECK), requests, "only \"a b\" might have been a sensor's name");
     }
 

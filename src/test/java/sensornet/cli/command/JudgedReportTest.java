@@ -128,7 +128,7 @@ class JudgedReportTest {
                 "c was out of range on Tue 3 Jun from 02:00, for 30 min; the peak was -12.0 °C. It had 2 excursions.",
                 "a was out of range on Tue 3 Jun from 01:00, for 10 h; the peak was -14.96 °C.",
                 "&lt;Freezer&gt; 2 (Hall) had no data on Tue 3 Jun from 13:45, for 20 min.",
-                "d passed a limit, but never for long enough to break a rule."),
+                "d crossed a limit, but never for long enough to break a rule."),
                 page.replaceAll("(?s).*<div class=\"verdict out\">(.*?)</div>.*", "$1").replaceAll("<[^>]*>| There was no alarm\\.", "")
                         .lines().toList());
         assertTrue(page.contains(">-20.4<") && !page.contains("-20.3803"), "rounded as on the page");

@@ -162,7 +162,7 @@ class ReportCommandTest {
         String text = text("--month 2025-11");
         assertHas(text, "3 Nov 10:00|45 min|-9.5 °C|3 Nov 10:20|raised 3 Nov 10:30, acknowledged 3 Nov 10:30 by anna@lab: “door &lt;shut");
         assertHas(text, "3 Nov 15:00|1 min|-12.0 °C|3 Nov 15:00|none|");
-        assertHas(text, "3 Nov 10:00|not over|f is silent|raised 3 Nov 10:30, not acknowledged|");
+        assertHas(text, "3 Nov 10:00|still open|f is silent|raised 3 Nov 10:30, not acknowledged|");
     }
 
     @Test
@@ -209,7 +209,7 @@ class ReportCommandTest {
         byte[] rows = ("2,2025-11-01T00:00:00Z,a,1\n3,2025-11-01T00:01:00Z,a,1\n4," + DAY + ",b,2\n").getBytes(StandardCharsets.US_ASCII);
         String text = text("--month 2025-11 --sensor a --sensor b");
         assertHas(text, "up to sequence 5: " + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(rows)));
-        assertHas(text, "The record is long");
+        assertHas(text, "The history is large");
         assertHas(text, " ./a.csv ./b.csv | sed");
     }
 
@@ -223,7 +223,7 @@ class ReportCommandTest {
         byte[] rows = "2,2025-11-30T23:59:59.5Z,a,1\n4,2025-11-01T00:00Z,a,3\n".getBytes(StandardCharsets.US_ASCII);
         String text = text("--month 2025-11");
         assertHas(text, "up to sequence 4: " + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(rows)));
-        assertHas(text, "Rows of the record were missing");
+        assertHas(text, "history has missing or duplicate rows");
     }
 
     @Test
@@ -250,8 +250,8 @@ class ReportCommandTest {
         assertEquals("540", theDay("minutes_out_of_range"));
         String text = text("--from 2025-11-03 --to 2025-11-04");
         assertHas(text, "f was out of range on Mon 3 Nov from 00:00, for 8 h; the peak was -12 °C. It had 2 excursions.");
-        assertHas(text, "f had no limits for a time.");
-        assertHas(text, "The time before the first rule (3 Nov 06:00) is judged by that rule.");
+        assertHas(text, "f had no limits for part of the period.");
+        assertHas(text, "The time before the first rule (3 Nov 06:00) is checked against that rule.");
         assertHas(text, "3 Nov 08:00|f|temperature|at most -15 °C|at most -10 °C|ben|");
         assertHas(text, "|none|cy|");
         assertHas(text, "8 h, then the limit changed");

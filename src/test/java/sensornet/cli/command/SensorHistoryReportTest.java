@@ -199,7 +199,8 @@ class SensorHistoryReportTest {
         record.add("junk", JUNE, "1");
         record.command(JULY, desk -> desk.hide("junk", false));
 
-        assertEquals("Freezer is hidden\nThe rule 'Freezer above -15' goes on watching Freezer: remove it if that is over.",
+        assertEquals("Freezer is hidden\nWarning: the rule 'Freezer above -15' still monitors Freezer:"
+                + " remove the rule if you no longer need it.",
                 record.command(JULY, desk -> desk.hide("Freezer", false)));
         assertEquals(List.of("{Freezer=360}", "{}"), List.of(sums("06", OUT), sums("08", OUT)));
     }
@@ -276,7 +277,7 @@ class SensorHistoryReportTest {
 
         assertTrue(page().matches("(?s).*Readings before 10 June? 2025[^\n]* have expired.*Reviewed by.*"), page());
         assertTrue(page().contains("00:00|f|Excluded 11 Jun 00:00 to 12 Jun 00:00: door|anna|"), page());
-        assertTrue(page().contains("has corrected nothing"), page());
+        assertTrue(page().contains("corrected no readings"), page());
         assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("expired"));
     }
 

@@ -96,7 +96,7 @@ class SensorsByNameTest {
         }
         Await.until("it rings", () -> peer.get("/findings").contains("Freezer 4 is at -5"));
         has("did you mean \"Freezer 4\"?", refusal(new RetireCommand(), "Frezer 4"));
-        has("one by one", refusal(new RetireCommand(), "Freezer*"));
+        has("give its name, not a pattern", refusal(new RetireCommand(), "Freezer*"));
         has("is not retired", refusal(new RetireCommand(), "Freezer 4", "--undo"));
 
         assertEquals(2, run(new RetireCommand(), "Freezer 4").lines().filter(line -> line.startsWith("Removed the rule")).count());
@@ -132,7 +132,7 @@ class SensorsByNameTest {
         has("2  \"Freezer 5\" temperature_c below -30 ", run(new AlarmCommand(), "list"));
         has("\"rule\":\"p5 temperature_c below -30\"", peer.get("/alarms"));
 
-        has("has this rule already", run(new AlarmCommand(), "add", "\"Freezer 5\" below -30"));
+        has("This rule already exists", run(new AlarmCommand(), "add", "\"Freezer 5\" below -30"));
         has("mean '\"Freezer 5\" temperature_c below -30'", refusal(new AlarmCommand(), "remove", "\"Freezer 5\" temperature_c below -31"));
         run(new AlarmCommand(), "remove", "\"Freezer 5\" below -30");
         run(new AlarmCommand(), "remove", "\"The \"\"old\"\" one\" above 0 for 20m");
@@ -162,7 +162,7 @@ class SensorsByNameTest {
         Await.until("its host is known", () -> peer.get("/sensors?match=p4").contains("\"host\":\"a\""));
         has("id p4, host ", run(new StatusCommand()));
         has("Freezer 5 is hidden", run(new HideCommand(), "p5"));
-        has("these are: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        has("currently hidden: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
     }
 
     @Test

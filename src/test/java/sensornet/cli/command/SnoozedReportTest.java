@@ -79,7 +79,7 @@ class SnoozedReportTest {
         snooze("02T11:00", "bert", "a", 2, "");
         snooze("02T12:00", "carl", "Free*", 2, "service");
         assertEquals("Its alarms were snoozed by bert and carl (“service”) for 3 h of that time. There was no alarm in the other 3 h, which"
-                + " lay outside the snooze.", verdictAfter(WARM));
+                + " the snooze did not cover.", verdictAfter(WARM));
         assertTrue(report().contains("none (partly snoozed)"));
     }
 

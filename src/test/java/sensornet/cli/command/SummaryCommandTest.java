@@ -88,7 +88,9 @@ class SummaryCommandTest {
         run(0, "name", "a-fridge", "fridge");
         run(0, "name", "a-hall", "hall");
         run(0, "alarm", "add", "fridge outside 2..8");
-        assertHas(run(0, "summary", "show"), "all is well", "Unwatched (no rule): hall", "fridge: 4 to 5 °C\n");
+        assertHas(run(0, "summary", "show"), "all is well", "Unmonitored (no rule): hall", "fridge: 4 to 5 °C\n");
+        assertHas(peer.get("/summary/text"), "\"period\":\"Minimum to maximum, ", "\"remarks\":[\"", "(no rule): hall\"],\"sensors\":[",
+                "{\"name\":\"fridge\",\"figures\":\"4 to 5 °C\"}");
 
         run(0, "alarm", "add", "hall above 30");
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":10,\"battery_ok\":0}"));
@@ -96,7 +98,7 @@ class SummaryCommandTest {
         assertHas(run(0, "summary", "show"), "1 open alarm", "Open: fridge is at 10", "Weak battery: fridge", "20 °C, gaps 3 h");
 
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":5}"));
-        Await.until("the excursion is over", () -> run(0, "summary", "show").contains("nobody has looked at it"));
+        Await.until("the excursion is over", () -> run(0, "summary", "show").contains(", not acknowledged: "));
         run(0, "alarm", "ack", "fridge", "--comment", "restocked");
         run(0, "set", "unit", "F");
         run(0, "calibrate", "fridge", "--due", LocalDate.now().plusDays(9).toString());

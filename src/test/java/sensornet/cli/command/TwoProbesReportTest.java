@@ -166,7 +166,7 @@ class TwoProbesReportTest {
         probe("b", 30, 60, second -> "-21");
         record.note("a", "2025-06-03T10:00:00Z", "2025-06-03T10:01:00Z", "on the bench", true);
         assertEquals("0 -21", figures("minutes_out_of_range", "mean"));
-        assertTrue(page().contains("An exclusion leaves out all of them"));
+        assertTrue(page().contains("An exclusion applies to all probes"));
         assertEquals("-21", timeMean());
         assertEquals(1, heightsOfTheLines().stream().distinct().count(), "both lines are flat");
     }

@@ -139,7 +139,7 @@ class VerdictTest {
         record.change("2025-06-03T10:05:00Z", "anna", Edit.put("hide", "f1", Map.of()));
         record.change("2025-06-04T10:00:00Z", "anna", Edit.put("hide", "f2", Map.of()));
         assertEquals(List.of("f2 had no data on Tue 3 Jun from 10:00, for 24 h. There was no alarm.",
-                "f1 stayed within limits. f1 had time without data. f1 and f2 had no limits for a time."), verdict());
+                "f1 stayed within limits. f1 had gaps in the data. f1 and f2 had no limits for part of the period."), verdict());
     }
 
     @Test
@@ -155,7 +155,7 @@ class VerdictTest {
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 24 ? null : "-80");
         alarm(Map.of("type", "idle"), "2025-06-03T09:55:00Z", Duration.ofHours(2), "Anna");
         assertEquals(List.of("f1 and f2 had no data on Tue 3 Jun from 10:00, for 2 h, because the group recorded nothing."
-                + " There were further gaps beyond the silence limit. The alarm was acknowledged by Anna on 3 Jun 10:35."), verdict());
+                + " Other gaps also exceeded the silence limit. The alarm was acknowledged by Anna on 3 Jun 10:35."), verdict());
     }
 
     @Test
@@ -165,7 +165,7 @@ class VerdictTest {
         probe("f-new", "lab1", i -> i < 10 * DAY ? null : "-80");
         probe("neighbour", "lab1", THREE_DAYS_SILENT);
         assertEquals(List.of("The readings of f-new and f-radio stayed within their limits. f-new has been recorded since 10 Jun 00:00."
-                + " f-radio and neighbour had time without data. neighbour had no limits."), verdict());
+                + " f-radio and neighbour had gaps in the data. neighbour had no limits."), verdict());
     }
 
     @Test
@@ -204,7 +204,7 @@ class VerdictTest {
     void aThawFromBeforeTheFirstRuleSaysWhyItHadNoAlarm() throws IOException, UsageException {
         probe("attic", "lab1", i -> i == TUESDAY ? "35" : "20");
         record.change("2025-06-20T00:00:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
-        assertTrue(verdict().get(0).endsWith("the peak was 35 °C. It came before the first rule, so there was no alarm."));
+        assertTrue(verdict().get(0).endsWith("the peak was 35 °C. No rule existed yet, so there was no alarm."));
         assertTrue(page().contains(">none (before the first rule)<"));
     }
 
@@ -236,8 +236,8 @@ class VerdictTest {
         probe("attic", "lab1", i -> "20");
         record.change("2025-06-01T00:05:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
         String page = page();
-        assertFalse(page.contains("Changes of limits"));
-        assertTrue(page.indexOf("none; judged by the first rule") > page.lastIndexOf("</section>"));
+        assertFalse(page.contains("Limit changes"));
+        assertTrue(page.indexOf("none; the first rule applies retroactively") > page.lastIndexOf("</section>"));
         assertTrue(page.contains("with Sensornet " + ThisRelease.version() + ".</p></header>"));
     }
 
@@ -250,6 +250,6 @@ class VerdictTest {
         record.change(BEFORE, "anna", Edit.put("rule", "ble-d00000000003 above 8", Map.of()));
         record.change("2025-08-01T00:00:00Z", "anna", Edit.remove("rule", "ble-d00000000003 above 8"));
         assertEquals(List.of("The readings of ble-d00000000003 and f1 stayed within their limits."
-                + " Not judged: 2 Bluetooth thermometers that nobody has named or watched."), verdict());
+                + " Not checked: 2 Bluetooth thermometers with no name or alarm rule."), verdict());
     }
 }

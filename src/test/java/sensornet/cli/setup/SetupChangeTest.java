@@ -113,7 +113,7 @@ class SetupChangeTest {
         assertFalse(setup("a", "13\nAnna\n\n\n\n").contains("will not get"), "Enter agrees to no outside service");
         assertTrue(setup("a", "13\nBen\n30m\nyes\n").contains("nobody is notified immediately"));
         assertFalse(setup("a", "13\nAnna\n\n").contains("quota"));
-        assertTrue(setup("a", "13\nCarla\nnow\n").contains("2 topics on ntfy.sh are told at once"));
+        assertTrue(setup("a", "13\nCarla\nnow\n").contains("2 topics on ntfy.sh are notified at once"));
         String out = setup("a", "13\nanna\nDora\n2h\n");
         assertTrue(out.contains("add the surname") && !out.contains("quota"), out);
         assertTrue(options("a").all(Opt.NOTIFY).get(3).startsWith("Dora=ntfys://ntfy.sh/"), "her topic is reached by TLS too");
