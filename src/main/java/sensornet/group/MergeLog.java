@@ -84,12 +84,12 @@ final class MergeLog implements ViewListener {
             return false; // It was empty, or its readings have expired.
         }
         for (ViewMark mark : group.journal().views()) {
-            if (mark.id().equals(end.tag())) {
+            // A journal may end in a view that ordered nothing, and that this journal lacks. Another view then begins in its place.
+            if (mark.id().equals(end.tag()) || mark.first() == end.last() + 1) {
                 return false;
             }
             if (mark.id().isAbove(end.tag())) {
-                // The journal forgets a view that ordered nothing, and the next view begins in its place.
-                return mark.first() != end.last() + 1;
+                break;
             }
         }
         return true;

@@ -11,7 +11,7 @@ import sensornet.group.ViewListener;
 
 /** Both sides report a merge, and nobody mistakes an ordinary join for one. */
 class ScenarioMergeEventsTest {
-    private final ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B", "C").withNineRows("A", "B", "C");
+    private ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B", "C").withNineRows("A", "B", "C");
 
     /** Returns a growing list with the first sentence of each merge event of that peer. */
     private List<String> eventsOf(String peer) {
@@ -85,6 +85,38 @@ class ScenarioMergeEventsTest {
         assertEquals(List.of("Merged A into this group"), winner);
         assertEquals(List.of("Merged into the group of B", "1 renumbered reading is back in the log, which now ends at sequence 15"),
                 loser);
+    }
+
+    /** The host that stopped last has views without readings, whose numbers are above those of the restarted group. */
+    @Test
+    void restartingTheWholeGroupIsNoMerge() {
+        for (String peer : List.of("A", "B", "C")) {
+            group.leave(peer);
+            group.run(6_000);
+        }
+        group.start("A");
+        group.awaitView("A");
+        record("A", 3);
+        group.start("B", "C");
+        List<List<String>> events = List.of(eventsOf("A"), eventsOf("B"), eventsOf("C"));
+        heal();
+        assertEquals(List.of(List.of(), List.of(), List.of()), events);
+    }
+
+    @Test
+    void aHostWhoseReadingsHaveExpiredMeanwhileDoesNotMerge() {
+        group = ScenarioGroup.keepingFor(10_000, "A", "B", "C").withNineRows("A", "B", "C");
+        group.crash("C");
+        group.awaitView("A", "B");
+        record("A", 3);
+        group.crash("B");
+        group.awaitView("A");
+        record("A", 3);
+        group.await("all readings have expired", () -> group.trimmed("A") == 15);
+        group.start("B", "C");
+        List<List<String>> events = List.of(eventsOf("A"), eventsOf("B"), eventsOf("C"));
+        heal();
+        assertEquals(List.of(List.of(), List.of(), List.of()), events);
     }
 
     /** At the second restart, the journal ends in a view without readings, which the group has forgotten. */
