@@ -27,6 +27,12 @@ test('a row of the log uses the unit that the viewer has chosen', () => {
     ['#1234', 'a', 'Hall', '68.0\u00a0°F, CO₂ 410\u00a0ppm']);
 });
 
+test('a row of the log shortens a long host id, also as the name of its sensor', () => {
+  const host = '0b1e6c52-7d0a-4c57-9d3e-5f2a81c4e9b7', names = name => cellsOf({sequence: 1, host, name, values: {}}).slice(1, 3);
+  assert.deepEqual(names(host), ['0b1e6c52…e9b7', '0b1e6c52…e9b7']);
+  assert.equal(names('Freezer 2 in the cold room')[1], 'Freezer 2 in the cold room');
+});
+
 test('a large election keeps both leaders and this host, and counts the rest', () => {
   const members = ['a', 'b', 'c', 'd', 'e'], steps = ['a', 'b', 'c', 'e'].map(from => ({from, to: 'd'}));
   const election = {former_leader: 'f', winner: 'e', members, steps, omitted: 0};

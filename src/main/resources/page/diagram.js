@@ -1,13 +1,15 @@
 // Draws an election as an SVG sequence diagram. Horizontal positions are percentages, so the text keeps its size at any width.
 
+import {isPhone} from './dom.js';
+
 /** @typedef {import('./election.js').Election} Election */
 /** @typedef {import('./election.js').Step} Step */
 
 /** hosts.css gives each step's text the same height, so that it stands beside its arrow. */
 const ROW_PX = 44;
 const TIME_COLUMN_PERCENT = 12;
-/** All host names together fit into this many characters on a phone. */
-const HEADER_CHARACTERS = 40;
+/** All host names together must fit into this many characters. */
+const HEADER_CHARACTERS = 54, PHONE_HEADER_CHARACTERS = 32;
 
 /** @type {(name: string, attributes: Record<string, string | number>, ...children: (Node | string)[]) => SVGElement} */
 function shape(name, attributes, ...children) {
@@ -18,7 +20,7 @@ function shape(name, attributes, ...children) {
 }
 
 /** @type {(id: string, maxLength: number) => string} keeps the end, where the names of similar hosts differ */
-const shortened = (id, maxLength) => id.length <= maxLength ? id : `${id.slice(0, maxLength - 5)}…${id.slice(-4)}`;
+export const shortened = (id, maxLength) => id.length <= maxLength ? id : `${id.slice(0, maxLength - 5)}…${id.slice(-4)}`;
 
 /** @param {number} row 0 has the host names, 1 the former leader's failure, and each further row one message */
 const yOf = row => row * ROW_PX + 28;
@@ -36,7 +38,7 @@ function arrow({ms, from, to, word, meaning}, fromPercent, toPercent, y) {
 export function sequenceDiagram(election, hosts, steps) {
   const columnPercent = (100 - TIME_COLUMN_PERCENT) / hosts.length;
   const percentOf = (/** @type {string} */ id) => TIME_COLUMN_PERCENT + (hosts.indexOf(id) + 0.5) * columnPercent;
-  const maxNameLength = Math.max(10, Math.floor(HEADER_CHARACTERS / hosts.length));
+  const maxNameLength = Math.floor((isPhone() ? PHONE_HEADER_CHARACTERS : HEADER_CHARACTERS) / hosts.length);
   const lastRow = steps.length + 2;
 
   const lifelines = hosts.map(id => {

@@ -1,6 +1,7 @@
 // The Hosts view below its cards: the group's settings and events, the end of the replicated log, and the last election.
 
 import {board} from './alarms.js';
+import {shortened} from './diagram.js';
 import {$, make, refill} from './dom.js';
 import {showElection} from './election.js';
 import {polled} from './poll.js';
@@ -21,6 +22,8 @@ import {amount, converted, described, moment} from './units.js';
 
 /** The units of these quantities identify them, so they need no label. */
 const MAIN_QUANTITIES = ['temperature_c', 'humidity_pct', 'pressure_hpa'];
+/** A peer's default id is a UUID, which would fill several lines of each row. */
+const MAX_HOST_LENGTH = 13;
 const EVENT_TAGS = new Map([['failed', ['Failure', 'bad']], ['quorum', ['No quorum', 'bad']], ['merge', ['Merge', 'good']]]);
 const askDetails = polled('group', 0, /** @type {Details | null} */ (null));
 let wasShown = false;
@@ -52,7 +55,10 @@ function valueText([quantity, number]) {
 }
 
 /** @type {(entry: LogEntry) => string[]} */
-export const cellsOf = ({sequence, host, name, values}) => [`#${sequence}`, host, name, Object.entries(values).map(valueText).join(', ')];
+export function cellsOf({sequence, host, name, values}) {
+  const shortHost = shortened(host, MAX_HOST_LENGTH);
+  return [`#${sequence}`, shortHost, name === host ? shortHost : name, Object.entries(values).map(valueText).join(', ')];
+}
 
 /** @param {Status} status Sends no request unless the Hosts view is open. */
 export async function showReplication(status) {
