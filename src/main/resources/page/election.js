@@ -59,6 +59,12 @@ function withoutElection({peer, view}) {
     make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
 }
 
+/** @type {(election: Election, status: Status) => Element[]} A host that was cut off or suspended misses the others' election. */
+function laterLeader({winner, view: electedView}, {view}) {
+  if (!view || view.id <= electedView || view.leader === winner) return [];
+  return [make('p', {}, 'This host has since joined the group of ', hostsViewOf(view.leader), ', which may show a later election.')];
+}
+
 /** @param {Step} step */
 function stepRow({ms, from, to, word, meaning}) {
   return make('li', {}, make('p', {}, make('b', {}, word), ` from ${from} to ${to} at ${ms} ms: `), make('q', {title: meaning}, meaning));
@@ -83,5 +89,6 @@ function withElection(election, self, when) {
 export function showElection(election, status) {
   const when = election && moment(Date.parse(election.at), now(), true);
   const key = JSON.stringify([election?.at, when, status.peer.id, status.view?.id, others(), isPhone()]);
-  refill($('election'), key, () => election ? withElection(election, status.peer.id, when) : withoutElection(status));
+  refill($('election'), key,
+    () => election ? [...laterLeader(election, status), ...withElection(election, status.peer.id, when)] : withoutElection(status));
 }
