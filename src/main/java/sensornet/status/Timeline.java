@@ -158,7 +158,7 @@ public final class Timeline implements ViewListener {
             case RESTARTED -> "it was restarted";
             case SILENT -> "it stopped responding";
             case STUCK -> "it stopped storing readings";
-            case DROPPED -> "the other hosts cannot reach it";
+            case DROPPED -> "the leader lost contact with it";
             case OTHER -> failure.text();
         };
     }
@@ -180,7 +180,7 @@ public final class Timeline implements ViewListener {
         boolean newLeader = last == null || !last.leader().equals(view.leader());
         if (last == null) {
             List<String> others = view.members().stream().filter(m -> !m.identity().equals(view.leader())).map(Member::id).toList();
-            told.add(view.leader().id() + " leads" + (others.isEmpty() ? " a new group." : " the group, with " + names(others) + "."));
+            told.add(view.leader().id() + " leads" + (others.isEmpty() ? ", and is the only host." : " the group, with " + names(others) + "."));
         } else {
             boolean lost = last.members().stream().anyMatch(m -> !view.contains(m.identity()) && missing.containsKey(m.id()));
             come(view, now, told);
