@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.group.ElectionStep;
 import sensornet.group.Phase;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -57,6 +58,21 @@ class TimelineTest {
         assertEquals(List.of(story.lastElection()), story.events().stream().filter(Timeline.Event::election).toList());
         assertEquals("its process ended", story.election().cause());
         assertEquals(2, story.election().view().id().epoch());
+    }
+
+    /** Only the new view says that the leader has left, so the messages come before their cause. */
+    @Test
+    void anElectionHasItsOwnMessagesAndNotThoseOfAnEarlierJoin() {
+        install(true, "c", "a");
+        story.onPhase(Phase.FOLLOWING, "COORDINATOR of c");
+        story.onElectionStep(new ElectionStep("a", "c", "PROMISE", ""));
+        install(true, "c", "a", "b");
+        story.onPhase(Phase.FOLLOWING, "COORDINATOR of b");
+        ElectionStep promise = new ElectionStep("a", "b", "PROMISE", "");
+        story.onElectionStep(promise);
+        story.onLeft(new Identity("c", 1));
+        install(true, "b", "a");
+        assertEquals(List.of(promise), story.election().steps().stream().map(ElectionTrace.TimedStep::step).toList());
     }
 
     @Test
