@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.group.ElectionStep;
 import sensornet.group.Phase;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -59,6 +60,21 @@ class TimelineTest {
         assertEquals(2, story.election().view().id().epoch());
     }
 
+    /** Only the new view says that the leader has left, so the messages come before their cause. */
+    @Test
+    void anElectionHasItsOwnMessagesAndNotThoseOfAnEarlierJoin() {
+        install(true, "c", "a");
+        story.onPhase(Phase.FOLLOWING, "COORDINATOR of c");
+        story.onElectionStep(new ElectionStep("a", "c", "PROMISE", ""));
+        install(true, "c", "a", "b");
+        story.onPhase(Phase.FOLLOWING, "COORDINATOR of b");
+        ElectionStep promise = new ElectionStep("a", "b", "PROMISE", "");
+        story.onElectionStep(promise);
+        story.onLeft(new Identity("c", 1));
+        install(true, "b", "a");
+        assertEquals(List.of(promise), story.election().steps().stream().map(ElectionTrace.TimedStep::step).toList());
+    }
+
     @Test
     void joiningAnotherLeaderIsNoElection() {
         install(true, "a", "b");
@@ -98,7 +114,7 @@ class TimelineTest {
         fail("a", "killed");
         now = now.plusMillis(100);
         install(true, "c");
-        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: the other hosts cannot reach it.",
+        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: the leader lost contact with it.",
                 "view: The group continues with 2 hosts.", "failed: a was lost: its process ended.", "view: c leads now. New readings waited 0.1 s."), told());
     }
 
