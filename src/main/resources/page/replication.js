@@ -23,7 +23,7 @@ import {amount, converted, described, moment} from './units.js';
 /** The units of these quantities identify them, so they need no label. */
 const MAIN_QUANTITIES = ['temperature_c', 'humidity_pct', 'pressure_hpa'];
 /** A peer's default id is a UUID, which would fill several lines of each row. */
-const MAX_HOST_LENGTH = 13;
+const MAX_HOST_LENGTH = 24, SHORTENED_HOST_LENGTH = 13;
 const EVENT_TAGS = new Map([['failed', ['Failure', 'bad']], ['quorum', ['No quorum', 'bad']], ['merge', ['Merge', 'good']]]);
 const askDetails = polled('group', 0, /** @type {Details | null} */ (null));
 let wasShown = false;
@@ -56,7 +56,7 @@ function valueText([quantity, number]) {
 
 /** @type {(entry: LogEntry) => string[]} */
 export function cellsOf({sequence, host, name, values}) {
-  const shortHost = shortened(host, MAX_HOST_LENGTH);
+  const shortHost = host.length > MAX_HOST_LENGTH ? shortened(host, SHORTENED_HOST_LENGTH) : host;
   return [`#${sequence}`, shortHost, name === host ? shortHost : name, Object.entries(values).map(valueText).join(', ')];
 }
 

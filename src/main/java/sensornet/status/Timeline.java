@@ -158,7 +158,7 @@ public final class Timeline implements ViewListener {
             case RESTARTED -> "it was restarted";
             case SILENT -> "it stopped responding";
             case STUCK -> "it stopped storing readings";
-            case DROPPED -> "the leader lost contact with it";
+            case DROPPED -> "the group lost contact with it";
             case OTHER -> failure.text();
         };
     }

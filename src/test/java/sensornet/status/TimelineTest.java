@@ -114,7 +114,7 @@ class TimelineTest {
         fail("a", "killed");
         now = now.plusMillis(100);
         install(true, "c");
-        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: the leader lost contact with it.",
+        assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: the group lost contact with it.",
                 "view: The group continues with 2 hosts.", "failed: a was lost: its process ended.", "view: c leads now. New readings waited 0.1 s."), told());
     }
 
