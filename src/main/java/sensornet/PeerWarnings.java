@@ -29,7 +29,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
         found.addAll(card.list());
         found.addAll(logbook.findings(group));
         Optional.ofNullable(name).flatMap(GroupName::conflict).ifPresent(conflict -> found.add(
-                Finding.advice("name_taken", "", "the page has moved. " + conflict, "peer link prints the present address")));
+                Finding.advice("name_taken", "", "the dashboard has moved. " + conflict, "peer link prints the current address")));
         return found;
     }
 
@@ -57,7 +57,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
     /** Without the host's name, since all hosts say the same. */
     private Stream<Warning> ofSharing() {
         return services.sharingReport().warnings().stream()
-                .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the page shows which hosts get it"),
+                .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the dashboard shows which hosts receive it"),
                         "a sensor that several hosts share may get gaps or doubled readings"));
     }
 }

@@ -289,7 +289,8 @@ public final class RuleParser {
             return ZoneId.of(text);
         } catch (DateTimeException e) {
             return ZoneNames.parse(text).orElseThrow(() -> new RuleException("\"" + text
-                    + "\" is no time zone: write one such as Europe/Berlin or UTC" + NearestWord.hint(text, ZoneId.getAvailableZoneIds())));
+                    + "\" is not a valid time zone: use one such as Europe/Berlin or UTC"
+                    + NearestWord.hint(text, ZoneId.getAvailableZoneIds())));
         }
     }
 }

@@ -197,7 +197,7 @@ public final class PeerCommand {
                         "  java -jar target/peer.jar --peer-id attic",
                         "      records mock readings; start more peers in other terminals, and they form one group",
                         "  java -jar target/peer.jar --peer-id cellar --sensor stdin < readings.csv",
-                        "      replicates a file of readings to all of them", "");
+                        "      records the readings from a file, and replicates them to every peer", "");
         return spec;
     }
 

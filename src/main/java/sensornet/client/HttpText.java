@@ -176,7 +176,7 @@ public final class HttpText {
         try {
             return new Said(peer, answer.get(), null);
         } catch (CancellationException e) {
-            return new Said(peer, null, new IOException("no answer from " + url(peer) + ": too many others were slow", e));
+            return new Said(peer, null, new IOException("no answer from " + url(peer) + ": timed out waiting for slow peers", e));
         } catch (ExecutionException e) {
             return new Said(peer, null, e.getCause() instanceof IOException io ? io
                     : new IOException("asking " + url(peer) + " failed: " + e.getCause(), e));

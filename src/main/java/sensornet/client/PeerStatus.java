@@ -59,8 +59,9 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         Log itsLog = new Log(log.whole("first"), log.whole("last"), log.whole("committed"), log.whole("delivered"));
         Load load = new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
                 queues.number("window_bytes"), queues.number("disk_operations"));
+        Election lastElection = election(status.object("last_election"), self.id().equals(itsView.leader()));
         return new PeerStatus(self, itsView, itsLog, load, status.texts("missing"), status.each("silent_sensors", PeerStatus::silentSensor),
-                status.texts("warnings"), status.texts("hints"), election(status.object("last_election"), self.id().equals(itsView.leader())),
+                status.texts("warnings"), status.texts("hints"), lastElection,
                 status.each("sensors", SensorStatus::read), status.whole("sensor_count"));
     }
 

@@ -150,6 +150,6 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         }
         return drill.get().isPutOff() ? "The last drill was postponed because " + drill.get().obstacle() + "."
                 : "The last drill has not reached " + String.join(", ", names) + ". A drill is sent only if the server works"
-                        + " and half of the daily quota is left. Phones get it a minute apart.";
+                        + " and at least half of its daily message quota is left. The phones ring one at a time, a minute apart.";
     }
 }

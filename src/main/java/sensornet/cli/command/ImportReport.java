@@ -45,7 +45,7 @@ final class ImportReport {
         }
         transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MOST_SENSORS).forEach(each ->
                 text.append("Warning: ").append(Table.printable(names.shown(each.getKey())))
-                        .append(" already has other rows in that time (")
+                        .append(" already has other rows in the file's time range (")
                         .append(each.getValue().others()).append("). If the file is from another sensor, give --sensor\n"));
         long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();
         if (clashing > 0) {
@@ -55,7 +55,7 @@ final class ImportReport {
                     .append(first).append("). If these are different sensors, give --sensor or --map TITLE:sensor\n");
         }
         if (transfer.expiring() > 0) {
-            text.append("Note: the group's --keep-for will expire ").append(rows(transfer.expiring())).append(" for being older than ")
+            text.append("Note: the group's --keep-for will expire ").append(rows(transfer.expiring())).append(" older than ")
                     .append(transfer.keepForMs() % 86_400_000 == 0 ? transfer.keepForMs() / 86_400_000 + "d"
                     : transfer.keepForMs() / 1000 + "s")
                     .append(", at the latest when today's readings expire. Only a peer with --archive keeps them\n");

@@ -59,7 +59,7 @@ public final class SensorsCommand implements Subcommand {
             table(found, out);
         }
         if (found.isEmpty()) {
-            throw new IOException("no sensor: there is no IIO device that measures in"
+            throw new IOException("no sensor: there is no IIO sensor in"
                     + " /sys/bus/iio/devices and no hwmon chip in /sys/class/hwmon; is the driver loaded (Raspberry Pi: dtoverlay)?");
         }
         return OK;

@@ -129,7 +129,7 @@ public final class VerifyCommand implements Subcommand {
                 text.append(f.path()).append(": and ").append(f.problemCount() - f.problems().size()).append(" more\n");
             }
             if (f.first() > 1) {
-                text.append(f.path()).append(": the first number that is held is ").append(f.first()).append('\n');
+                text.append(f.path()).append(": the history starts at sequence ").append(f.first()).append('\n');
             }
             if (f.remark() != null) {
                 text.append(f.path()).append(": ").append(f.remark()).append('\n');

@@ -128,7 +128,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
                     + " key.\nTo replace the key, choose 'Revoke access'. Also do so if " + name + " has a link with write access.");
         }
         if (channels.stream().anyMatch(channel -> gone.contains(nameOf(channel)) && HostChannels.has(channel, "dark"))) {
-            prompter.say("Warning: the removed topic was set to be notified when all hosts are down."
+            prompter.say("Warning: you removed a topic that gets the notification when all hosts are down."
                     + " Choose 'Add a channel' to set that up for another topic.");
         }
         return gone.stream().filter(ofGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();

@@ -42,7 +42,8 @@ final class SourceIds {
             return spec.id();
         }
         prompter.say("Warning: " + options.peerId() + " has had several sensors, and " + Opt.SENSOR.show(source) + " gets the id "
-                + spec.id() + " only from its position. A wrong id swaps two sensors, so give each its old id with --sensor ID=SOURCE."
+                + spec.id() + " from the order of the --sensor options."
+                + " A wrong id swaps two sensors, so give each sensor its old id with --sensor ID=SOURCE."
                 + " 'sudo peer setup --print-config' on another host shows the ids with their names.");
         String id = prompter.ask("The id of " + Opt.SENSOR.show(source), spec.id(), answer -> {
             if (values.stream().anyMatch(value -> value.startsWith(answer + '='))) {

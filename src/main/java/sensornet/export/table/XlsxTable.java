@@ -81,7 +81,7 @@ final class XlsxTable implements TableSink {
     void finish(List<NamedSensor> sensors, boolean withStatistics) throws IOException {
         sheet.finish();
         Worksheet notes = book.newWorksheet("Notes");
-        notes.value(0, 0, "Times are those of the clocks in " + zone.getId() + "." + (!withStatistics ? ""
+        notes.value(0, 0, "Times are in the time zone " + zone.getId() + "." + (!withStatistics ? ""
                 : " A mean counts each reading once. A time-mean is weighted by time, as in the report."));
         List<String> titles = List.of("sensor", "from", "to", "excluded", "by", "note");
         int r = 2;

@@ -72,7 +72,7 @@ class SensorsCommandTest {
     @Test
     void aHostWithoutSensorsIsOneLineAndExitCodeOne() {
         String message = assertThrows(IOException.class, this::run).getMessage();
-        assertTrue(message.startsWith("no sensor: there is no IIO device that measures in /sys/bus/iio/devices"),
+        assertTrue(message.startsWith("no sensor: there is no IIO sensor in /sys/bus/iio/devices"),
                 message);
     }
 

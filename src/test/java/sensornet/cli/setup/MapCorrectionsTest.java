@@ -58,7 +58,8 @@ class MapCorrectionsTest {
         setup(earlier);
         List<String> messages = messages(setup(later));
         assertEquals(1, messages.size());
-        assertTrue(messages.get(0).startsWith("Warning: --sensor-option " + earlier + " stays beside " + later), messages::toString);
+        assertTrue(messages.get(0).startsWith("Warning: --sensor-option " + earlier + " is kept in addition to " + later),
+                messages::toString);
         assertEquals(List.of(earlier, later), fieldOptions("a"));
     }
 

@@ -58,7 +58,7 @@ class SourceIdsTest {
         assertTrue(said.contains("type an id such as lab2-2"), said);
         assertEquals(List.of("lab2-2=exec:right"), sensors("c"));
         assertTrue(setup("d", line, "--yes --join --peer-id lab2" + TWO)
-                .contains("exec:left gets the id lab2-2 only from its position."));
+                .contains("exec:left gets the id lab2-2 from the order of the --sensor options."));
     }
 
     @Test
