@@ -59,14 +59,13 @@ public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
             boolean onlyOneLeft = hosts.size() == 1 && !failed.isEmpty();
             sensors.add(new SharedSensor(id, byHost.get(hosts.get(0)).polled(), hosts, lost, onlyOneLeft));
             if (onlyOneLeft) {
-                List<String> why = failed.stream()
-                        .map(host -> host + (members.contains(host) ? " receives no readings" : " is missing")).toList();
+                List<String> why = failed.stream().map(host -> host + (members.contains(host) ? " gets nothing" : " is missing")).toList();
                 troubles.computeIfAbsent("only one host is left, " + hosts.get(0) + " (" + Declaration.some(why)
                         + "). Repair the source or the host, or retire a host that is gone for good", t -> new ArrayList<>()).add(id);
             }
             if (hosts.stream().map(host -> byHost.get(host).options()).distinct().count() > 1) {
-                troubles.computeIfAbsent("the offsets or the options map, only, drop or dedup differ between " + Declaration.some(hosts)
-                        + ", so rows may be duplicated or inconsistent. Give these hosts the same --sensor-option", t -> new ArrayList<>())
+                troubles.computeIfAbsent("the offsets, map, only, drop or dedup differ between " + Declaration.some(hosts)
+                        + ", so rows may be doubled or disagree. Give these hosts the same --sensor-option", t -> new ArrayList<>())
                         .add(id);
             }
         });

@@ -143,7 +143,7 @@ class SharedRulesTest {
         assertEquals(List.of(new SharedSensor("s", false, List.of("a", "b"), List.of(), false)),
                 report(claim("s", State.OK), "a", "b").sensors());
         assertTrue(report(claim("s", State.OK), "a").warnings().get(0).contains("only one host is left, a (b is missing)"));
-        assertTrue(report(claim("s", State.DOWN), "a", "b").warnings().get(0).contains("(b receives no readings)"));
+        assertTrue(report(claim("s", State.DOWN), "a", "b").warnings().get(0).contains("(b gets nothing)"));
         assertTrue(report(new Claim("s", false, State.OK, "1"), "a", "b").warnings().get(0).contains("differ between a, b"));
     }
 

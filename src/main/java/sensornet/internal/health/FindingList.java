@@ -15,13 +15,17 @@ public record FindingList(List<Finding> all) {
     public static final String PATH = "/findings";
     /** Twice as many as alarms can be open, so that they push out no trouble. */
     private static final int MAX_LISTED = 4_000;
+    /** Every host reports these alike, at most once per subject. Only their wording differs between releases. */
+    private static final Set<String> ONCE_PER_SUBJECT = Set.of(Finding.BUTTONS_REFUSED, "buttons_local", Finding.DARK_LOCAL,
+            "dark_stretched", "low_priority", "name_taken");
 
     /** Findings of one severity keep their order. What several hosts say alike counts once. */
     public FindingList {
         // Not distinct(): Java links the hashCode of a record at its first use, which takes a tenth of the time of "peer status".
         Set<List<?>> seen = new HashSet<>();
         all = List.copyOf(all.stream()
-                .filter(each -> seen.add(Arrays.asList(each.kind(), each.severity(), each.subject(), each.text(), each.remedy())))
+                .filter(each -> seen.add(ONCE_PER_SUBJECT.contains(each.kind()) ? List.of(matter(each))
+                        : Arrays.asList(each.kind(), each.severity(), each.subject(), each.text(), each.remedy())))
                 .sorted(Comparator.comparing(Finding::severity)).limit(MAX_LISTED).toList());
     }
 

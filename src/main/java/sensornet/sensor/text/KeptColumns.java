@@ -93,8 +93,7 @@ final class KeptColumns {
     void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing, List<String> candidates) {
         String option = "--sensor-option " + sensor + ":map=";
         group.doubt(changing, Finding.trouble("reading_in_doubt", sensor,
-                (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first
-                        + ", but the correct value may be " + other,
+                (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first + ", but it may be " + other,
                 "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
                         + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
     }
@@ -103,8 +102,8 @@ final class KeptColumns {
     void doubtMissing(String sensor, String expected, ColumnOffers.Offer extra, String column) {
         Quantity quantity = extra.unit().quantity();
         group.doubt(quantity.column, Finding.trouble("reading_in_doubt", sensor,
-                "it sends " + extra.field().asSent() + ", which is recorded as an extra field, but does not send " + expected,
-                "if the extra field is the measured value, run sudo peer setup --sensor-option " + sensor + ":map="
+                "it sends " + extra.field().asSent() + ", which is an extra field, but not " + expected,
+                "if that value is measured, run sudo peer setup --sensor-option " + sensor + ":map="
                         + extra.field().sentName() + ':' + extra.unit().mapped() + " on each host that receives it")
                 .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
     }
