@@ -22,3 +22,8 @@ test('each channel that a test message did not reach gets a warning', () => {
     warnings: ['Warning: the test message to b failed (refused).', 'Warning: the test message to c has not been sent yet.']});
   assert.equal(splitResponse(testResponse([receipts[1]])).summary, 'No test message has been sent.');
 });
+
+test('a standby host that fails its check is named, and the test message still counts as sent', () => {
+  const receipts = [{channel: 'a', status: 'sent', host: 'lab1'}, {channel: 'a', status: 'failed', host: 'lab2', problem: 'refused'}];
+  assert.equal(testResponse(receipts), 'Sent a test message to a.\nWarning: host lab2 may be unable to take over sending to a (refused).');
+});

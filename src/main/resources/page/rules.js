@@ -89,8 +89,11 @@ export const suggestRule = (id, explainsNone = false) => inform('Set a limit for
 /** Words the receipts of a test as a response. Each channel that was not reached gets a warning, so that no failure is folded away. */
 export function testResponse(receipts) {
   const sent = receipts.filter(one => one.status === 'sent').map(one => one.channel);
-  const warnings = receipts.filter(one => one.status !== 'sent').map(({channel, status, problem}) =>
-    `Warning: the test message to ${channel} ${status === 'failed' ? 'failed' : 'has not been sent yet'}${problem ? ` (${problem})` : ''}.`);
+  const warnings = receipts.filter(one => one.status !== 'sent').map(({channel, status, host, problem}) => {
+    const what = sent.includes(channel) ? `host ${host} may be unable to take over sending to ${channel}`
+      : `the test message to ${channel} ${status === 'failed' ? 'failed' : 'has not been sent yet'}`;
+    return `Warning: ${what}${problem ? ` (${problem})` : ''}.`;
+  });
   return [sent.length ? `Sent a test message to ${names(sent)}.` : 'No test message has been sent.', ...warnings].join('\n');
 }
 
