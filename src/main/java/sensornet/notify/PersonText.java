@@ -66,7 +66,7 @@ public final class PersonText {
             return Optional.empty();
         }
         return Optional.of("Warning: " + after + " topics on ntfy.sh are notified at once. They share its quota of 250 messages a day,"
-                + " and a message counts once for each topic.\nGive additional people a delay, or use your own server."
+                + " and a message counts once for each topic. Give additional people a delay, or use your own server."
                 + " The quota still applies if your server uses upstream-base-url, which iPhones need.");
     }
 }

@@ -80,7 +80,8 @@ public record SummaryBook(Logbook logbook) {
                 .anyMatch(channel -> channel.afterMs() == 0 && !List.of("webhook", "run", "ping").contains(channel.kind()));
         return new Decision("Added the summary '" + text + "'. The first one is due on "
                 + SummaryText.moment(schedule.next(now), schedule.zone()) + "."
-                + (isRead ? "" : "\nNo channel gets it yet: to send it to a webhook, command or escalation, add 'to CHANNEL'."),
+                + (isRead ? "" : "\nWarning: no channel gets this summary yet."
+                        + " To send it to a webhook, command or escalation, add 'to CHANNEL'."),
                 List.of(Edit.put(SCHEDULE, text,
                         Map.of("after", schedule.lastDay(now).toString(), Edit.SUMMARY, "Added the summary " + text))));
     }

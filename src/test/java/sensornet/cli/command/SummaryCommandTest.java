@@ -61,7 +61,7 @@ class SummaryCommandTest {
     @Tag("long")
     void schedulesAndChecksAreKeptAndTheReportShowsTheCheck() throws IOException {
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":4}"));
-        assertHas(run(0, "summary", "add", "daily 8:00 UTC"), "No channel gets it yet");
+        assertHas(run(0, "summary", "add", "daily 8:00 UTC"), "\nWarning: no channel gets this summary yet");
         assertHas(run(0, "summary", "add", "daily", "08:00", "UTC"), "already");
         assertHas(run(2, "summary", "add", "monthly 08:00 UTC to sirne"), "did you mean siren?");
         run(0, "summary", "add", "monthly 08:00 UTC to siren");
