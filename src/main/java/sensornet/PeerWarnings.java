@@ -29,7 +29,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
         found.addAll(card.list());
         found.addAll(logbook.findings(group));
         Optional.ofNullable(name).flatMap(GroupName::conflict).ifPresent(conflict -> found.add(
-                Finding.advice("name_taken", "", "the page has moved. " + conflict, "peer link prints the present address")));
+                Finding.advice("name_taken", "", "the dashboard has moved. " + conflict, "peer link prints the current address")));
         return found;
     }
 

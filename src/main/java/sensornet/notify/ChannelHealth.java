@@ -107,7 +107,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
 
     /** What helps a person whose base no running host has. */
     static String newCode(String person) {
-        return "start a host that has the owner's channel. Only if the owner's topic was replaced, press New code on the page,"
+        return "start a host that has the owner's channel. Only if the owner's topic was replaced, press New code on the dashboard,"
                 + " or run peer person set " + person + " --new-code";
     }
 

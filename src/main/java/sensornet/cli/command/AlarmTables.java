@@ -133,9 +133,9 @@ final class AlarmTables {
     private static String explainQuiet(List<Map<?, ?>> quiet) {
         long covered = quiet.stream().filter(sensor -> Boolean.TRUE.equals(sensor.get("has_other_probe"))).count();
         if (covered == quiet.size()) {
-            return " (one probe is silent, and the other still watches)";
+            return " (one probe is silent, but the other still reports)";
         }
-        return " (silent, and so not watched" + (covered == 0 ? ")" : ", except for " + covered + " with another probe)");
+        return " (silent, and therefore not monitored" + (covered == 0 ? ")" : ", except for " + covered + " with another probe)");
     }
 
     private static String snoozed(Map<?, ?> snooze) {
