@@ -125,7 +125,7 @@ class DoctorCommandTest {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
             assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(a random one: set --port)",
-                    "no rule watches a-freezer", "only a has channel siren", "all hosts are down", "channel new is in the options");
+                    "no rule monitors a-freezer", "only a has channel siren", "all hosts are down", "channel new is in the options");
         }
     }
 
