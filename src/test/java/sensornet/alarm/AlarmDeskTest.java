@@ -121,6 +121,15 @@ class AlarmDeskTest {
     }
 
     @Test
+    void aRuleInAGroupWithoutChannelsIsAddedWithAWarning() throws RuleException {
+        AlarmGroup other = new AlarmGroup();
+        other.channels = List.of();
+        other.start("c", "pi1").reports("freezer", -20);
+        String answer = other.add("freezer above -15");
+        assertTrue(answer.contains("\nWarning: no host has --notify"), answer);
+    }
+
+    @Test
     void aRuleThatAPowerCutErasesSaysSoAndANameNeedsNoQuotes() throws RuleException {
         AlarmGroup other = new AlarmGroup();
         GivenNames names = new GivenNames();

@@ -63,7 +63,7 @@ class PeopleDeskTest {
         assertEquals(1_800_000, desk.people().get(0).afterMs());
         apply(desk.setDelay("anna", Duration.ZERO));
         assertEquals(Optional.of(topic), desk.show("Anna").topic());
-        apply(desk.remove("Anna"));
+        assertTrue(apply(desk.remove("Anna")).text().contains("\nWarning: dashboard links stay valid"));
         assertNotEquals(topic, add("Anna"));
     }
 
@@ -143,7 +143,8 @@ class PeopleDeskTest {
         desk = deskWith("ntfy://lab");
         assertFalse(apply(desk.add("Anna", Optional.empty(), "")).text().contains("Warning"));
         assertTrue(apply(desk.setDelay("Anna", Duration.ZERO)).text().contains("Warning: 2 topics on ntfy.sh"));
-        assertTrue(desk.add("Ben", AT_ONCE, "").text().contains("Warning: 3 topics on ntfy.sh"));
+        assertTrue(desk.add("Ben", AT_ONCE, "").text().lines()
+                .anyMatch(line -> line.startsWith("Warning: 3 topics on ntfy.sh") && line.contains("use your own server")));
     }
 
     @Test

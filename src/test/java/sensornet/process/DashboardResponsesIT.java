@@ -37,6 +37,7 @@ class DashboardResponsesIT {
             browser.press("#done .warning", "×");
             browser.awaitText("#done", "^$");
             assertEquals(List.of(), browser.errors());
+            checkUndo();
             checkRepeatedError();
         }
     }
@@ -47,6 +48,18 @@ class DashboardResponsesIT {
         browser.fill("high", high);
         browser.press("dialog", "Add");
         browser.awaitText("#done .confirmation p", "^Alarm when " + sensor + " is above " + high + " °C[^.]*.$");
+    }
+
+    /** Undo removes the warning of its own change, unless an earlier change had the same warning. */
+    private void checkUndo() {
+        for (String warning : List.of("first", "second", "first")) {
+            boolean isUndone = !browser.evaluate("document.getElementById('done').textContent").equals("");
+            browser.evaluate("import('./responses.js').then(module => module.showResponse('Done.\\nWarning: " + warning + "', () => {}))");
+            browser.press("#done .confirmation", isUndone ? "Undo" : "×");
+            assertEquals("Warning: first",
+                    browser.evaluate("[...document.querySelectorAll('#done .warning')].map(one => one.dataset.text).join()"));
+        }
+        browser.press("#done .warning", "×");
     }
 
     private void checkRepeatedError() {
