@@ -11,7 +11,7 @@ groups:
             The rule {{ $labels.rule }} has raised an alarm for
             {{ with printf "sensornet_sensor_info{job=%q, sensor_id=%q}" $labels.job $labels.sensor_id | query -}}
             {{ first . | label "name" }}{{ else }}{{ or $labels.sensor_id $labels.peer_id "the group" }}{{ end }}
-          description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+          description: It ends here when it clears, or when somebody acknowledges it on the dashboard or with "peer alarm ack".
 
       - alert: SensornetChannelFailing
         expr: max by (job) (sensornet_channels_failing) > 0
@@ -32,7 +32,7 @@ groups:
         for: 2m
         annotations:
           summary: The page of the peer at {{ $labels.instance }} does not answer
-          description: The peer or its host is down, or Prometheus cannot reach the page (--http-bind, --http-port).
+          description: The peer or its host is down, or Prometheus cannot reach the dashboard (--http-bind, --http-port).
 
       - alert: SensornetNotRecording
         expr: sensornet_view_quorate == 0

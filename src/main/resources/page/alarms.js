@@ -97,7 +97,8 @@ function sentence(alarm) {
   const passed = side(present) || side(alarm.value) || 'above';
   const words = wordsOf(alarm.sensor, quantity, present);
   if (words && side(present)) return `${name}: ${stateText(quantity, words, present)} since ${at(alarm.since)}.`;
-  if (words) return `${name}: ${stateText(quantity, words, present)} again, after an alarm from ${at(alarm.since)}. The all-clear follows if it stays that way.`;
+  if (words) return `${name}: ${stateText(quantity, words, present)} again, after a problem that began at ${at(alarm.since)}. `
+    + 'The alarm clears if it stays that way.';
   const who = quantity === 'temperature_c' ? name : `${name}: ${described(quantity).label}`;
   const [value, limit] = [present, passed === 'above' ? rule.high : rule.low].map(v => amount(converted(quantity, v), quantity));
   return side(present) ? `${who} ${isSilent(alarm.sensor) || deadHolder(alarm) ? 'was last' : 'is'} at ${value}, ${passed} ${limit} since ${at(alarm.since)}.`

@@ -52,14 +52,14 @@ function tagOf({broken, hosts, problem}, phone) {
 
 /** @param {Channel} channel */
 function when({name, kind, after_seconds: after, hosts, person}) {
-  if (!hosts.length) return `${name} gets no alarms.` + (person ? ' A new code is needed only if the owner’s topic was replaced.' : '');
+  if (!hosts.length) return `${name} gets no alarms.` + (person ? ' They need a new QR code only if the owner’s topic was replaced.' : '');
   if (kind === 'ping') return 'This service detects when all hosts are down.';
   return after ? `Notified if nobody acknowledges within ${length(after)}.` : 'Notified immediately.';
 }
 
 /** @type {(channel: Channel, phone: Phone | undefined) => string} */
 function proof({kind}, phone) {
-  if (phone) return capital(phone.text) + (phone.confirmed ? '.' : '. Ring the phone, and tap “I hear it” on it.');
+  if (phone) return capital(phone.text) + (phone.confirmed ? '.' : '. Ring the phone, and tap “I hear it” in the test message.');
   return PROGRAMS.includes(kind) ? '' : 'Sensornet cannot check whether anybody reads these messages.';
 }
 

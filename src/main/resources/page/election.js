@@ -22,7 +22,7 @@ import {moment} from './units.js';
  */
 
 const MAX_LIFELINES = 6, MAX_PHONE_LIFELINES = 4;
-const ALGORITHM = 'In the bully algorithm, each host asks a higher one to take over, and the running host with the highest id wins. The'
+const ALGORITHM = 'In the bully algorithm, each host asks one with a higher id to take over, and the highest running host wins. The'
   + ' highest host has nobody to ask, so it may announce itself first. The winner then synchronizes all logs and starts a new view.';
 
 /** @type {(number: number, noun: string) => string} */
@@ -53,7 +53,7 @@ function hostsViewOf(id) {
 /** @param {Status} status */
 function withoutElection({peer, view}) {
   const hasOtherLeader = view && view.leader !== peer.id;
-  const elsewhere = hasOtherLeader ? [' If there was an earlier one, the leader ', hostsViewOf(view.leader), ' has its diagram.'] : [];
+  const elsewhere = hasOtherLeader ? [' The leader, ', hostsViewOf(view.leader), ', may show an earlier election.'] : [];
   const action = view?.members.length > 1 ? `stop the peer on ${view.leader}` : 'start two more peers, and then stop the leader';
   return [make('p', {}, 'This host has seen no election since it started.', ...elsewhere),
     make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
@@ -62,7 +62,7 @@ function withoutElection({peer, view}) {
 /** @type {(election: Election, status: Status) => Element[]} A host that was cut off or suspended misses the others' election. */
 function laterLeader({winner, view: electedView}, {view}) {
   if (!view || view.id <= electedView || view.leader === winner) return [];
-  return [make('p', {}, 'This host has since joined the group of ', hostsViewOf(view.leader), ', which may show a later election.')];
+  return [make('p', {}, 'This host has since joined the group led by ', hostsViewOf(view.leader), ', which may show a later election.')];
 }
 
 /** @param {Step} step */

@@ -40,7 +40,7 @@ async function otherDevice() {
 }
 
 async function steps() {
-  return [make('p', {}, 'After a week without a visit, Safari forgets your write access. A Home Screen icon keeps it.'),
+  return [make('p', {}, 'After a week without a visit, Safari forgets your write access. A Home Screen icon prevents that.'),
     make('ol', {class: 'steps'},
       make('li', {}, 'Copy this link. Whoever has it can change limits.', linkWithCopyButton()),
       make('li', {}, 'Tap Safari’s Share button, and then “Add to Home Screen”.'),
@@ -50,7 +50,7 @@ async function steps() {
 const explain = () => inform('Add to Home Screen', steps);
 
 const OFFERS = {
-  copy: {text: 'Safari forgets your write access after a week without a visit. A Home Screen icon keeps it.',
+  copy: {text: 'Safari forgets your write access after a week without a visit. A Home Screen icon prevents that.',
     label: 'Show me how', act: explain},
   paste: {text: 'To get write access here, paste the link that allows changes.', label: 'Paste the link', act: allowChanges},
 };

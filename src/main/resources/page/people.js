@@ -39,7 +39,7 @@ function askForTopic({bases, obstacle}, look, send) {
   if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
   const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
   choice.required = true;
-  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The new topic is derived from it.')] : [];
+  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The person’s topic is derived from it.')] : [];
   return form({...look, fields: [...look.fields, ...question], send});
 }
 
@@ -100,7 +100,7 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
   if (isNew) ring();
   const scan = make('p', {}, 'Install the ntfy app. On Android, scan this code or ', make('a', {href: link}, 'open it'),
     `. On an iPhone, subscribe in the app to this topic on ${server}.`);
-  const tick = make('p', {class: 'tick'}, 'Waiting for the tap …');
+  const tick = make('p', {class: 'tick'}, 'Waiting for confirmation from the phone …');
   awaitTap(name, tick, isNew);
   const steps = make('ol', {class: 'guide'}, step('Scan', qrCode(rows), scan, topicToCopy(topic)), step('Ring', ringButton, outcome),
     step('Tap “I hear it” in the message', tick));

@@ -16,7 +16,7 @@ export function retire(id, name) {
 /** @type {(id: string, name: string) => void} it offers no Undo, because retiring the probe again would retire its successor too */
 function rejoin(id, name) {
   form({title: `Monitor ${id} again?`, action: 'Monitor again', send: () => commit(ROUTE, {sensor: id, undo: true}),
-    about: `Another probe is called ${name} now. The two will be one sensor, and either can raise its alarms. `
+    about: `Another probe is called ${name} now. Both probes will count as one sensor, and either can raise an alarm. `
       + `To use the earlier probe elsewhere, first choose “Separate ${id}” in the menu of ${name}.`});
 }
 

@@ -274,7 +274,8 @@ export async function chooseField(id) {
   const rules = rulesBehind(board.rules, canMove ? limitsOf(sensor) : []).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
   const hasCandidate = quantity || alternativesOf(sensor).length;
   if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !hasCandidate) {
-    const kept = `These limits stay on the main temperature until you edit them under Alarms: ${names(rules.map(one => one.editable))}.`;
+    const kept = `These limits still apply to the main temperature until you edit them under Alarms: `
+      + `${names(rules.map(one => one.editable))}.`;
     await addRule(id, rule, advice + (rule ? kept : ''), quantity);
     return;
   }
@@ -307,7 +308,7 @@ export async function editRule(rule, title = 'Edit the rule', sensor) {
     if (scope && scope.value !== rule.name) await commit('alarms/edit/sensor', {...edit, sensor: sensor.id});
     else await commit('alarms/edit', edit);
   }
-  const removal = scope?.length > 1 ? 'Remove the rule for all of them …' : 'Remove the rule …';
+  const removal = scope?.length > 1 ? 'Remove the rule for all its sensors …' : 'Remove the rule …';
   form({title, about, action: 'Save', send, fields: [...fields, button(removal, () => removeRule(rule), {class: 'link'})]});
 }
 

@@ -69,7 +69,8 @@ function ruleRow(rule) {
 function useSuggestion(sensor, suggestion) {
   if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit: 'C'});
   const origin = sensor.temperature_c === null ? 'all its temperatures' : fieldLabel(sensor, TEMPERATURE);
-  return addRule(sensor.id, suggestion, `This limit is based on the history of ${origin}. Check it if you choose another value.`);
+  return addRule(sensor.id, suggestion, `This limit is based on the history of ${origin}. `
+    + 'Review the limit if you monitor a different value.');
 }
 
 /** Offers limits that fit the sensor's history. If there are none, it opens the empty form, or with `explainsNone` says why. */

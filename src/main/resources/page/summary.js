@@ -29,7 +29,7 @@ function check() {
 function add() {
   const receivers = [['', 'Everyone who gets alarms without a delay'], ...board.channels.map(({name}) => [' to ' + name, 'Only ' + name])];
   form({title: 'Add a summary', action: 'Add',
-    about: 'A quiet message with the lowest and highest values, gaps, alarms and weak batteries.',
+    about: 'A low-priority message with the lowest and highest values, gaps, alarms and weak batteries.',
     fields: [scheduleFields(SUMMARY_PERIODS, 'daily', '08:00'), field('To', select('to', receivers, ''))],
     send: (/** @type {Record<string, string>} */ {period, time, to}) =>
       commit('summary/add', {schedule: `${period} ${time} ${zoneId || 'UTC'}${to}`})});

@@ -159,7 +159,7 @@ public final class AlarmDesk {
                 .findFirst().orElse(value);
         fields.putAll(Map.of("value", Double.toString(seen), Worsening.PRESENT, Double.toString(value)));
         return !rule.value().isWorseBy(Worsening.steps(open), value, seen) ? "" : "\nWarning: you last saw the sensor "
-                + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ". It has got worse, so a new alarm follows.";
+                + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ". The value is worse now, so a new alarm will be raised.";
     }
 
     /**

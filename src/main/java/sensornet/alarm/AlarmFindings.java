@@ -80,7 +80,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     private static Finding retiredInService(String host) {
         return Finding.advice("host_retired", host, "host " + host + " is running but retired, so you get no alarm if it fails",
                 "run peer retire " + host + " --undo, unless you are about to switch it off;"
-                        + " a host that comes and goes should have no channel and no monitored sensor");
+                        + " a host that is often switched off should have no channel and no monitored sensor");
     }
 
     private Finding withoutSensor(Rule rule) {

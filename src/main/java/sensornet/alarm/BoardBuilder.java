@@ -147,11 +147,12 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         List<Finding> troubles = new ArrayList<>();
         if (result.withoutRoom() > 0 || watched.isFull()) {
             troubles.add(Finding.trouble("too_many_alarms", "", "the maximum is "
-                    + Assessment.MAX_OPEN_PER_RULE + " open alarms per rule and " + Assessment.MAX_OPEN + " in total", "narrow the rules")
+                    + Assessment.MAX_OPEN_PER_RULE + " open alarms per rule and " + Assessment.MAX_OPEN + " in total",
+                    "make the rules match fewer sensors")
                     .meaning("some alarms are not raised, because too many are open"));
         }
         book.ruleList().forEach(rule -> rule.channels().stream().filter(name -> !channels.contains(name)).forEach(name -> troubles
-                .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel of the rule '" + rule.text() + "'",
+                .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel named in the rule '" + rule.text() + "'",
                         "add the channel " + name + "=URL with peer setup, or correct the rule")
                         .meaning("alarms for " + rule.subject().presentName(names) + " do not reach " + name))));
         return troubles;

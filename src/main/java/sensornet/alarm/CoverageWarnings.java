@@ -187,7 +187,7 @@ final class CoverageWarnings {
         }
         String text = line.effect().format.formatted(listed(names.stream().map(host -> "host " + host).toList()), line.detail());
         List<String> sensors = names.stream().flatMap(host -> after.hosts.getOrDefault(host, Host.UNKNOWN).sensors().stream()).toList();
-        return sensors.isEmpty() ? text : text + " A host failure can stop " + listed(sensors) + " without an alarm.";
+        return sensors.isEmpty() ? text : text + " If the host fails, " + listed(sensors) + " may stop reporting without an alarm.";
     }
 
     private static String listed(Collection<String> names) {

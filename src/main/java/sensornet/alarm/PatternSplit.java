@@ -64,7 +64,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
                 .map(AlarmBoard.Open::name).filter(other -> !other.equals(name)).distinct().toList();
         if (!others.isEmpty()) {
             throw new RuleException("the rule for " + pattern.subject() + " has an open alarm for " + Sentences.many(others)
-                    + ", which would end if the rule were split: wait for the all-clear, or change the limit for all of them");
+                    + ", which would end if the rule were split: wait for the all-clear, or change the limit for all its sensors");
         }
     }
 
@@ -97,6 +97,6 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         }
         String kept = others.isEmpty() ? "" : "\nThe previous limit still applies to " + Sentences.many(others.keySet()) + ".";
         return new Accepted(edits, replacement.text() + kept + "\nWarning: the rule for " + pattern.subject()
-                + " is now one rule for each sensor. Sensors that you add or bring back later get no limit from it.");
+                + " was split into one rule for each sensor. Sensors that you add or bring back later will not get this limit.");
     }
 }

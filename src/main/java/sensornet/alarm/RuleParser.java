@@ -256,7 +256,7 @@ public final class RuleParser {
         double value = number(text, "");
         if (limits.isBad(value)) {
             throw new RuleException("until " + text
-                    + " is beyond the limit: choose a value within the limit, as in below 20 until 30");
+                    + " is in the alarm range: choose a value at which the alarm can clear, as in below 20 until 30");
         }
         boolean upper = limits.high() - value <= value - limits.low();
         condition = new Condition.Limits(limits.low(), limits.high(), upper ? limits.low() : value, upper ? value : limits.high());

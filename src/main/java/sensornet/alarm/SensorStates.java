@@ -63,7 +63,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     List<Finding> lostProbes() {
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)
                 .sorted(Comparator.comparing(WatchedId::name))
-                .map(id -> Finding.advice("probe_missing", id.name(), id.sensor().name + " has lost a probe. It reported as " + id.id,
+                .map(id -> Finding.advice("probe_missing", id.name(), id.sensor().name + " has lost a probe, whose id is " + id.id,
                         "repair it, give a new probe the same name, or remove it with peer name " + id.id + " --undo")).toList();
     }
 

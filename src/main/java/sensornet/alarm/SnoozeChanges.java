@@ -98,7 +98,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         keys.forEach((name, key) -> edits.add(put(key, defrostFields(key, selector), ms, "Snoozed " + name + length, comment)));
         return new Accepted(edits, "Snoozed " + Sentences.many(keys.keySet()) + length + ".\n"
                 + (keys.size() == 1 ? "The" : "Each") + " sensor is monitored again once it has exceeded a limit and recovered, or when"
-                + " the time is up. You are notified if there is still a problem then."
+                + " the time is up. You are notified if there is still a problem when maintenance ends."
                 + " If a door was open or the sensor was silent, maintenance ends once the sensor has"
                 + " been in range for " + Spans.words(DefrostProgress.SETTLED_MS) + "."
                 + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()), keys.keySet());

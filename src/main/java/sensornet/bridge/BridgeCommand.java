@@ -32,7 +32,7 @@ public final class BridgeCommand implements Subcommand {
                 return system.run(chosen, out, err);
             }
         }
-        throw new UsageException("bridge needs the name of a system: "
+        throw new UsageException("bridge needs the name of the target system: "
                 + String.join(", ", SYSTEMS.stream().map(system -> system.spec().name()).toList()));
     }
 }

@@ -95,7 +95,7 @@ public final class CatalogDesk {
         boolean isWholeSensor = ids.containsAll(catalog.ids(ids.get(0)));
         String who = isWholeSensor ? catalog.name(ids.get(0)) + " is" : theyAre(ids);
         Renaming renaming = new Renaming(catalog, ids, others, name);
-        return decision(who + " now called " + name + (others.isEmpty() ? "" : ", and is one sensor with " + listed(others))
+        return decision(who + " now called " + name + (others.isEmpty() ? "" : ", and is merged with " + listed(others))
                 + renaming.sideEffects(), all.stream().map(renaming::edit).toList());
     }
 
@@ -245,7 +245,7 @@ public final class CatalogDesk {
             throw new IllegalArgumentException(whyNotShown(pattern, wider, all));
         }
         if (keys.stream().anyMatch(key -> !retiredRules(key).isEmpty())) {
-            throw new IllegalArgumentException(catalog.name(pattern) + " is retired, and would be shown without its rules: run peer retire "
+            throw new IllegalArgumentException(catalog.name(pattern) + " is retired: to show it and restore its rules, run peer retire "
                     + new Selector(catalog.name(pattern)) + " --undo");
         }
         return new Decision(catalog.name(pattern) + " is " + shownHow(keys, wider),
@@ -328,7 +328,7 @@ public final class CatalogDesk {
     }
 
     private String howToChoose(List<Note> notes) {
-        return "give the text and --from of one of "
+        return "choose a note by its text and its time (--from): "
                 + listed(notes.stream().map(note -> "'" + note.text() + "' at " + shown(note.from())).toList());
     }
 

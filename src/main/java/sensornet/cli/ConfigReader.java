@@ -267,7 +267,7 @@ public final class ConfigReader {
             throw new UsageException(value.shown() + " must be an IPv4 address such as 192.168.1.255");
         }
         if (value.text().equals("255.255.255.255")) {
-            throw new UsageException(value.shown() + " is sent by one interface only, often the wrong one: give the"
+            throw new UsageException(value.shown() + " broadcasts on one interface only, often the wrong one: give the"
                     + " broadcast address of the subnet, such as 192.168.1.255, or leave it out to derive it from --bind");
         }
         return value.text();

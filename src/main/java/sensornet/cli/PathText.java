@@ -32,7 +32,7 @@ public final class PathText {
     /** @param here the current directory, as Java has read its name */
     static Path of(String shown, String text, String here) throws UsageException {
         if (text.equals("~") || text.startsWith("~/")) {
-            throw new UsageException(shown + ": only a shell expands ~, and only at the beginning of a word: use the full path");
+            throw new UsageException(shown + ": ~ was not expanded (only a shell does that, at the start of a word): use the full path");
         }
         checkLetters(shown, text);
         Path path;

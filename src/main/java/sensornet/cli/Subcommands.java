@@ -50,7 +50,7 @@ public final class Subcommands {
         List<String> names = Stream.concat(ALL.stream().map(c -> c.spec().name()), Stream.of(HELP)).toList();
         String similar = Similar.to(name, names);
         throw new UsageException("unknown command '" + name + "': " + (similar.isEmpty() ? "the" : similar + " The") + " commands are "
-                + String.join(", ", names) + "; without a command, a peer runs");
+                + String.join(", ", names) + "; to run a peer, give no command");
     }
 
     static boolean isName(String word) {

@@ -94,7 +94,7 @@ public final class ChannelFindings {
                         "host " + host + " cannot reach channel " + channel.name() + " (" + fault + ")", "check the network of " + host
                         + ", compare the channel's address on all hosts, and then try it with " + TEST_COMMAND)
                         .withCommand(TEST_COMMAND)
-                        .meaning("messages would not reach " + channel.receiver() + " if only " + host + " were left"));
+                        .meaning("messages would not reach " + channel.receiver() + " if only " + host + " were running"));
             }
         }
         return found;
@@ -141,7 +141,7 @@ public final class ChannelFindings {
     private static Finding ofDifference(AlarmStatus.Channel channel, List<String> without) {
         String name = channel.name();
         String text = "channel " + name + " is on " + String.join(", ", channel.hosts()) + ", but not on " + String.join(", ", without);
-        String remedy = "take the join line of the host where you added or removed it, and give it to peer setup --join on the others";
+        String remedy = "run peer setup --join on the other hosts, with the join line of the host where you added or removed the channel";
         return Finding.advice(channel.hosts().size() == 1 ? Finding.CHANNEL_ON_ONE_HOST : Finding.CHANNELS_DIFFER, name, text, remedy)
                 .meaning("not every host can send messages to " + ChannelSpec.spoken(name));
     }

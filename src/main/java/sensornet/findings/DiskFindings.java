@@ -43,7 +43,7 @@ public final class DiskFindings {
         }
         if (isSlow.getAsBoolean()) {
             found.add(Finding.trouble("disk_slow", host,
-                    "host " + host + " needs over a second for a write, which delays readings and alarms",
+                    "host " + host + " takes over a second for a disk write, which delays readings and alarms",
                     "replace its SD card or disk, or stop other programs that keep the disk busy"));
         }
         return found;

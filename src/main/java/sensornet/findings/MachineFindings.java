@@ -24,7 +24,7 @@ public final class MachineFindings {
     public static Optional<Finding> clock(String host, Instant now, Instant built) {
         return built == null || !now.isBefore(built) ? Optional.empty() : Optional.of(Finding.trouble("clock_unset", host,
                 "its clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was built",
-                "run sudo timedatectl set-ntp true").meaning(host + " gives its readings a wrong date"));
+                "run sudo timedatectl set-ntp true").meaning(host + " records its readings with the wrong date"));
     }
 
     /** A single look; a peer keeps its {@link VoltageWatch}. */
@@ -58,7 +58,7 @@ public final class MachineFindings {
         }
         LocalDate day = LocalDate.ofInstant(lastSuccess, ZoneId.systemDefault());
         if (lastSuccess.isAfter(now)) {
-            return "the last backup is dated " + day + ", so its age is unknown";
+            return "the last backup is dated " + day + ", which is in the future, so its age is unknown";
         }
         return "the backup has not succeeded since " + day;
     }

@@ -44,7 +44,7 @@ public final class MemberFindings {
                     .meaning("new readings are not recorded, since too few hosts are connected"));
         }
         if (!roster.caughtUp()) {
-            found.add(Finding.trouble(CATCHING_UP, self, "it does not have all of the group's rules and alarms yet",
+            found.add(Finding.trouble(CATCHING_UP, self, "the host does not have all of the group's rules and alarms yet",
                     "if this persists, see the logs of the hosts").meaning(self + " may not show all problems yet"));
         }
         if (members.size() == 1) {
@@ -121,7 +121,7 @@ public final class MemberFindings {
     }
 
     private static Finding notRecording(String host, String why) {
-        return Finding.trouble("not_recording", host, "it does not accept readings: " + why, "if this persists, see its log")
+        return Finding.trouble("not_recording", host, "the host does not accept readings: " + why, "if this persists, see its log")
                 .meaning(host + " is not recording readings");
     }
 
@@ -137,16 +137,18 @@ public final class MemberFindings {
 
     public static Finding hearsNoThermometer(String host) {
         return Finding.advice("bluetooth_quiet", host, host + " no longer hears any Bluetooth thermometer, while another host does",
-                "its adapter may hang, so restart " + host + "; that also clears this advice if the thermometers were moved away");
+                "restart " + host + ", since its Bluetooth adapter may be stuck. If you moved the thermometers out of range,"
+                        + " a restart also clears this finding");
     }
 
     private static Finding valueless(String host, SilentSensor sensor, UnaryOperator<String> names) {
         if (sensor.source().equals(BluetoothRadio.SOURCE)) {
             return deaf(host, sensor.id(), sensor.reason() == null ? "sudo peer doctor on " + host + " says why" : sensor.reason());
         }
-        return Finding.trouble("no_value", sensor.id(), "host " + host + " reads it from " + sensor.source()
+        return Finding.trouble("no_value", sensor.id(), "host " + host + " reads this sensor from " + sensor.source()
                 + (sensor.reason() == null ? "" : ": " + sensor.reason()),
-                "check the device and the log of " + host + "; peer sensors lists what is attached, and peer setup changes what is read")
+                "check the device and the log of " + host
+                        + "; list the attached sensors with peer sensors, and choose which to read with peer setup")
                 .meaning("sensor " + names.apply(sensor.id()) + " has never reported a value, so it is not monitored");
     }
 }

@@ -81,8 +81,8 @@ final class CalibrationRoutes {
         if (!hasNewOffset) {
             return summary + warnings(after);
         }
-        return summary + ".\nNew temperatures get this offset, in place of any earlier one"
-                + (after.isOnMainColumn() ? " and of a host's temperature-offset" : "") + ". Recorded rows stay as they are."
+        return summary + ".\nNew temperatures get this offset. It replaces any earlier offset"
+                + (after.isOnMainColumn() ? " and any host's temperature-offset option" : "") + ". Recorded rows stay as they are."
                 + "\nThe offset corrects " + corrected(after) + "." + warnings(after);
     }
 
@@ -104,7 +104,8 @@ final class CalibrationRoutes {
         List<String> monitored = monitoredInstead(calibration.id(), calibration.column(), recordedColumns(calibration.id()));
         if (!monitored.isEmpty()) {
             lines += "\nWarning: the offset does not correct the monitored value, " + String.join(" and ", monitored)
-                    + ". To calibrate that, give its source the option map=FIELD:temperature_c, and set the limit on temperature_c.";
+                    + ". To calibrate that value, give its source the option map=FIELD:temperature_c,"
+                    + " and set the limit on temperature_c.";
         }
         return lines;
     }
@@ -142,7 +143,8 @@ final class CalibrationRoutes {
         CalibrationChange given = new CalibrationChange(request.text("offset", null), request.text("due", null),
                 request.text("certificate", null));
         if (request.flag("undo") && !given.isEmpty()) {
-            throw new ChangeRefused(400, "--undo removes the whole calibration: give it alone, or remove one part as in --due ''");
+            throw new ChangeRefused(400, "--undo removes the whole calibration: use it without other options."
+                    + " To remove one field, give an empty value, such as --due ''");
         }
         return request.flag("undo") ? CalibrationChange.UNDO : given;
     }

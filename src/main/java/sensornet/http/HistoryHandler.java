@@ -61,7 +61,7 @@ final class HistoryHandler implements HttpHandler {
             Query query = new Query(exchange, "sensor", "quantity", "from", "to", "points", "about", "alone");
             List<String> sensors = query.all("sensor");
             QueryHandler.check(!sensors.isEmpty() && sensors.size() <= MOST_SENSORS && sensors.stream().allMatch(Ids::isId), query, "sensor",
-                    "the id of a sensor, at most " + MOST_SENSORS + " times");
+                    "the id of a sensor, given at most " + MOST_SENSORS + " times");
             Set<String> quantities = new HashSet<>(query.has("quantity") ? query.all("quantity") : USUAL);
             QueryHandler.check(quantities.stream().allMatch(q -> QuantityNames.isName(q) || QuantityNames.COLUMNS.contains(q)), query,
                     "quantity", "the name of a column such as temperature_c");

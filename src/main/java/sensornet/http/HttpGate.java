@@ -148,7 +148,8 @@ final class HttpGate {
         }
         // 401 asks for a secret, and without a token there is none.
         Answers.text(exchange, noToken ? 403 : 401, (!overTls ? "the token" : "a certificate of the group"
-                + (noToken ? "" : " or the token")) + " is needed" + (tls == null || overTls ? "" : ": 'peer link' shows a link with it") + "\n");
+                + (noToken ? "" : " or the token")) + " is needed"
+                + (tls == null || overTls ? "" : ": 'peer link' prints a link that includes the token") + "\n");
         return false;
     }
 

@@ -66,7 +66,7 @@ public final class ListenSettings {
     private static int port(String text) {
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
             throw new IllegalArgumentException("--sensor " + Texts.shown("listen:" + text) + " must end in a port up to 65535, such as"
-                    + " listen:8086; --bind gives the address");
+                    + " listen:8086; set the address with --bind");
         }
         return Integer.parseInt(text);
     }
@@ -86,7 +86,8 @@ public final class ListenSettings {
                 own = option.value();
             } else if (listeners.stream().noneMatch(other -> other.id().equals(option.sensor()))) {
                 throw new IllegalArgumentException("--sensor-option " + option.sensor()
-                        + ":token-file does not name a listen source: a token applies to a whole port, such as that of " + spec.id());
+                        + ":token-file does not name a listen source: a token applies to a whole port,"
+                        + " so use the id of the listen source, such as " + spec.id());
             }
         }
         return own == null ? general : own;

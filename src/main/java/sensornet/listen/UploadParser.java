@@ -201,7 +201,7 @@ final class UploadParser {
                             + " probe, or send numbers with names, such as /in/attic?temp=21.5 or {\"temp\":21.5}");
         }
         if (made.remark() == null && readings.omitted() > leftOut) {
-            made.remark("a field was left out, such as text or a time without a zone: the log of the peer names it");
+            made.remark("a field was left out, such as text or a time without a zone: see the peer's log for its name");
         }
         if (dropsRepeats) {
             made.markSentOnce(); // a copy that comes while this one waits is dropped

@@ -115,7 +115,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         if (broken) {
             return "is broken";
         }
-        return waiting > 0 ? "fails and is tried again" : "failed at its last try";
+        return waiting > 0 ? "is failing and will be retried" : "failed on the last attempt";
     }
 
     private String option() {

@@ -48,7 +48,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
         }
         if (found.size() > 1) {
             throw new IllegalArgumentException("a person's topic is derived from your ntfy channel, and there are several ("
-                    + String.join(", ", ids(found)) + "): choose yours once with --base");
+                    + String.join(", ", ids(found)) + "): choose your own channel with --base (needed only once)");
         }
         return target(found.get(0));
     }
@@ -65,7 +65,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
         List<String> hosts = logbook.all(ChannelOffer.KIND).stream().filter(offer -> ChannelOffer.entries(offer).anyMatch(isBase))
                 .map(LogbookEvent::key).filter(roster.members()::contains).toList();
         return new IllegalArgumentException(hosts.isEmpty() ? ifNowhere : roster.self() + " does not have the ntfy channel that the"
-                + " topic is derived from: use the dashboard or the command on " + String.join(" or ", hosts));
+                + " topic is derived from: open the dashboard or run this command on " + String.join(" or ", hosts));
     }
 
     private List<Destination> ntfyOptions() {

@@ -53,11 +53,11 @@ public final class PersonText {
     }
 
     public static String whatSheMisses(String name, long afterMs) {
-        String always = name + " will not get \"The site is dark\" (sent when all hosts are offline), or alarms whose rule names"
-                + " only other channels.";
+        String always = name + " will not get \"The site is dark\" (sent when all hosts are offline), or alarms that a rule sends"
+                + " only to other channels.";
         return afterMs == 0 ? always : always + "\n" + name + " will also not get summaries, or alarms that end or are acknowledged"
                 + " within " + DurationText.words(afterMs)
-                + ". If a rule names only people, the one with the shortest delay is notified at once.";
+                + ". If all of a rule's recipients are people, the person with the shortest delay is notified at once.";
     }
 
     /** Takes the numbers of topics on ntfy.sh that are told at once, before and after a change. */

@@ -167,7 +167,7 @@ record Overview(Writer out, ReportPeriod period) {
             }
             sensor.life().probes().stream().filter(probe -> probe.stint().overlaps(period.from(), period.to()))
                     .forEach(probe -> changes.add(new Change(probe.named(), name, "Named " + probe.stint().id()
-                            + ", whose readings count from when the previous probe fell silent", "")));
+                            + ", whose readings are used from the time when the previous probe stopped reporting", "")));
         }
         Stream<Change> later = changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE);
         List<List<String>> rows = later.filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))

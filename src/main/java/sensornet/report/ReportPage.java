@@ -23,14 +23,14 @@ final class ReportPage {
     private static final String METHOD = """
             <h2 class="front">How to read this report</h2>
             <ul class="method">
-            <li>Each reading counts until the next one, and means are weighted by that time. A pause is a gap if it exceeds three usual
+            <li>Each reading is valid until the next one, and averages are weighted by time. A pause is a gap if it exceeds three usual
             intervals (at least a minute), or the time that a <i>silent</i> rule allows. The last reading then counts for one interval,
             and the rest is time <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
             <li><b>Limits</b> come from the alarm rules in force at each moment. Every reading beyond them is <b>out of range</b>, even
             if the excursion was too short for an alarm.</li>
             <li>A sensor with <b>several probes</b> is out of range while any probe is, and has data while any probe reports.</li>
             <li><b>Excluded</b> periods are left out of all other figures. They are counted, and listed with their author.</li>
-            <li>If a later command changed a figure, this report lists it. Readings that arrived late are not listed.</li>
+            <li>Later changes that affect a figure are listed in this report. Readings that arrived late are not listed.</li>
             <li><b>MKT</b> is the mean kinetic temperature, for an activation energy of 83.144 kJ/mol.</li>
             <li>Charts show the mean as a line, and the range from the lowest to the highest value as a band. Dashed lines are limits, and
             numbers refer to notes.</li>

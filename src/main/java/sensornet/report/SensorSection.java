@@ -104,13 +104,14 @@ final class SensorSection {
             facts += "It has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
         }
         if (!summary.probeBands().isEmpty()) {
-            facts += "Its probes ran side by side. An excursion of any probe counts, and means use the probes' average. ";
+            facts += "Several probes measured at the same time. An excursion of any probe counts, and the mean is averaged over"
+                    + " the probes. ";
             facts += total.excludedMs() > 0 ? "An exclusion applies to all probes, even if its note names only one. " : "";
         }
         facts += summary.range().hasLimits() ? "Limits: " + html(text.limits(summary.range().terms())) + ". " : "No limits. ";
         AllowedRange.Term first = summary.range().at(period.from());
         if (first.isBeforeFirstRule()) {
-            facts += "The time before the first rule (" + period.moment(first.set()) + ") is checked against that rule. ";
+            facts += "The first rule was set on " + period.moment(first.set()) + ", and is also applied to earlier readings. ";
         }
         facts += total.readings() == 0 ? ReportText.marked("No readings in this period.")
                 : "Readings: " + ReportText.count(total.readings()) + ".";

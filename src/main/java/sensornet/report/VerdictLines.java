@@ -173,7 +173,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
             return snoozed.sentence() + " " + handling(rung);
         }
         return snoozed.sentence() + (snoozed.isWhole() ? ""
-                : " There was no alarm in the other " + DurationText.words(snoozed.restMs()) + ", which the snooze did not cover.");
+                : " There was no alarm in the remaining " + DurationText.words(snoozed.restMs()) + ", which the snooze did not cover.");
     }
 
     /** Of the first acknowledgement. The sensor's sheet has all, with their comments. */
@@ -188,6 +188,6 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         }
         long unseen = rung.stream().filter(past -> past.acknowledgements().isEmpty()).count();
         return "The alarm was acknowledged by " + isolated(first.get().author()) + " on " + period.moment(first.get().time())
-                + (unseen == 0 ? "." : "; nobody acknowledged " + ReportText.count(unseen, "other alarm") + " about it.");
+                + (unseen == 0 ? "." : "; nobody acknowledged " + ReportText.count(unseen, "other related alarm") + ".");
     }
 }

@@ -37,7 +37,7 @@ public final class KeepMark {
     }
 
     private static IOException refusal(String directory) {
-        return new IOException(directory + " was used with --keep-data and is not cleared: start with --keep-data, or delete the"
+        return new IOException(directory + " was used with --keep-data and will not be cleared: start with --keep-data, or delete the"
                 + " directory or choose another --data-dir; nothing was changed");
     }
 

@@ -94,7 +94,8 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
 
     private static ZoneId zone(String word) {
         if (word == null) {
-            throw new IllegalArgumentException("a time zone is required, since hosts may differ: add one such as Europe/Berlin or UTC");
+            throw new IllegalArgumentException("a time zone is required, since the hosts may be in different zones:"
+                    + " add one such as Europe/Berlin or UTC");
         }
         return ZoneNames.parse(word).orElseThrow(() -> new IllegalArgumentException("'" + word + "' is not a valid time zone: try "
                 + NearestWord.completing(word, ZoneId.getAvailableZoneIds().stream().filter(id -> id.contains("/")).sorted().toList())

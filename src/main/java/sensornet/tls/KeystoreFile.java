@@ -68,7 +68,7 @@ record KeystoreFile(KeyStore keys, KeyStore authorities, List<X509Certificate> c
         }
         Certificate[] chain = keys.getCertificateChain(own.get(0));
         if (chain == null || chain.length == 0) {
-            throw new TlsException(file + " holds a key without its certificate: put both into it");
+            throw new TlsException(file + " holds a key without its certificate: put both into the keystore");
         }
         return Arrays.stream(chain).map(X509Certificate.class::cast).toList();
     }

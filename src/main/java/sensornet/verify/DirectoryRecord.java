@@ -132,7 +132,7 @@ public final class DirectoryRecord {
         while (c.next()) {
             if (c.lineNumber == 1) {
                 if (c.columns == null) {
-                    problem(c.file.getFileName() + ": the first line is not the header but " + shown(c)
+                    problem(c.file.getFileName() + ": the first line should be the header, but is " + shown(c)
                             + "; its rows are not read");
                 }
             } else if (c.seq < 0 && c.lineNumber == 2 && c.otherSensor() != null) {
@@ -266,7 +266,7 @@ public final class DirectoryRecord {
         if (last < committedAtStart) {
             if (last == before) {
                 problem("the journal goes up to sequence " + committedAtStart
-                        + ", the CSV files hold no row; starting the peer with --keep-data writes them again");
+                        + ", but the CSV files have no rows; starting the peer with --keep-data writes them again");
             } else {
                 remark = "the CSV files end at sequence " + last + ", the journal at " + committedAtStart
                         + "; starting the peer with --keep-data adds the rest";
@@ -278,7 +278,7 @@ public final class DirectoryRecord {
         long damaged = LogbookScan.of(path, event -> true).damagedLines();
         if (damaged > 0) {
             problem("the logbook has " + damaged + (damaged == 1 ? " damaged line" : " damaged lines")
-                    + "; starting the peer with --keep-data moves the damage aside, and fetches the events from other peers");
+                    + "; starting the peer with --keep-data sets damaged lines aside, and fetches the events from other peers");
         }
     }
 
@@ -303,7 +303,7 @@ public final class DirectoryRecord {
             int both = their == null ? 0 : Math.min(c.used, their.used);
             for (int i = CsvHeader.COMMON.size(); i < both; i++) {
                 if (!c.columns.get(i).equals(their.columns.get(i))) {
-                    problem(c.file.getFileName() + ": column " + (i + 1) + " is " + c.columns.get(i) + ", in " + other.path
+                    problem(c.file.getFileName() + ": column " + (i + 1) + " is " + c.columns.get(i) + ", but in " + other.path
                             + " it is " + their.columns.get(i));
                     break;
                 }

@@ -70,7 +70,8 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
         goesTo(6);
         assertEquals("Acknowledged: freezer is at 6 °C, above -15 °C since 03:00\nWarning: you last saw the sensor at -14 °C."
-                + " It has got worse, so a new alarm follows.", g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
+                + " The value is worse now, so a new alarm will be raised.",
+                g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
         g.ask((desk, now) -> desk.snooze("freezer", "0", now));
         heard("cleared", "raised");
         lastSays("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");

@@ -20,7 +20,7 @@ import sensornet.logbook.Logbook;
 
 /** Checks the warnings of guarantee A10, and that a harmless change has none. */
 class CoverageTest {
-    private static final String ON_LAB1 = "host lab1. A host failure can stop Freezer 1 and Vaccines without an alarm.";
+    private static final String ON_LAB1 = "host lab1. If the host fails, Freezer 1 and Vaccines may stop reporting without an alarm.";
 
     private final CommandLab lab = new CommandLab();
 
@@ -133,7 +133,7 @@ class CoverageTest {
     @Test
     void aHostIsNamedAlthoughItsUnnamedSensorWasAskedFor() {
         lab.care(desk -> desk.removeName("lab1"));
-        assertTrue(lab.snooze("lab1", "2h").contains("host lab1. A host failure can stop Vaccines"));
+        assertTrue(lab.snooze("lab1", "2h").contains("host lab1. If the host fails, Vaccines may stop reporting"));
     }
 
     @Test

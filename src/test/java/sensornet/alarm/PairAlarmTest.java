@@ -17,7 +17,7 @@ import sensornet.internal.health.Finding;
 /** A freezer with the probe p1 on host b and p2 on host c. Each test begins at 03:01. */
 @FullTier
 class PairAlarmTest extends FreezerScenario {
-    private static final String MISSING = "freezer has lost a probe. It reported as p1: "
+    private static final String MISSING = "freezer has lost a probe, whose id is p1: "
             + "repair it, give a new probe the same name, or remove it with peer name p1 --undo";
 
     @BeforeEach

@@ -44,7 +44,7 @@ class PatternSplitTest {
     @ParameterizedTest
     @ValueSource(strings = {"outside -30..-10", "outside -30..-18 for 1h", "below -25", "outside -30..-18 during 12:00-13:00 UTC"})
     void aWiderLimitGivesEachSensorItsOwnRule(String condition) {
-        assertTrue(change(condition).contains("later get no limit"));
+        assertTrue(change(condition).contains("later will not get this limit"));
         lab.name("Freezer 2", "Seeds");
         List.of("lab1", "lab2", "lab2-2").forEach(probe -> lab.reads(probe, -12));
         assertEquals(List.of("lab2", "lab2-2"), lab.raised());
@@ -52,7 +52,7 @@ class PatternSplitTest {
 
     @Test
     void aStricterLimitForOtherRecipientsSplitsThePattern() {
-        assertTrue(change("outside -30..-18 to ops").contains("later get no limit"));
+        assertTrue(change("outside -30..-18 to ops").contains("later will not get this limit"));
     }
 
     @Test
@@ -144,7 +144,7 @@ class PatternSplitTest {
     @Test
     void aRuleThatTheSensorHasAlreadyIsKept() {
         lab.add("Freezer 1 outside -30..-10");
-        assertTrue(change("outside -30..-10").contains("later get no limit"));
+        assertTrue(change("outside -30..-10").contains("later will not get this limit"));
         assertEquals(List.of("Vaccines outside -30..-15", "Freezer 1 outside -30..-10", "\"Freezer 2\" outside -30..-15",
                 "\"Freezer 3\" outside -30..-15"), lab.rules());
     }

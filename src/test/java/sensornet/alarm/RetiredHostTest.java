@@ -15,7 +15,8 @@ import sensornet.internal.health.Finding;
 @FullTier
 class RetiredHostTest {
     private static final String ADVICE = "host lab2 is running but retired, so you get no alarm if it fails: run peer retire lab2 --undo,"
-            + " unless you are about to switch it off; a host that comes and goes should have no channel and no monitored sensor";
+            + " unless you are about to switch it off;"
+            + " a host that is often switched off should have no channel and no monitored sensor";
 
     private final AlarmGroup group = new AlarmGroup();
 

@@ -42,7 +42,7 @@ class CatalogTest {
     @Test
     void twoIdsWithOneNameAreOneSensorUntilThatIsUndone() {
         ask(desk -> desk.name("Nexus-TH-1-181", " Ku\u0308hler 冷凍庫\n"));
-        assertEquals("Nexus-TH-1-42 is now called Kühler 冷凍庫, and is one sensor with Nexus-TH-1-181",
+        assertEquals("Nexus-TH-1-42 is now called Kühler 冷凍庫, and is merged with Nexus-TH-1-181",
                 ask(desk -> desk.name("Nexus-TH-1-42", "Kühler 冷凍庫")));
         ask(desk -> desk.name("Kühler 冷凍庫", "Freezer 1"));
         assertEquals(List.of("Nexus-TH-1-181", "Nexus-TH-1-42"), catalog().resolve("Freezer 1", RECORDED));
@@ -128,7 +128,7 @@ class CatalogTest {
         assertEquals("probe has no notes", refusal(desk -> desk.removeNote("probe", "", null, null)));
         ask(desk -> desk.note("probe", "bench", 1_000L, 2_000L, false, 9_000));
         ask(desk -> desk.note("probe", "door", 1_000L, 3_000L, false, 9_000));
-        assertTrue(refusal(desk -> desk.removeNote("probe", "lid", null, null)).startsWith("probe has no such note: give the text"));
+        assertTrue(refusal(desk -> desk.removeNote("probe", "lid", null, null)).startsWith("probe has no such note: choose a note"));
         assertTrue(ask(desk -> desk.removeNote("probe", "", null, 3_000L)).endsWith(": door"));
     }
 

@@ -150,7 +150,7 @@ class PeerCommandTest {
                 Map.entry("--seed h:0", "--seed h:0 must be HOST:PORT with a port from 1 to 65535"),
                 Map.entry("--broadcast-address lan", "--broadcast-address lan must be an IPv4 address such as 192.168.1.255"),
                 Map.entry("--broadcast-address 1.2.3.256", "--broadcast-address 1.2.3.256 must be an IPv4 address such as 192.168.1.255"),
-                Map.entry("--broadcast-address 255.255.255.255", "--broadcast-address 255.255.255.255 is sent by one interface only,"
+                Map.entry("--broadcast-address 255.255.255.255", "--broadcast-address 255.255.255.255 broadcasts on one interface only,"
                         + " often the wrong one: give the broadcast address of the subnet, such as 192.168.1.255, or leave it out to"
                         + " derive it from --bind"),
                 Map.entry("--fsync=maybe", "--fsync maybe must be true or false"),
@@ -173,15 +173,15 @@ class PeerCommandTest {
                 Map.entry("-v", "unknown option -v"),
                 Map.entry("tail --id", "unknown option --id"),
                 Map.entry("tail -n 5", "unknown option -n"),
-                Map.entry("stop", "unknown command 'stop': the commands are " + COMMANDS + ", help; without a command, a peer runs"),
-                Map.entry("list", "unknown command 'list': the commands are " + COMMANDS + ", help; without a command, a peer runs"),
+                Map.entry("stop", "unknown command 'stop': the commands are " + COMMANDS + ", help; to run a peer, give no command"),
+                Map.entry("list", "unknown command 'list': the commands are " + COMMANDS + ", help; to run a peer, give no command"),
                 Map.entry("--show-readings=maybe", "--show-readings maybe must be true or false"),
                 Map.entry("--xyzzy", "unknown option --xyzzy"),
                 Map.entry("--heart=1s", "unknown option --heart=1s: did you mean --heartbeat-interval or --heartbeat-timeout?"),
                 Map.entry("xyzzy", "unknown command 'xyzzy': the commands are " + COMMANDS + ", help;"
-                        + " without a command, a peer runs"),
+                        + " to run a peer, give no command"),
                 Map.entry("verfy data", "unknown command 'verfy': did you mean verify? The commands are " + COMMANDS + ", help;"
-                        + " without a command, a peer runs"),
+                        + " to run a peer, give no command"),
                 Map.entry("--port 7 8", "unexpected argument '8': a value must follow its option"),
                 Map.entry("--port 7 status", "unexpected argument 'status': a command must be the first word, before all options"),
                 Map.entry("\u2014port 7", "unknown option \u2014port: did you mean --port?"),
@@ -198,7 +198,7 @@ class PeerCommandTest {
                 Map.entry("--sensor exec:/srv/K\uFFFDche/read",
                         "--sensor exec:/srv/K\uFFFDche/read has characters that the current locale does not support: set LC_ALL=C.UTF-8"),
                 Map.entry("--data-dir=~/data",
-                        "--data-dir ~/data: only a shell expands ~, and only at the beginning of a word: use the full path"),
+                        "--data-dir ~/data: ~ was not expanded (only a shell does that, at the start of a word): use the full path"),
                 Map.entry("@no/such/file", "the argument file no/such/file cannot be read: is the name right?")));
         List.of("logs/%i", "${}/logs", "${user.home}", "a\\b").forEach(dir -> mistakes.put("--log-dir " + dir, "--log-dir " + dir
                 + " must be a directory without %, ${ or \\ in its name, and without leading or trailing spaces"));
@@ -305,11 +305,11 @@ class PeerCommandTest {
         Path peer = Files.createDirectories(dir.resolve("data/p"));
         Files.writeString(peer.resolve("journal"), "");
         Path link = Files.createSymbolicLink(dir.resolve("link"), peer);
-        assertEquals("peer: " + peer + " is named twice: verify compares different directories. Try --help\n",
+        assertEquals("peer: " + peer + " is given twice: give each directory only once. Try --help\n",
                 run(Map.of(), "verify", peer.toString(), peer.toString()).err);
         Outcome linked = run(Map.of(), "verify", peer.getParent().toString(), link.toString());
         assertEquals("peer: " + peer + " and " + link
-                + " are the same directory: verify compares different directories. Try --help\n", linked.err);
+                + " are the same directory: give each directory only once. Try --help\n", linked.err);
         assertEquals(2, linked.code);
     }
 

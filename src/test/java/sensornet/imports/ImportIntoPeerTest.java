@@ -88,7 +88,8 @@ class ImportIntoPeerTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(lines(100, 900, "-19.5"));
             String before = outputs(peer);
-            assertEquals(1, count(run(peer, file(0, 2_000, "4.25")), "freezer already has other rows in the file's time range (800)"));
+            assertEquals(1, count(run(peer, file(0, 2_000, "4.25")),
+                    "freezer already has other rows in the file's time range (count: 800)"));
             String mixed = outputs(peer);
             assertNotEquals(before, mixed);
 

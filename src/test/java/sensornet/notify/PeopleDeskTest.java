@@ -93,7 +93,7 @@ class PeopleDeskTest {
         assertEquals(List.of("owner"), deskWith(OWNER, BEN + "?after=30m").bases());
         desk = deskWith(OWNER, BEN);
         assertEquals("", desk.obstacle());
-        assertRefused("(ben, owner): choose yours once with --base", () -> add("Anna"));
+        assertRefused("(ben, owner): choose your own channel with --base (needed only once)", () -> add("Anna"));
         assertRefused("choose one of ben, owner", () -> desk.add("Anna", AT_ONCE, "ownr"));
         apply(desk.add("Anna", AT_ONCE, "owner"));
         assertEquals("http://127.0.0.1:1", add("Cleo").server());
@@ -106,7 +106,7 @@ class PeopleDeskTest {
         logbook.append("", Edit.put(ChannelOffer.KIND, "a", Map.of("c0", "hook hook webhook 0 0 webhook 654321 false 0")));
         logbooks.view("a", "b");
         logbooks.settle();
-        assertTrue(desk.obstacle().endsWith("use the dashboard or the command on b"), desk.obstacle());
+        assertTrue(desk.obstacle().endsWith("open the dashboard or run this command on b"), desk.obstacle());
         logbooks.view("a");
         assertTrue(desk.obstacle().contains("add it with peer setup"), desk.obstacle());
     }

@@ -64,7 +64,7 @@ class DefrostIT {
             change(first, DEFROST);
             reads(first, 15);
             all.forEach(peer -> Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
-            assertTrue(ask(first, "alarm", "list").out().contains("and has recovered (yearly defrost)"));
+            assertTrue(ask(first, "alarm", "list").out().contains("and recovers (yearly defrost)"));
             Jar.Ended status = ask(first, "status");
             assertTrue(status.out().lines().anyMatch(line -> line.matches("! ALARM: freezer is at 15 .* .in maintenance.")), status::out);
             assertEquals(3, status.code());
@@ -205,7 +205,7 @@ class DefrostIT {
         browser.fill("comment", "yearly defrost");
         browser.fill("author", "Anna");
         browser.await("no length is preselected", "document.querySelector('dialog [name=length]').validity.valueMissing");
-        browser.awaitText("dialog .caution", "Tap “End maintenance” on the tile when you have finished.* each door opening");
+        browser.awaitText("dialog .caution", "Tap “End maintenance” on the tile when you have finished.* opening the door");
         browser.awaitText("dialog", "heat cycle, use “Snooze”");
         look(browser, "dialog");
         browser.fill("length", "8h");

@@ -41,7 +41,7 @@ class ForeignHandsIT {
         Files.delete(data.resolve("s.csv"));
         Jar.Ended verify = Jar.run("verify", data.toString());
         assertEquals(1, verify.code(), verify.out());
-        assertTrue(verify.out().contains("the journal goes up to sequence 102, the CSV files hold no row"), verify.out());
+        assertTrue(verify.out().contains("the journal goes up to sequence 102, but the CSV files have no rows"), verify.out());
     }
 
     private static long warnings(PeerProcess peer) {

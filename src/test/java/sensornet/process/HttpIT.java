@@ -92,7 +92,8 @@ class HttpIT {
         assertTrue(get(a, "/metrics").contains("sensornet_sensor_silent{sensor_id=\"attic\"} 1.0\n"));
         Jar.Ended shown = Jar.run("status", "--peer", a.httpAddress());
         assertEquals(3, shown.code(), shown.out());
-        assertTrue(shown.out().contains("attic has never reported a value, so it is not monitored: host a reads it from exec: "),
+        assertTrue(shown.out().contains("attic has never reported a value, so it is not monitored: host a"
+                    + " reads this sensor from exec: "),
                 shown.out());
     }
 

@@ -275,12 +275,12 @@ class SetupIT {
         String before = Files.readString(etc.resolve("peer.env"));
         for (String option : List.of("--sensor exec:./read.sh", "--sensor 'f=follow:sh read.sh 1'", "--notify 'run:./read.sh?after=5m'")) {
             try (TerminalSession setup = setup("--yes " + option)) {
-                setup.await("it runs in /").await("use /usr/local/bin/read.sh").awaitExit(2);
+                setup.await("its working directory is /").await("use /usr/local/bin/read.sh").awaitExit(2);
             }
         }
         assertEquals(before, Files.readString(etc.resolve("peer.env")));
         try (TerminalSession setup = setup("--bind 127.0.0.1 --no-start")) {
-            setup.answer("title", "").answer("Sensors to record", "exec:./read.sh").await("it runs in /")
+            setup.answer("title", "").answer("Sensors to record", "exec:./read.sh").await("its working directory is /")
                     .answer("Sensors to record", "exec:cd " + etc + " && ./read.sh").await("Sensor name");
         }
     }
@@ -306,7 +306,7 @@ class SetupIT {
         try (TerminalSession setup = setup("--join --notify 'run:cat >>" + told + "' " + options)) {
             setup.answer("Paste", line).answer("Sensor name", "Freezer 1").answer("Alarm limit", "above -15 for 1s");
             start("b", setup);
-            setup.answer("Does b measure Freezer 1 too?", "yes").await("is one sensor with a").await("rule already exists").awaitExit(0);
+            setup.answer("Does b measure Freezer 1 too?", "yes").await("is merged with a").await("rule already exists").awaitExit(0);
         }
         first.kill9();
         Files.writeString(air, "{\"temperature\": -5}");

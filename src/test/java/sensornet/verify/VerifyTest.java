@@ -86,7 +86,7 @@ class VerifyTest {
                 v.found().get(0).remark());
         assertTrue(Verify.run(List.of(peer), 50, (done, all) -> { }).identical(), "nobody asked for more");
         Files.delete(peer.resolve("s1.csv"));
-        assertEquals(List.of("the journal goes up to sequence 90, the CSV files hold no row;"
+        assertEquals(List.of("the journal goes up to sequence 90, but the CSV files have no rows;"
                 + " starting the peer with --keep-data writes them again"), verify(peer).found().get(0).problems());
     }
 
@@ -162,7 +162,7 @@ class VerifyTest {
         assertEquals(v.found().get(0).sha256(), v.found().get(1).sha256());
         assertEquals(sha256("1,t1,s,1\n2,t2,s,2,,5\n3,t3,s,3,,,612\n"), verify(b).found().get(0).sha256());
         Files.writeString(a.resolve("s.csv"), HEADER.strip() + ",voc_ppb\n1,t1,s,1,,,\n2,t2,s,2,,5,\n3,t3,s,3,,,612\n");
-        assertEquals(List.of("s.csv: column 7 is co2_ppm, in " + a + " it is voc_ppb"), verify(a, b).found().get(1).problems());
+        assertEquals(List.of("s.csv: column 7 is co2_ppm, but in " + a + " it is voc_ppb"), verify(a, b).found().get(1).problems());
         Files.writeString(a.resolve("s.csv"), HEADER.strip() + ",co2_ppm\n1,t1,s,1,,\n");
         assertEquals("s.csv line 2 is not a row of this sensor: 1,t1,s,1,,", verify(a).found().get(0).problems().get(0));
     }
@@ -194,9 +194,9 @@ class VerifyTest {
                 file -> file.replace("2,t2,s0,2.5,,\n3,t3,s0,3.5,,\n", "3,t3,s0,3.5,,\n2,t2,s0,2.5,,\n"), "sequence 2 is missing");
         assertProblem("s0.csv line 4: sequence 2 is there twice",
                 file -> file.replace("2,t2,s0,2.5,,\n", "2,t2,s0,2.5,,\n2,t2,s0,2.5,,\n"));
-        assertProblem("s0.csv: the first line is not the header but seq,timestamp,sensor_id,temperature_c,humidity_pct,"
+        assertProblem("s0.csv: the first line should be the header, but is seq,timestamp,sensor_id,temperature_c,humidity_pct,"
                 + "pressure_hpa; its rows are not read", file -> file.replace("sequence", "seq"));
-        assertProblem("s0.csv: the first line is not the header but 1,t1,s0,1.5,,; its rows are not read",
+        assertProblem("s0.csv: the first line should be the header, but is 1,t1,s0,1.5,,; its rows are not read",
                 file -> file.substring(file.indexOf('\n') + 1), "sequence 1 is missing");
         assertProblem("s0.csv line 3 is not a row of this sensor: 2,t2,s1,2.5,,",
                 file -> file.replace("2,t2,s0", "2,t2,s1"), "sequence 2 is missing");

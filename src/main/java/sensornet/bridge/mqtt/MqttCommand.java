@@ -56,7 +56,7 @@ public final class MqttCommand implements Subcommand {
         spec.addOption(option("--rate", "N",
                 "Publish at most N messages per second, because a broker drops messages if a subscriber is too slow. Default: no limit."));
         spec.addOption(flag("--from-end", "On the first run, skip the readings that are already recorded. States are still published."));
-        spec.addOption(option("--user", "NAME", "The user on the broker. Default: none."));
+        spec.addOption(option("--user", "NAME", "The user name for the broker login. Default: none."));
         spec.addOption(option("--password-file", "FILE", "A file whose first line is the password of --user."));
         spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));
         spec.addOption(option("--broker-ca", "FILE",

@@ -220,12 +220,13 @@ public final class AlarmCommand implements Subcommand {
         if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !reached.contains(receipt.get("channel")))) {
             boolean isBusy = receipts.stream()
                     .anyMatch(receipt -> SendProblem.parse(String.valueOf(receipt.get("problem"))).httpStatus() == 429);
-            String remedy = isBusy ? "its server has had too many requests, so try again in five minutes"
-                    : "check its --notify on the hosts that have it";
+            String remedy = isBusy ? "a server has received too many requests, so try again in five minutes"
+                    : "check the --notify option of each failed channel on its hosts";
             throw new IOException("the test message did not reach every channel: " + remedy);
         }
         if (receipts.size() > reached.size()) {
-            throw new IOException("the test message was sent, but not every host could take over: check the network and the options of "
+            throw new IOException("the test message was sent, but not every host could take over sending:"
+                    + " check the network and the options of "
                     + Table.printable(receipts.stream().filter(receipt -> !"sent".equals(receipt.get("status")))
                             .map(receipt -> String.valueOf(receipt.get("host"))).distinct().collect(Collectors.joining(", "))));
         }

@@ -135,12 +135,12 @@ final class AlarmTables {
         if (covered == quiet.size()) {
             return " (one probe is silent, but the other still reports)";
         }
-        return " (silent, and therefore not monitored" + (covered == 0 ? ")" : ", except for " + covered + " with another probe)");
+        return " (silent, and therefore not monitored" + (covered == 0 ? ")" : ", except for " + covered + " with another working probe)");
     }
 
     private static String snoozed(Map<?, ?> snooze) {
         String comment = snooze.get("comment") instanceof String why && !why.isEmpty() ? " (" + why + ")" : "";
-        String early = Boolean.TRUE.equals(snooze.get("until_recovered")) ? ", or until it has been beyond a limit and has recovered" : "";
+        String early = Boolean.TRUE.equals(snooze.get("until_recovered")) ? ", or until the sensor leaves its range and recovers" : "";
         return "snoozed: " + snooze.get("name") + " until " + time(snooze.get("until")) + early + comment;
     }
 

@@ -18,7 +18,8 @@ final class CalibrateCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("calibrate"));
         spec.addPositional(AlarmCommand.parameter(0, "SENSOR", "The sensor's id or name. Without an option, its calibration is shown."));
-        spec.addOption(option("--offset", "N", "Added to new temperatures, in place of any earlier offset: -0.4, or -0.7F."));
+        spec.addOption(option("--offset", "N", "The offset to add to new temperatures, such as -0.4 or -0.7F."
+                + " Replaces any earlier offset."));
         spec.addOption(option("--due", "DATE", "The day of the next calibration, such as 2027-03-01."));
         spec.addOption(option("--certificate", "TEXT", "The certificate's number, shown in charts and reports."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the calibration.").build());

@@ -19,7 +19,8 @@ final class DrillCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("drill");
         spec.usageMessage().header("Schedules regular phone tests, and records who answers.", "",
                 "  java -jar peer.jar drill set 'monthly Mon 12:00 Europe/Berlin'", "  java -jar peer.jar drill show", "");
-        SummaryCommand.add(spec, "set", "Sets the schedule. 'monthly Mon' is the first Monday, and 'monthly' the 1st.")
+        SummaryCommand.add(spec, "set", "Sets the schedule. 'monthly Mon' means the first Monday of the month;"
+                + " 'monthly' means the first day.")
                 .addPositional(SummaryCommand.words("SCHEDULE", "(daily | weekly Mon | monthly Mon | monthly) HH:MM ZONE"));
         SummaryCommand.add(spec, "show", "Shows the next drill, and which phones have answered.").addOption(Format.option("table", "json"));
         SummaryCommand.add(spec, "off", "Ends the drills.");
@@ -58,6 +59,6 @@ final class DrillCommand implements Subcommand {
         String hint = phones.stream().allMatch(phone -> phone.is("confirmed")) ? ""
                 : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap 'I hear it'.\n";
         return Table.printable(plan.strip()) + "\n"
-                + (phones.isEmpty() ? "No channel has buttons, so no phone can answer.\n" : table + hint);
+                + (phones.isEmpty() ? "No channel has reply buttons, so no phone can answer a drill.\n" : table + hint);
     }
 }

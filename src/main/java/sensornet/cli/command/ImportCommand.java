@@ -83,9 +83,9 @@ public final class ImportCommand implements Subcommand {
                 .addOption(text(ImportOptions.SENSOR, "ID|NAME",
                         "The sensor for rows that do not name one. Default: the name of the file."))
                 .addOption(text(ImportOptions.ZONE, "ZONE", "The time zone for times that have none: Europe/Berlin, UTC, +01:00 or local."))
-                .addOption(flag(DateOrder.DAY_FIRST.option(), "03/04/2025 is the 3rd of April."))
-                .addOption(flag(DateOrder.MONTH_FIRST.option(), "03/04/2025 is the 4th of March."))
-                .addOption(flag(DateOrder.YEAR_FIRST.option(), "25/03/04 is the 4th of March 2025."))
+                .addOption(flag(DateOrder.DAY_FIRST.option(), "Read 03/04/2025 as 3 April."))
+                .addOption(flag(DateOrder.MONTH_FIRST.option(), "Read 03/04/2025 as 4 March."))
+                .addOption(flag(DateOrder.YEAR_FIRST.option(), "Read 25/03/04 as 4 March 2025."))
                 .addOption(texts(ImportOptions.MAP, "TITLE:NAME", "What a column contains: temperature, humidity, pressure, time, sensor,"
                         + " a name such as co2_ppm, or - to leave it out. TITLE may be the column's number."
                         + " TITLE:SENSOR/NAME imports the column as a separate sensor. Repeatable."))
@@ -111,7 +111,7 @@ public final class ImportCommand implements Subcommand {
                         "  java -jar peer.jar import fridge.csv --time-zone Europe/Berlin --dry-run", "")
                 .footer("", "A file's own time zone, unit and date order override --time-zone, --temperature-unit and the date options.",
                         "Rows that the group already has are skipped, so an import can be repeated.",
-                        "The CSV files keep the rows even after --undo: look at the plan with --dry-run first.",
+                        "The CSV files keep the rows even after --undo: preview the import with --dry-run first.",
                         "Exit codes: 0 done, 2 bad usage or an unanswered question, 1 anything else.");
         return spec;
     }

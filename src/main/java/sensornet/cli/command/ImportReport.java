@@ -45,13 +45,14 @@ final class ImportReport {
         }
         transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MOST_SENSORS).forEach(each ->
                 text.append("Warning: ").append(Table.printable(names.shown(each.getKey())))
-                        .append(" already has other rows in the file's time range (")
+                        .append(" already has other rows in the file's time range (count: ")
                         .append(each.getValue().others()).append("). If the file is from another sensor, give --sensor\n"));
         long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();
         if (clashing > 0) {
             String first = transfer.sensors().entrySet().stream().filter(each -> each.getValue().clashing() > 0).map(Map.Entry::getKey)
                     .findFirst().orElseThrow();
-            text.append("Note: for ").append(rows(clashing)).append(" the sensor has other values at the same time, and both are kept (")
+            text.append("Note: for ").append(rows(clashing)).append(", the sensor has different values with the same timestamp;"
+                    + " both are kept (")
                     .append(first).append("). If these are different sensors, give --sensor or --map TITLE:sensor\n");
         }
         if (transfer.expiring() > 0) {

@@ -40,7 +40,7 @@ public final class LogbookCommand implements Subcommand {
         spec.usageMessage().header("Prints every change and alarm event: when, who, and what.", "",
                         "  java -jar peer.jar logbook --last 20", "")
                 .footer("", "Events are listed in the order in which the queried peer received them. Times are from the originating host.",
-                        "Text output omits bookkeeping and repeated failures of a channel, which --last still counts.",
+                        "Text output omits internal events and repeated channel failures, but they count towards --last.",
                         "With --kind or --format json nothing is left out.",
                         "Exit codes: 0 done, 1 no peer answers or the answer is incomplete, 2 bad usage.");
         return spec;
@@ -66,7 +66,7 @@ public final class LogbookCommand implements Subcommand {
             return "The logbook has no event of that kind.";
         }
         if (line.hasMatchedOption("--last")) {
-            return "The latest events are all bookkeeping or repeated failures: give a larger --last.";
+            return "The latest events are internal or repeated failures, which are not shown: give a larger --last.";
         }
         return "The logbook is empty.";
     }

@@ -26,7 +26,7 @@ public final class ReportCommand implements Subcommand {
         Download.addText(spec, "--to", "T", "The end (exclusive), in the same format as --from. Default: now.");
         Download.addText(spec, "--unit", "C|F", "The temperature unit of the HTML report. Default: the group's unit.");
         Download.addFlag(spec, "--full-hash",
-                "Print the same hash as 'peer verify', even for a long history. This reads the whole history.");
+                "Read the whole history, even if it is long, so that the report has the same hash as 'peer verify'.");
         Download.addOutput(spec, FORMATS);
         spec.usageMessage().header("Writes a printable report: each sensor's chart, daily values, excursions and gaps.", "",
                         "  java -jar peer.jar report --month 2026-11 --output november.html", "")

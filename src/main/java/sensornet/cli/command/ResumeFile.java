@@ -33,7 +33,7 @@ final class ResumeFile implements Closeable {
         }
         if (!isLocked(beside)) {
             lock.close();
-            throw new IOException("another tail uses " + path + ": stop it, or name another file");
+            throw new IOException("another 'peer tail' is using " + path + ": stop it, or name another file");
         }
     }
 

@@ -16,7 +16,7 @@ public final class RetireCommand implements Subcommand {
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("retire");
         spec.addPositional(AlarmCommand.parameter(0, "HOST|SENSOR",
-                "A peer's id, or a pattern of hosts with *; or a sensor's name or id;"
+                "What to retire: a host (peer id, or a pattern with *), a sensor (name or id),"
                         + " or a channel that was lost along with a host's data."));
         spec.addOption(OptionSpec.builder("--undo")
                 .description("Monitor the host again, or restore the sensor's rules.").build());

@@ -36,7 +36,7 @@ public final class SensorsCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("sensors")
                 .addOption(OptionSpec.builder("--format").paramLabel("FORMAT").type(String.class).defaultValue("table")
                         .description("table, or json: an array with one object per line. Default: table.").build());
-        spec.usageMessage().header("Lists the sensors of this host, a current value of each, and the option that selects it.",
+        spec.usageMessage().header("Lists this host's sensors, each with its current value and the option that selects it.",
                         "", "  java -jar peer.jar sensors", "")
                 .footer("", "Looks for IIO devices (BME280, SCD30, light ...) and hwmon chips (processor, fans, SHT3x ...) in /sys.",
                         "Also lists serial ports, without opening them: put the baud rate of the device after the @.",

@@ -57,9 +57,9 @@ public final class StatusCommand implements Subcommand {
         spec.usageMessage().header("Shows the current state of the peers of a group.", "",
                         "  java -jar peer.jar status", "      all peers that answer on this machine and its networks",
                         "  java -jar peer.jar status --watch", "      the same, every two seconds",
-                        "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer, for programs", "")
-                .footer("", "Exit codes: 0 the peers are in one view that accepts readings, 1 no peer answers, 2 bad usage,",
-                        "3 a peer is missing, the group is below its quorum, the peers are not in one view, a sensor has never",
+                        "  java -jar peer.jar status --peer 127.0.0.1:8080 --format json", "      one peer as JSON, for scripts", "")
+                .footer("", "Exit codes: 0 the peers agree on membership and accept readings, 1 no peer answers, 2 bad usage,",
+                        "3 a peer is missing, the group is below its quorum, peers disagree on membership, a sensor has never",
                         "reported a value, a peer has a warning (such as a nearly full disk), an alarm is raised and not",
                         "acknowledged, or a channel is broken. Other findings are shown, but do not affect the exit code.");
         return spec;

@@ -57,7 +57,7 @@ public final class TailCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--identity")
                 .description("Also print which peer took each reading, that peer's own counter, and the reading's position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
-        spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor: an id, or a name for all its probes. Repeatable."));
+        spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor, by id or name. A name selects all its probes. Repeatable."));
         spec.addOption(filter("--since", "T", String.class,
                 "Only readings at or after this time: 2026-01-31T06:00:00Z, 2026-01-31 (UTC), or 1h (ago)."));
         spec.addOption(filter("--until", "T", String.class, "Only readings before this time."));

@@ -87,8 +87,8 @@ public final class VerifyCommand implements Subcommand {
     private static void add(Path peer, Map<Path, Path> known) throws UsageException, IOException {
         Path before = known.putIfAbsent(Files.exists(peer) ? peer.toRealPath() : peer, peer);
         if (before != null) {
-            throw new UsageException((before.equals(peer) ? peer + " is named twice" : before + " and " + peer + " are the same directory")
-                    + ": verify compares different directories");
+            throw new UsageException((before.equals(peer) ? peer + " is given twice" : before + " and " + peer + " are the same directory")
+                    + ": give each directory only once");
         }
     }
 

@@ -34,7 +34,7 @@ public final class DoctorCommand implements Subcommand {
                 "  java -jar peer.jar doctor @lab1.args", "      the same for a peer that is started with these options", "")
                 .footer("", "It also takes every option of a peer. It changes nothing, and sends no message.",
                         "Exit codes: 0 nothing found, 2 bad usage, 3 at least one finding, even if it is only advice.",
-                        "Two findings do not affect the exit code: a channel that several hosts have but not all,",
+                        "Two findings do not affect the exit code: a channel that is on several hosts but not on all,",
                         "and a Bluetooth thermometer that has neither a name nor a rule.");
         return spec;
     }

@@ -33,7 +33,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
             return false;
         }
         prompter.say("An earlier host named " + host + " was retired. The new host is monitored, so you get an alarm if it fails."
-                + "\nIf it may come and go, as a laptop does, retire it again:\n  sudo peer retire " + host);
+                + "\nIf it is not always on, like a laptop, retire it again:\n  sudo peer retire " + host);
         return true;
     }
 

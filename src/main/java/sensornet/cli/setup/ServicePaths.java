@@ -71,7 +71,7 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         // A plain word such as "temp" is most likely no file, even if one here is called so.
         boolean isFileHere = word.matches(".*[./].*") && new File(word).isFile();
         boolean isRelative = isFileHere || OF_THE_OWNER.stream().anyMatch(word::startsWith);
-        return isRelative && isForService() ? Optional.of("it runs in / and not in your directory") : Optional.empty();
+        return isRelative && isForService() ? Optional.of("its working directory is /, not your current directory") : Optional.empty();
     }
 
     private boolean isOnPath(String word) {

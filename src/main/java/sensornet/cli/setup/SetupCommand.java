@@ -58,7 +58,7 @@ public final class SetupCommand implements Subcommand {
                 + " host and probe. Changes nothing.").build());
         HostOptions.addTo(spec);
         spec.usageMessage().header("Sets this host up: sensors, limits, key, service and phone.", "",
-                "  java -jar peer.jar setup", "      on the first host (with the package: sudo peer setup); later, to change one thing",
+                "  java -jar peer.jar setup", "      on the first host (with the package: sudo peer setup); rerun it to change a setting",
                 "  java -jar peer.jar setup --join", "      on each additional host", "")
                 .footer("", "It also takes every option of a peer, and writes it to peer.env. --sensor, --sensor-option, --notify and",
                         "--seed add to those in the file, or replace the one with the same id or name.");

@@ -119,7 +119,7 @@ final class SetupLosses {
         if (rows == 0) {
             return "";
         }
-        return ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " from before "
+        return ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " recorded before "
                 + limit.truncatedTo(ChronoUnit.SECONDS);
     }
 
@@ -225,7 +225,7 @@ final class SetupLosses {
             if (named.stream().noneMatch(kept::contains)
                     && named.stream().anyMatch(name -> before.all(Opt.NOTIFY).stream().anyMatch(url -> url.startsWith(name + "=")))) {
                 losses.add("The rule '" + rule.textFor(logbook.names().name(rule.subject().text()))
-                        + "' loses its channel: afterwards change it with 'peer alarm edit'.");
+                        + "' loses its channel. After setup, update the rule with 'peer alarm edit'.");
             }
         }
     }
@@ -236,7 +236,7 @@ final class SetupLosses {
         List<String> names = logbook.people().stream().filter(person -> lost.contains(person.base())).map(Person::name).sorted().toList();
         if (!names.isEmpty()) {
             losses.add("These people's topics are derived from a topic that you are removing: " + String.join(", ", names)
-                    + ". Once no host has it, they get no alarms until you press New code on the dashboard"
+                    + ". Once it is removed from every host, they get no alarms until you press 'New code' on the dashboard"
                     + " and they scan their new codes.");
         }
     }

@@ -125,10 +125,11 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         for (String name : gone.stream().filter(ofOptions::contains).toList()) {
             options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
             prompter.say(name + " gets no more alarms once every host has the new join line. The read-only link works until there is a new"
-                    + " key.\nTo replace the key, choose 'Revoke access'. Also do so if " + name + " has a link with write access.");
+                    + " key.\nTo replace the key, choose 'Revoke access'. A new key is also needed if " + name + " has a link"
+                    + " with write access.");
         }
         if (channels.stream().anyMatch(channel -> gone.contains(nameOf(channel)) && HostChannels.has(channel, "dark"))) {
-            prompter.say("Warning: you removed a topic that gets the notification when all hosts are down."
+            prompter.say("Warning: you removed a topic that is notified when all hosts are down."
                     + " Choose 'Add a channel' to set that up for another topic.");
         }
         return gone.stream().filter(ofGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();

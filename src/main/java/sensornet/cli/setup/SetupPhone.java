@@ -57,7 +57,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
     }
 
     private void awaitSubscription() throws IOException {
-        prompter.ask("Press Enter when the phone has subscribed, and it will ring", "", answer -> answer);
+        prompter.ask("Press Enter when the phone has subscribed, to send it a test", "", answer -> answer);
     }
 
     private boolean showLink(SetupQuestions.Answers answers) {

@@ -267,8 +267,8 @@ final class SetupQuestions {
         options.set(Opt.NOTIFY, channels);
         options.useKeys(List.of(GroupKey.random()));
         hasNewKey = true;
-        prompter.say("With the new key, all links to the dashboard stop working. Passwords of mail and chat channels stay as they are."
-                + "\nSo does the device token.");
+        prompter.say("With the new key, all links to the dashboard stop working. Passwords of mail and chat channels do not change."
+                + "\nThe device token does not change either.");
         if (options.has(Opt.HTTP_TOKEN_FILE)) {
             prompter.say("Warning: the token in " + options.get(Opt.HTTP_TOKEN_FILE, "") + " still opens the dashboard: change it too.");
         }
@@ -347,7 +347,7 @@ final class SetupQuestions {
         boolean isOnlyOne = NtfyTopic.in(channel).size() == 1
                 && options.all(Opt.NOTIFY).stream().noneMatch(each -> HostChannels.has(each, "dark"));
         String whole = !isOnlyOne ? withButtons
-                : offer(withButtons, "dark", "45m", "Notify you when all hosts have been down for 45 minutes, as in a power failure?");
+                : offer(withButtons, "dark", "45m", "Get notified when all hosts have been down for 45 minutes, as in a power failure?");
         options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
     }
 

@@ -90,7 +90,7 @@ public final class SetupStart {
         for (SensorSettings wish : answers.wishes()) {
             if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
                 prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id())
-                        + ", use that id instead of " + wish.id() + " here:");
+                        + ", use that id instead of " + wish.id() + " in these commands:");
             }
             wish.commands().forEach(this::show);
         }
@@ -141,7 +141,7 @@ public final class SetupStart {
                 if (!waiting.isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
                         && !waiting.stream().allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
                     prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " could not be reached,"
-                            + " so it will get one false message that all hosts are down (dark=).");
+                            + " so its scheduled message (dark=) was not cancelled. It will falsely report once that all hosts are down.");
                 }
             }
         }
@@ -287,7 +287,7 @@ public final class SetupStart {
             prompter.ask("The peer is listening. Press Enter when its sensors have sent a value", "", answer -> answer);
         }
         List<SensorStatus> sensors = peer.client().sensors().stream().filter(sensor -> !sensor.hidden()).toList();
-        prompter.list("Sensors of the group so far (run setup again for later ones):", sensors, SetupStart::label);
+        prompter.list("Sensors of the group so far (run setup again if more appear):", sensors, SetupStart::label);
         for (SensorStatus sensor : prompter.ask("Sensors to name or set limits for (Enter for none)", "",
                 n -> Prompter.pickAll(n, sensors))) {
             grant(SensorSettings.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));

@@ -47,7 +47,7 @@ final class SourceIds {
                 + " 'sudo peer setup --print-config' on another host shows the ids with their names.");
         String id = prompter.ask("The id of " + Opt.SENSOR.show(source), spec.id(), answer -> {
             if (values.stream().anyMatch(value -> value.startsWith(answer + '='))) {
-                throw new IllegalArgumentException("another sensor has that id: type the one that this sensor had");
+                throw new IllegalArgumentException("another sensor has that id: type this sensor's previous id");
             }
             if (!answer.matches(Pattern.quote(options.peerId()) + "(-\\d+)?")) {
                 throw new IllegalArgumentException("type an id such as " + options.peerId()

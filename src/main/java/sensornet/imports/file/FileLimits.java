@@ -32,7 +32,8 @@ public final class FileLimits {
             throw new UnreadableFile("it is larger than " + (SIZE >> 30) + " GiB: split it");
         }
         if (unpacked > ANY_RATIO_BELOW && unpacked / RATIO > packed) {
-            throw new UnreadableFile("it unpacks to more than " + RATIO + " times its size: unpack it yourself if it is a table");
+            throw new UnreadableFile("it unpacks to more than " + RATIO + " times its size: if it really is a table,"
+                    + " unpack it before you import it");
         }
     }
 

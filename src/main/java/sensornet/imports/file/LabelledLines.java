@@ -52,7 +52,7 @@ final class LabelledLines {
         }
         List<String> remarks = text.sample().stream().takeWhile(line -> values(line).isEmpty())
                 .filter(line -> line.length() <= TableFinder.LONGEST_REMARK).toList();
-        return Sheet.titled(() -> text.encoding() + ", names with values", rows, rows.titles(), remarks);
+        return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks);
     }
 
     /** Empty for any other line. */

@@ -56,7 +56,7 @@ public final class Sheet {
 
     /** The same sheet, where a date in that column also holds for the later times of day below it. */
     public Sheet withDatesFilledDown(int column) {
-        return searched(name, () -> format() + ", each date written once", sink -> records.read(new DateFiller(column, sink)))
+        return searched(name, () -> format() + ", dates filled down", sink -> records.read(new DateFiller(column, sink)))
                 .withHeader(headerLine);
     }
 

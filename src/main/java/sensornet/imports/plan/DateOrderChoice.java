@@ -46,7 +46,8 @@ record DateOrderChoice(DateOrder order, String reason) {
         }
         List<DateOrder> open = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
         String orders = open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the "));
-        String doubt = likely.isEmpty() ? "some dates have the day first and others the month first, so one kind will be left out"
+        String doubt = likely.isEmpty() ? "some dates have the day first and others the month first, so rows in the order"
+                + " that you do not choose will be left out"
                 : "the date " + Texts.shown(dates.example()) + " may have the " + orders;
         String advice = "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or "));
         findings.ask(OpenQuestion.choice(doubt, advice,

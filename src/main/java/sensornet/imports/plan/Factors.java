@@ -62,7 +62,8 @@ final class Factors {
             if (said.isCertain() && column.values().isWhole()) {
                 column.scale(said.factor(), why);
             } else {
-                findings.ask(question(Texts.error(text) + " may give a factor to " + Texts.shown(column.title()), column, said.factor()));
+                findings.ask(question(Texts.error(text) + " may state a scale factor for " + Texts.shown(column.title()),
+                        column, said.factor()));
             }
         });
     }
@@ -99,8 +100,8 @@ final class Factors {
 
     static OpenQuestion question(String text, ValueColumn column, BigDecimal likely) {
         String option = ImportOptions.FACTOR + ' ' + column.handle() + ':';
-        return OpenQuestion.choice(text, "give " + option + likely.toPlainString() + " to multiply by that, or " + option
-                + "1 if the numbers are right", Stream.of(likely.toPlainString(), "1")
+        return OpenQuestion.choice(text, "give " + option + likely.toPlainString() + " to scale the values, or " + option
+                + "1 to import them unchanged", Stream.of(likely.toPlainString(), "1")
                         .map(each -> new OpenQuestion.Choice("multiply by " + each, ImportOptions.FACTOR, column.handle() + ':' + each))
                         .toList());
     }

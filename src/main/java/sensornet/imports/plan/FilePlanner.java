@@ -100,7 +100,8 @@ public final class FilePlanner {
                 .toList();
         return !sure.isEmpty() ? sure : List.of(all.stream().filter(survey -> survey.rows() > 0)
                 .max(Comparator.comparing(SheetSurvey::hasReadings).thenComparing(SheetSurvey::rows))
-                .orElseThrow(() -> new UnreadableFile("it has no table of readings: rows need a time and a number; if they have both, give "
+                .orElseThrow(() -> new UnreadableFile("it has no table of readings: rows need a time and a number; if they have both,"
+                        + " describe the file's layout with "
                         + ImportOptions.SEPARATOR + " or " + ImportOptions.HEADER)));
     }
 

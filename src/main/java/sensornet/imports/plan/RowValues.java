@@ -82,7 +82,7 @@ final class RowValues {
         }
         if (further > Payload.MOST_FURTHER) {
             throw new UnreadableFile("line " + row.line() + " has " + further + " extra fields, but a reading can have at most "
-                    + Payload.MOST_FURTHER + ": leave some out with --map TITLE:-, or name the wanted ones and add --map '*:-'");
+                    + Payload.MOST_FURTHER + ": leave some out with --map TITLE:-, or map the columns that you want and add --map '*:-'");
         }
         return text.toString();
     }

@@ -89,7 +89,7 @@ final class SensorNaming {
                 .forEach(column -> roles.give(column, "an id, not recorded"));
         if (!columns.isEmpty() && options.sensor().isPresent() && columns.get(0).filled() == table.rows()) {
             findings.note("--sensor is not used: column " + columns.get(0).shown() + " names the sensors; --map "
-                    + (columns.get(0).index() + 1) + ":- leaves it out");
+                    + (columns.get(0).index() + 1) + ":- ignores that column");
         }
     }
 
@@ -219,9 +219,9 @@ final class SensorNaming {
 
     private static OpenQuestion questionAbout(ColumnSurvey column) {
         String number = String.valueOf(column.index() + 1);
-        return OpenQuestion.choice("column " + column.shown() + " may name " + column.distinct() + " sensors",
+        return OpenQuestion.choice("column " + column.shown() + " may hold the names of " + column.distinct() + " sensors",
                 "give --map " + number + ":sensor, or --map " + number + ":- if all rows belong to one sensor",
-                List.of(new OpenQuestion.Choice("it names sensors", ImportOptions.MAP, number + ":sensor"),
+                List.of(new OpenQuestion.Choice("the column holds sensor names", ImportOptions.MAP, number + ":sensor"),
                         new OpenQuestion.Choice("all rows belong to one sensor", ImportOptions.MAP, number + ":-")));
     }
 

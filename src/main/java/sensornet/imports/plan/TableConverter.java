@@ -75,19 +75,21 @@ final class TableConverter {
         sensors = new SensorNaming(table, roles, time, sensor, options, findings);
         columns = ValueColumns.plan(table, roles, options, findings);
         if (columns.isEmpty() && table.columns().stream().anyMatch(column -> column.title().text().isEmpty() && column.isNumbers())) {
-            findings.ask(new OpenQuestion("no header says what the columns are", "name them by number, as in --map 2:temperature_c",
+            findings.ask(new OpenQuestion("the columns have no titles", "name them by number, as in --map 2:temperature_c",
                     List.of(), ImportOptions.MAP));
         }
         if (options.rules().isEmpty() && options.headerLine().isEmpty() && time instanceof StampedTime && isHeaderInDoubt()) {
             String line = Long.toString(table.head().line());
             findings.ask(OpenQuestion.choice("line " + line + " names too few quantities or units, so it may not be a header",
-                    "give --header " + line + " if it is one, or --header none and names such as --map 2:temperature_c",
+                    "give --header " + line + " if it is the header; otherwise give --header none and name the columns,"
+                            + " as in --map 2:temperature_c",
                     List.of(new OpenQuestion.Choice("it is the header", ImportOptions.HEADER, line),
                             new OpenQuestion.Choice("there is no header", ImportOptions.HEADER, "none"))));
         }
         if (time.lacksClock() && roles.mapped(ColumnRule.TIME).isEmpty() && hidesClock()) {
             findings.ask(new OpenQuestion("there are several rows per day, but no time of day",
-                    "give --map TITLE:time with the hour column, or with the date column to put all rows at midnight", List.of(),
+                    "give --map TITLE:time, where TITLE is the hour column;"
+                            + " or choose the date column to put all rows at midnight", List.of(),
                     ImportOptions.MAP));
         }
         columns.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList()))

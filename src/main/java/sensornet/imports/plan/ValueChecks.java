@@ -74,13 +74,14 @@ final class ValueChecks {
         if (isOfAir || (isHot && hasMildName) || !column.isPossible(isHot ? least : most)) {
             ask(column, 60, findings);
         } else {
-            findings.note(values(column) + "; if they are tenths, give " + ImportOptions.FACTOR + ' ' + column.handle() + ":0.1");
+            findings.note(values(column) + "; if they are in tenths of a degree,"
+                    + " give " + ImportOptions.FACTOR + ' ' + column.handle() + ":0.1");
         }
     }
 
     private static void ask(ValueColumn column, double usualMost, Findings findings) {
         int places = (int) Math.max(1, Math.min(6, Math.ceil(Math.log10(Math.abs(column.mean()) / usualMost))));
-        findings.ask(Factors.question(values(column) + ", which do not fit its unit", column, BigDecimal.ONE.movePointLeft(places)));
+        findings.ask(Factors.question(values(column) + ", which is unlikely for its unit", column, BigDecimal.ONE.movePointLeft(places)));
     }
 
     private static String values(ValueColumn column) {

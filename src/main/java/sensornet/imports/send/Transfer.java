@@ -121,7 +121,7 @@ public final class Transfer {
     public Optional<String> nameTakenForId() {
         return sensors.keySet().stream().filter(idsByName::containsKey).findFirst().map(name -> name + " is the name of a sensor, but"
                 + " rows are recorded by id: give --sensor " + idsByName.get(name)
-                + ", or first rename that sensor if you mean a different one");
+                + ", or rename the existing sensor first if the rows belong to a new sensor");
     }
 
     /** The group's {@code --keep-for}; 0 without. */

@@ -57,7 +57,8 @@ public record CalibrationChange(String offset, String due, String certificate) {
         double degrees = DIFFERENCE.typed(Double.parseDouble(parts.group(1)), parts.group(2).isEmpty() ? "C" : parts.group(2))
                 .orElseThrow(() -> refused("the offset", text, "is not a valid temperature: write it as -0.4 or -0.7F"));
         if (Math.abs(degrees) > GREATEST_OFFSET) {
-            throw refused("the offset", text, "exceeds " + GREATEST_OFFSET + " °C: give the true temperature minus the probe's");
+            throw refused("the offset", text, "exceeds " + GREATEST_OFFSET + " °C: give the true temperature minus"
+                    + " the probe's reading");
         }
         return BigDecimal.valueOf(degrees).setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
     }

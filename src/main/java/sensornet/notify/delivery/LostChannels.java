@@ -60,7 +60,7 @@ public final class LostChannels {
     public static List<Finding> findings(Logbook logbook, List<String> known) {
         return logbook.all(KIND).stream().filter(lost -> !known.contains(lost.field(CHANNEL)))
                 .map(lost -> Finding.trouble("channel_gone", lost.field(CHANNEL), "no running host has channel " + lost.field(CHANNEL),
-                        lost.host() + " lost it when it restarted without its data, so add it there again with peer setup,"
+                        lost.host() + " restarted without its data and lost the channel. Add the channel there again with peer setup,"
                                 + " or run peer retire " + lost.field(CHANNEL) + " if it was removed on purpose")
                         .meaning(ChannelSpec.spoken(lost.field(CHANNEL)) + " gets no alarms")).toList();
     }

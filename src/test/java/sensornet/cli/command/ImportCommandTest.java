@@ -212,7 +212,7 @@ class ImportCommandTest {
         String plan = run(file, "--dry-run");
         assertHas(plan, "2 temp (F) temperature_c, from \u00b0F 10.00 15.00 1 (-9999)");
         assertHas(plan, "--keep-for will expire 2 rows");
-        assertHas(plan, "for 1 row the sensor has other values at the same time");
+        assertHas(plan, "for 1 row, the sensor has different values with the same timestamp");
         assertEquals(List.of(ImportDesk.CHECK), requests);
         dies = 2;
         assertThrows(IOException.class, () -> run(file, "--dry-run"), "a peer that fails is not the same as none");

@@ -251,7 +251,7 @@ class ReportCommandTest {
         String text = text("--from 2025-11-03 --to 2025-11-04");
         assertHas(text, "f was out of range on Mon 3 Nov from 00:00, for 8 h; the peak was -12 °C. It had 2 excursions.");
         assertHas(text, "f had no limits for part of the period.");
-        assertHas(text, "The time before the first rule (3 Nov 06:00) is checked against that rule.");
+        assertHas(text, "The first rule was set on 3 Nov 06:00, and is also applied to earlier readings.");
         assertHas(text, "3 Nov 08:00|f|temperature|at most -15 °C|at most -10 °C|ben|");
         assertHas(text, "|none|cy|");
         assertHas(text, "8 h, then the limit changed");

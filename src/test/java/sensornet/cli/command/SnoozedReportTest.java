@@ -78,7 +78,8 @@ class SnoozedReportTest {
     void whatLayOutsideIsNotExcused() throws IOException, UsageException {
         snooze("02T11:00", "bert", "a", 2, "");
         snooze("02T12:00", "carl", "Free*", 2, "service");
-        assertEquals("Its alarms were snoozed by bert and carl (“service”) for 3 h of that time. There was no alarm in the other 3 h, which"
+        assertEquals("Its alarms were snoozed by bert and carl (“service”) for 3 h of that time. There was no alarm in the"
+                + " remaining 3 h, which"
                 + " the snooze did not cover.", verdictAfter(WARM));
         assertTrue(report().contains("none (partly snoozed)"));
     }

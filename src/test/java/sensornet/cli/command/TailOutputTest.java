@@ -90,7 +90,7 @@ class TailOutputTest {
     void twoReadersDoNotShareAFile() throws IOException {
         try (ResumeFile file = new ResumeFile(dir.resolve("sent"))) {
             String message = assertThrows(IOException.class, () -> new ResumeFile(dir.resolve("sent"))).getMessage();
-            assertTrue(message.startsWith("another tail uses "), message);
+            assertTrue(message.startsWith("another 'peer tail' is using "), message);
         }
         new ResumeFile(dir.resolve("sent")).close();
     }

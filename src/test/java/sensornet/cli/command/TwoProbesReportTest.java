@@ -150,14 +150,14 @@ class TwoProbesReportTest {
         probe("a", 0, 60, second -> second > TEN_O_CLOCK ? null : second == TEN_O_CLOCK ? "-4" : "-21");
         probe("b", 30, 60, second -> second < TEN_O_CLOCK ? null : "-21");
         assertEquals("0.5", figures("minutes_out_of_range"));
-        assertFalse(page().contains("side by side"));
+        assertFalse(page().contains("measured at the same time"));
     }
 
     @Test
     void probesThatAreSwappedBackAndForthAreNoPair() throws IOException, UsageException {
         probe("a", 0, 60, second -> second / TEN_O_CLOCK % 2 == 0 && second < SECONDS - 3_600 ? "-21" : null);
         probe("b", 30, 60, second -> second / TEN_O_CLOCK % 2 == 1 || second >= SECONDS - 3_600 ? "-21" : null);
-        assertFalse(page().contains("side by side"));
+        assertFalse(page().contains("measured at the same time"));
     }
 
     @Test
@@ -195,6 +195,6 @@ class TwoProbesReportTest {
         record.fourth = "rain_mm";
         probe("a", 0, 60, second -> ",,,100");
         probe("b", 30, 60, second -> ",,,7");
-        assertFalse(page().contains("side by side"));
+        assertFalse(page().contains("measured at the same time"));
     }
 }

@@ -195,7 +195,7 @@ class VerdictTest {
                 + " The alarm was acknowledged by &lt;Anna&gt; on 3 Jun 10:40";
         assertEquals(List.of(thaw + "."), verdict());
         alarm(limit, "2025-06-03T12:00:00Z", Duration.ofHours(3), "");
-        assertEquals(List.of(thaw + "; nobody acknowledged 1 other alarm about it."), verdict());
+        assertEquals(List.of(thaw + "; nobody acknowledged 1 other related alarm."), verdict());
         alarm(limit, "2025-06-03T13:00:00Z", Duration.ofHours(1), "Ben");
         assertTrue(verdict().get(0).startsWith(thaw), "the first acknowledgement counts: " + verdict());
     }

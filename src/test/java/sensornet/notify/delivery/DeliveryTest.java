@@ -46,7 +46,8 @@ class DeliveryTest {
         group.service = (host, send) -> group.now < 40_000 ? SendResult.failed("down") : SendResult.SENT;
         group.hand(raised("f"));
         group.run(39_000);
-        assertTrue(group.warnings().get(0).matches("channel hook fails and is tried again: on [abc], down"), group.warnings().toString());
+        assertTrue(group.warnings().get(0).matches("channel hook is failing and will be retried: on [abc], down"),
+                group.warnings().toString());
         group.run(11_000);
         assertEquals(List.of("f raised"), group.received("hook"));
         group.run(DAY);
