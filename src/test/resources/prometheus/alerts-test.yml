@@ -32,7 +32,7 @@ tests:
           - exp_labels: {job: sensornet, instance: 'cellar:80'}
             exp_annotations:
               summary: The page of the peer at cellar:80 does not answer
-              description: The peer or its host is down, or Prometheus cannot reach the page (--http-bind, --http-port).
+              description: The peer or its host is down, or Prometheus cannot reach the dashboard (--http-bind, --http-port).
       - {alertname: SensornetPageUnreachable, eval_time: 11m}
 
   - name: an election is no trouble, and a group below its quorum is
@@ -114,11 +114,11 @@ tests:
           - exp_labels: {job: sensornet, rule: '* above -15', sensor_id: 28-ccc}
             exp_annotations:
               summary: The rule * above -15 has raised an alarm for Freezer 1
-              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+              description: It ends here when it clears, or when somebody acknowledges it on the dashboard or with "peer alarm ack".
           - exp_labels: {job: sensornet, rule: 'host missing', peer_id: cellar}
             exp_annotations:
               summary: The rule host missing has raised an alarm for cellar
-              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+              description: It ends here when it clears, or when somebody acknowledges it on the dashboard or with "peer alarm ack".
 
   - name: a sensor that never speaks
     interval: 1m
@@ -184,7 +184,7 @@ tests:
           - exp_labels: {job: sensornet, rule: 'f* above -15', sensor_id: f1}
             exp_annotations:
               summary: The rule f* above -15 has raised an alarm for f1
-              description: It ends here when it clears, or when somebody acknowledges it on the page or with "peer alarm ack".
+              description: It ends here when it clears, or when somebody acknowledges it on the dashboard or with "peer alarm ack".
       - {alertname: SensornetAlarm, eval_time: 4m}
       - {alertname: SensornetChannelFailing, eval_time: 12m}
       - alertname: SensornetChannelFailing
