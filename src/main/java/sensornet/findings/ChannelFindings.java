@@ -120,7 +120,7 @@ public final class ChannelFindings {
         if (isPing(channel)) {
             return channel.receiver();
         }
-        return channel.kind().equals("ntfy") ? "the phone's server" : "the " + channel.kind() + " server";
+        return "the " + channel.kind() + " server";
     }
 
     /** Channels are options of each host, so one that has missed a change rings other phones. A command belongs to its host. */

@@ -70,9 +70,9 @@ class ChannelFindingsTest {
 
     @Test
     void serversThatNoHostReachesAreOneFindingThatGuessesNoCause() {
-        assertEquals(List.of("no host can reach the phone's server: alarms cannot reach you"),
+        assertEquals(List.of("no host can reach the ntfy server: alarms cannot reach you"),
                 texts(channel("ping", "a", "b"), channel("ntfy", "a", "b"), channel("mail", "a", "b"), channel("webhook", "a", "b")));
-        assertEquals(List.of("no host can reach the phone's server"), texts(channel("ntfy", "a", "b"), channel("mail")));
+        assertEquals(List.of("no host can reach the ntfy server"), texts(channel("ntfy", "a", "b"), channel("mail")));
         assertEquals(List.of("no host can reach the webhook server: alarms cannot reach you"), texts(channel("webhook", "a", "b")));
     }
 

@@ -81,7 +81,7 @@ class ButtonsIT {
                     .toString().matches("(?s).*you\\.\nLast values, on \\d+ \\w+ \\d\\d:\\d\\d:\nfreezer: -12 °C.*\nattic: 9 °C.*")));
         }
         for (PeerProcess host : all) {
-            Await.until("one line", () -> HttpIT.get(host, "/findings").contains("the phone's server: alarms cannot reach you"));
+            Await.until("one line", () -> HttpIT.get(host, "/findings").contains("the ntfy server: alarms cannot reach you"));
             assertEquals(1, HttpIT.get(host, "/findings").split("\"kind\": ?\"channel_").length - 1);
             assertTrue(HttpIT.get(host, "/metrics").contains("sensornet_channels_failing 1"));
         }

@@ -52,7 +52,7 @@ class TwelveSensorsIT {
             }
             peers.ask(hosts.get(1), "alarm", "test");
             browser.open(page(""));
-            browser.awaitText("#health.bad #head", "^No host can reach the phone.s server: alarms cannot reach you");
+            browser.awaitText("#health.bad #head", "^No host can reach the ntfy server: alarms cannot reach you");
             assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("peer alarm"));
             look("uplink", "#health.bad", ".");
         }

@@ -135,7 +135,8 @@ final class AlarmTables {
         if (covered == quiet.size()) {
             return " (one probe is silent, but the other still reports)";
         }
-        return " (silent, and therefore not monitored" + (covered == 0 ? ")" : ", except for " + covered + " with another working probe)");
+        return " (silent, and therefore not monitored"
+                + (covered == 0 ? ")" : "; another probe still covers " + covered + " of these sensors)");
     }
 
     private static String snoozed(Map<?, ?> snooze) {

@@ -29,8 +29,9 @@ record MapCorrections(HostOptions options, Prompter prompter) {
 
     private void warn(String old, String rival) {
         prompter.say("Warning: --sensor-option " + old + " is kept in addition to " + rival
-                + ", since one of these options may apply to several devices."
-                + " If a device sends both fields, the first one in its message is used. To prevent that, remove the earlier option from "
+                + ", because they may be meant for different devices."
+                + " If a device sends both mapped fields, whichever comes first is used."
+                + " To use only the new option, remove " + old + " from "
                 + options.pathOf(Opt.SENSOR_OPTION.variable()) + " and restart the peer.");
     }
 

@@ -89,8 +89,8 @@ public final class SetupStart {
                         + "\nWithout the package, use 'java -jar peer.jar' instead of 'peer'."));
         for (SensorSettings wish : answers.wishes()) {
             if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
-                prompter.say("If 'peer logbook --kind probe' then shows another id for " + unsettled.get(wish.id())
-                        + ", use that id instead of " + wish.id() + " in these commands:");
+                prompter.say("Once the peer has started, run 'peer logbook --kind probe'. If it shows a different id for "
+                        + unsettled.get(wish.id()) + ", use that id instead of " + wish.id() + " in these commands:");
             }
             wish.commands().forEach(this::show);
         }

@@ -109,7 +109,7 @@ final class TableSurvey {
                 .collect(Collectors.joining(", "));
         return new TablePlan(source, allRows(), "not read yet",
                 columns.stream().map(column -> new TablePlan.Line(column.index() + 1, column.title().text(), "", "", "", "")).toList(),
-                List.of("the first row, line " + first.line() + ", has " + cells,
+                List.of("cells of the first row (line " + first.line() + "), by column: " + cells,
                         "if titles or cells are wrong, give " + ImportOptions.HEADER + " LINE|none or " + ImportOptions.SEPARATOR));
     }
 

@@ -169,8 +169,8 @@ public final class SensorLimit {
             return null;
         }
         long n = overLimit.get();
-        return (n == 1 ? "1 reading of a new sensor was" : n + " readings of new sensors were") + " refused, last of " + refusal.sensor
-                + ": " + wayOut();
+        return (n == 1 ? "1 reading of a new sensor was" : n + " readings of new sensors were") + " refused, most recently from "
+                + refusal.sensor + ": " + wayOut();
     }
 
     private String wayOut() {

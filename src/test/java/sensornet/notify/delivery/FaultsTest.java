@@ -111,7 +111,7 @@ class FaultsTest {
         group.service = (host, send) -> SendResult.failed(NO_WAY.problem(), 5_000); // with a pause, as for Pushover
         group.hand(Notice.test("t", 0, "test"));
         group.run(10 * HOUR);
-        assertEquals(List.of("channel_failing phone: no host can reach the phone's server: alarms cannot reach you"), troubles());
+        assertEquals(List.of("channel_failing phone: no host can reach the ntfy server: alarms cannot reach you"), troubles());
         assertTrue(group.troubles("a").get(0).remedy().contains("channel phone: on a, the server cannot be reached"));
         group.service = (host, send) -> SendResult.SENT;
         group.run(MINUTE + 1_000);
@@ -127,7 +127,7 @@ class FaultsTest {
         group.run(HOUR);
         group.service = (host, send) -> send.channel().equals(SMS) ? SendResult.SENT : NO_WAY;
         group.run(2 * MINUTE);
-        assertEquals(List.of("channel_failing phone: no host can reach the phone's server"), troubles());
+        assertEquals(List.of("channel_failing phone: no host can reach the ntfy server"), troubles());
         assertTrue(group.troubles("a").get(0).remedy().contains("; channel ping: "));
         group.hand(raised("f"), raised("g"));
         group.run(5_000);
@@ -178,7 +178,7 @@ class FaultsTest {
         start(PHONE, PING);
         group.run(HOUR);
         group.service = (host, send) -> NO_WAY;
-        assertEquals(List.of("no host can reach the phone's server: alarms cannot reach you"), headlines());
+        assertEquals(List.of("no host can reach the ntfy server: alarms cannot reach you"), headlines());
     }
 
     @Test

@@ -49,7 +49,7 @@ class SensorLimitTest {
         assertEquals(List.of("a", "b", "a", "b"), ids());
         assertEquals(List.of(2, 4), refused.stream().map(Refusal::index).toList());
         assertEquals(2, limit.counters().get("readings_over_max_sensors"));
-        assertTrue(limit.warning().matches("2 readings .* last of d: .*--max-sensors 2.*--keep-for.*"), limit.warning());
+        assertTrue(limit.warning().matches("2 readings .* most recently from d: .*--max-sensors 2.*--keep-for.*"), limit.warning());
         nanos.addAndGet(Duration.ofHours(25).toNanos());
         assertNull(limit.warning());
     }
