@@ -173,13 +173,13 @@ for _ in 1 2 3 4 5; do
     for name in peer1 peer2 peer3; do
         start_peer $name
     done
-    await "the three peers are one group" together_or_port_is_taken
+    await "the three peers form one group" together_or_port_is_taken
     port_is_taken || break
     { kill -KILL $(jobs -rp); wait; } 2>/dev/null
     rm peer?.out
     port=$((20000 + RANDOM % 10000))
 done
-together || fail "five UDP ports were in use; set PEER_BROADCAST_PORT to a free one"
+together || fail "tried five UDP ports, and all were in use; set PEER_BROADCAST_PORT to a free one"
 echo "$leader is the leader." | indent
 survivor=peer1
 [[ $leader != peer1 ]] || survivor=peer2
@@ -233,8 +233,8 @@ killed_at=$(date -u +%Y-%m-%dT%H:%M:%S)
 await "there is a new leader" elected
 election | indent
 
-say "5. The new leader continues the rule's timer. This is what your phone would get:"
-await "the message has come" test -s phone
+say "5. The alarm delay keeps running on the new leader. This is what your phone would get:"
+await "the alarm notification arrives" test -s phone
 indent <phone
 shown=$(wc -l <phone)
 

@@ -36,7 +36,7 @@ export const isLostProbe = id => lostProbe(sensorOf(id), id) !== undefined;
 const isSilent = id => !livingProbes(sensorOf(id)).length && board.quiet.some(one => canonical(one.sensor) === canonical(id));
 
 /** @param since when it fell silent */
-export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. The other probe still monitors it.`;
+export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. Monitoring continues with the other probe.`;
 
 /** In seconds; undefined if no rule watches it. */
 export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => board.silence_limits[id]).find(Number.isFinite);
@@ -102,7 +102,7 @@ function sentence(alarm) {
   const who = quantity === 'temperature_c' ? name : `${name}: ${described(quantity).label}`;
   const [value, limit] = [present, passed === 'above' ? rule.high : rule.low].map(v => amount(converted(quantity, v), quantity));
   return side(present) ? `${who} ${isSilent(alarm.sensor) || deadHolder(alarm) ? 'was last' : 'is'} at ${value}, ${passed} ${limit} since ${at(alarm.since)}.`
-    : `${who} is back at ${value}. It was ${passed} ${limit} from ${at(alarm.since)}, and the alarm has not cleared yet.`;
+    : `${who} is back at ${value}. It was ${passed} ${limit} starting at ${at(alarm.since)}, and the alarm has not cleared yet.`;
 }
 
 function handling({acknowledgement: ack, snoozed, held_until: until, sensor}) {

@@ -113,7 +113,8 @@ function show() {
 }
 
 function suggestion({id, name, before}) {
-  return make('li', {}, make('p', {}, make('b', {}, `Is ${id} the same sensor as ${name}?`), ` It appeared when ${before} stopped reporting, which can happen after a battery change.`),
+  return make('li', {}, make('p', {}, make('b', {}, `Is ${id} the same sensor as ${name}?`),
+    ` ${id} appeared when ${before} stopped reporting, which can happen after a battery change.`),
     make('span', {class: 'buttons'}, button('Yes, join them', () => act('Join them', 'name', {sensor: id, name}, ['name', {sensor: id, undo: true}]), {class: 'main'}),
       button('No', () => {
         remember('declined', [...declined(), before + '>' + id].slice(-MOST_DECLINED).join(' '));

@@ -52,7 +52,7 @@ function tagOf({broken, hosts, problem}, phone) {
 
 /** @param {Channel} channel */
 function when({name, kind, after_seconds: after, hosts, person}) {
-  if (!hosts.length) return `${name} gets no alarms.` + (person ? ' They need a new QR code only if the owner’s topic was replaced.' : '');
+  if (!hosts.length) return `${name} gets no alarms.` + (person ? ' A new QR code is needed only if the owner’s ntfy topic changed.' : '');
   if (kind === 'ping') return 'This service detects when all hosts are down.';
   return after ? `Notified if nobody acknowledges within ${length(after)}.` : 'Notified immediately.';
 }
@@ -70,7 +70,8 @@ function channelRow(channel) {
   const [level, word] = tagOf(channel, phone);
   const tag = make('span', {class: 'tag ' + level}, word);
   const state = [when(channel), proof(channel, phone), hosts.length === 1 && `Only ${names(hosts)} can send to this channel.`,
-    problem && `Last attempt: ${problem}.`, !person && 'Change it with peer setup on each host.'].filter(text => text).join(' ');
+    problem && `Last attempt: ${problem}.`, !person && 'To change this channel, run peer setup on each host.']
+    .filter(text => text).join(' ');
   if (!person) return entry(name === kind ? name : `${name} (${kind})`, state, tag);
   const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
   const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});

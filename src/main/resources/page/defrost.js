@@ -56,13 +56,13 @@ export function defrost({name, id}) {
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
     ['alarms/snooze', {sensor: name, for: '0'}]);
   form({title: 'Start maintenance: ' + name, action: 'Start', needsName: true, send,
-    about: 'This sensor sends no alarms during a defrost or service. Monitoring resumes once the value has left its range and returned, '
-      + 'or has then crossed the opposite limit. Any problem that remains at the end raises an alarm.',
+    about: 'This sensor sends no alarms during a defrost or service. Monitoring resumes once the value has gone out of range and '
+      + 'recovered, or has gone from too high to too low (or the reverse). Any problem that remains after maintenance raises an alarm.',
     fields: [field('Reason', why, 'The report shows the reason and your name.'),
       field('Maximum duration', longest,
         'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End maintenance” on its tile.'),
-      make('p', {class: 'caution'}, 'Tap “End maintenance” on the tile when you have finished. Otherwise, after a short job, '
-        + 'monitoring resumes only after two hours in range, and opening the door restarts that wait. '
+      make('p', {class: 'caution'}, 'Tap “End maintenance” on the tile when you have finished. Otherwise, if the work was brief, '
+        + 'monitoring resumes only once the value has been in range for two hours, and opening the door restarts the timer. '
       + 'A thaw at night could then go unnoticed.'),
       make('p', {}, 'Start just before the work, and leave the host running: switching it off raises an alarm. '
         + 'For an incubator’s heat cycle, use “Snooze” instead.')]});

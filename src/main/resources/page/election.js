@@ -22,8 +22,9 @@ import {moment} from './units.js';
  */
 
 const MAX_LIFELINES = 6, MAX_PHONE_LIFELINES = 4;
-const ALGORITHM = 'In the bully algorithm, each host asks one with a higher id to take over, and the highest running host wins. The'
-  + ' highest host has nobody to ask, so it may announce itself first. The winner then synchronizes all logs and starts a new view.';
+const ALGORITHM = 'In the bully algorithm, each host asks a host with a higher id to take over, and the running host with the highest'
+  + ' id wins. That host has nobody to ask, so it may declare itself the leader before it is asked.'
+  + ' The winner then synchronizes all logs and starts a new view.';
 
 /** @type {(number: number, noun: string) => string} */
 const more = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
@@ -53,7 +54,7 @@ function hostsViewOf(id) {
 /** @param {Status} status */
 function withoutElection({peer, view}) {
   const hasOtherLeader = view && view.leader !== peer.id;
-  const elsewhere = hasOtherLeader ? [' The leader, ', hostsViewOf(view.leader), ', may show an earlier election.'] : [];
+  const elsewhere = hasOtherLeader ? [' The leader, ', hostsViewOf(view.leader), ', may have seen an earlier election.'] : [];
   const action = view?.members.length > 1 ? `stop the peer on ${view.leader}` : 'start two more peers, and then stop the leader';
   return [make('p', {}, 'This host has seen no election since it started.', ...elsewhere),
     make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
@@ -74,12 +75,12 @@ function stepRow({ms, from, to, word, meaning}) {
 function withElection(election, self, when) {
   const {winner, former_leader: former, cause} = election;
   const {hosts, steps, rest} = excerptOf(election, self, isPhone() ? MAX_PHONE_LIFELINES : MAX_LIFELINES);
-  const winnersView = winner === self ? [] : [' The winner, ', hostsViewOf(winner), ', sees the most messages.'];
+  const winnersView = winner === self ? [] : [' The winner, ', hostsViewOf(winner), ', has the most complete diagram.'];
   const beginning = cause ? `The leader ${former} was lost: ${cause}.` : `${former} was the leader.`;
   const end = `${winner} leads view ${election.view}.${election.steps.length ? '' : ' No other host was left, so it sent no messages.'}`;
   return [
-    make('p', {}, make('b', {}, `${winner} won`), ` (${when}). These are the messages that ${self} sent and received, timed by its own`
-      + ' clock from the moment when it noticed the election.', ...winnersView, rest && ` Not shown: ${rest}.`),
+    make('p', {}, make('b', {}, `${winner} won`), ` (${when}). These are the messages that ${self} sent and received. Times are measured`
+      + ' on that host, starting when it noticed the election.', ...winnersView, rest && ` Not shown: ${rest}.`),
     make('figure', {}, sequenceDiagram(election, hosts, steps),
       make('ol', {'aria-label': 'Steps of the election'}, make('li', {}, beginning), ...steps.map(stepRow), make('li', {}, end))),
     make('p', {}, make('small', {}, ALGORITHM))];

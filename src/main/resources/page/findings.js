@@ -21,13 +21,14 @@ const WITH_BUTTONS = new Map([
   ['host_retired', 'press “Undo retiring” under Hosts, unless you are about to switch it off'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
   ['no_limit', 'press ⋯ on its tile, and then “Set a limit”'],
-  ['no_rule', 'press “Set a limit” on a tile, or hide sensors that you do not need under ⋯ and “More”'],
+  ['no_rule', 'press “Set a limit” on a tile, or hide a sensor that you do not need (press ⋯, then “More”)'],
   ['limit_far', 'press ⋯ on its tile, choose “Change the limit”, and check the minus sign and the unit'],
   ['silence_limit_long', 'make the sensor report more often, or add an “is silent” rule under Alarms'],
   ['snoozed', 'wait, or end the snooze under Alarms'],
-  ['calibration_due', 'have it calibrated, and record that under ⋯ and “More” on its tile'],
-  ['calibration_overdue', 'have it calibrated, and record that under ⋯ and “More” on its tile'],
-  ['probe_missing', 'repair the probe, give a replacement the same name, or separate the lost probe under ⋯ and “More” on the tile'],
+  ['calibration_due', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
+  ['calibration_overdue', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
+  ['probe_missing', 'repair the probe, give a replacement the same name, or separate the missing probe from the sensor'
+    + ' (press ⋯ on the tile, then “More”)'],
   ['probe_unwatched', 'if so, give the new probe the old probe’s name under ⋯ on its tile; otherwise give it a rule, or hide it'],
 ]);
 

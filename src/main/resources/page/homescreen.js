@@ -34,7 +34,8 @@ function linkWithCopyButton() {
 }
 
 async function otherDevice() {
-  const local = 'This address works on this machine only. To allow other devices, run peer setup on this host, and choose their network.';
+  const local = 'This address works on this machine only. To allow other devices, run peer setup on this host, '
+    + 'and choose the network that they are on.';
   return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.'), linkWithCopyButton(),
     make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? local : '')];
 }

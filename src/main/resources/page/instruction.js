@@ -19,6 +19,6 @@ export function instruct({name, instruction}) {
     sensor === name ? ['instruct', {sensor, text: instruction, undo: !instruction}] : null);
   form({title: `What to do when ${name} raises an alarm`, action: 'Save', send,
     about: 'This text appears at the end of each alarm and reminder.',
-    fields: [field(`What to do, in up to ${MOST_CHARACTERS} characters`, input, WARNING + ' Leave the field empty to stop sending it.'),
+    fields: [field(`What to do, in up to ${MOST_CHARACTERS} characters`, input, WARNING + ' Leave the field empty to remove the text.'),
       field('Sensor', target, 'Use a pattern such as Freezer* to cover several sensors.')]});
 }

@@ -46,7 +46,8 @@ export function cautionFor(known, edited, {sensor, quantity}) {
 
 /** @type {typeof cautionFor} the same if a pattern rule is to change for only one of its sensors */
 export function cautionForOne(known, pattern, {sensor, quantity}) {
-  const effect = `A stricter limit adds a rule for ${sensor}. A wider limit, a longer delay or a different quantity replaces the rule for `
-    + pattern.name + ' with one rule for each current sensor, so future sensors will no longer be covered.';
+  const effect = `If you tighten the limit, a rule is added for ${sensor}. If you widen the limit, lengthen the delay or change the `
+    + `quantity, the rule for ${pattern.name} is split into one rule per existing sensor, `
+    + 'so future sensors will no longer be covered.';
   return `${effect} ${otherRules(known, pattern, sensor, quantity)}`.trim();
 }

@@ -15,7 +15,7 @@ import {invitation, qrCode} from './settings.js';
 const USUAL_DELAY = '30m';
 const LOOK_MS = 1_000;
 const NO_ANSWER = 'this host did not answer';
-const QUOTA = 'On ntfy.sh all topics share 250 messages a day, and a message counts once for each recipient. '
+const QUOTA = 'ntfy.sh allows your site 250 messages a day in total, and each recipient’s copy counts as one message. '
   + 'If two people are notified immediately, one power failure can use up this quota.';
 
 /** @type {() => Promise<Group>} */
@@ -39,7 +39,7 @@ function askForTopic({bases, obstacle}, look, send) {
   if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
   const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
   choice.required = true;
-  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'The person’s topic is derived from it.')] : [];
+  const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'This person’s ntfy topic is based on yours.')] : [];
   return form({...look, fields: [...look.fields, ...question], send});
 }
 

@@ -134,7 +134,7 @@ function choiceFields(all, first, sensor, onChoice) {
     say(high.previousSibling, 'Above' + (unit && ', ' + unit));
     limits.hidden = condition.value !== 'limits';
     const isConvertedOnlyHere = !limits.hidden && degrees() === 'F' && scaleOf(column()) !== column();
-    say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. Its tile and alarms show it in °C.' : '');
+    say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. The tile and alarms show °C, not °F.' : '');
     question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
     onChoice({sensor: sensor.value, quantity: column(), isNamed: first.isNamed || isAnswered, condition: condition.value,
       low: low.value, high: high.value, delay: delay.value});
@@ -233,7 +233,7 @@ function ruleFields(all, first, edited, scope) {
   const trial = () => text.value ? tryRule(text.value, tried) : say(tried, missing());
   const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
   if (first) folded.append(asText);
-  return [scope?.length > 1 ? field('Change it for', scope) : null, caution, ...choices, first ? folded : asText,
+  return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, first ? folded : asText,
     button('Test against the last 30 days', trial, {class: 'link'}), tried];
 }
 

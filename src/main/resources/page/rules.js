@@ -68,7 +68,7 @@ function ruleRow(rule) {
 
 function useSuggestion(sensor, suggestion) {
   if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit: 'C'});
-  const origin = sensor.temperature_c === null ? 'all its temperatures' : fieldLabel(sensor, TEMPERATURE);
+  const origin = sensor.temperature_c === null ? 'all temperatures that this sensor reports' : fieldLabel(sensor, TEMPERATURE);
   return addRule(sensor.id, suggestion, `This limit is based on the history of ${origin}. `
     + 'Review the limit if you monitor a different value.');
 }

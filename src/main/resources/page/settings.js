@@ -62,7 +62,7 @@ export async function invitation() {
   if (name && new URL(url).origin === page.origin) page.hostname = name;
   const {link, rows} = await ask('share', {page: page.origin});
   return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, LOOPBACK.test(page.hostname)
-    ? 'This address works on this machine only. To allow phones, run peer setup on this host, and choose their network.'
+    ? 'This address works on this machine only. To allow phones, run peer setup on this host, and choose the network that they are on.'
     : 'Anyone on your network who scans this code gets read-only access. For a shortcut, choose “Add to Home Screen” in the browser.')];
 }
 

@@ -79,6 +79,7 @@ final class RuleWarnings {
         }
         return String.join("", lines.subList(0, Math.min(MAX_LINES, lines.size())))
                 + (lines.size() > MAX_LINES
-                        ? "\nWarning: this list omits " + (lines.size() - MAX_LINES) + " more: check the rules with peer alarm list." : "");
+                        ? "\nWarning: this list of warnings omits " + (lines.size() - MAX_LINES)
+                                 + " more: check the rules with peer alarm list." : "");
     }
 }

@@ -62,7 +62,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         int unnamed = board.unwatched().size() - unwatched.size();
         if (unnamed > 0) {
             found.add(Finding.advice(Finding.UNNAMED, "", "the group has detected " + BluetoothIds.countUnnamed(unnamed),
-                    "on the dashboard, press 'Name it' for your own, and 'Not mine' for the others"));
+                    "on the dashboard, press 'Name it' for your own thermometers, and 'Not mine' for the others"));
         }
         return found;
     }
@@ -168,7 +168,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
             return Optional.empty();
         }
         return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
-                name + " is unlikely to raise an alarm, because it is far from its limit: "
+                name + " is unlikely to raise an alarm, because its current value is far from its limit: "
                         + Sentences.some(rules.stream().map(rule -> Sentences.limit(rule, result.scale)).toList()),
                 "check the sign and the unit with peer alarm edit, or add a closer limit"));
     }

@@ -72,7 +72,7 @@ final class CoverageWarnings {
         List<Line> all = lines.keySet().stream().filter(line -> line.isAboutHosts() == isAboutHosts).toList();
         String text = all.stream().limit(MAX_LINES).map(line -> "\nWarning: " + words(line)).collect(Collectors.joining());
         int more = all.size() - MAX_LINES;
-        return more > 0 ? text + "\nWarning: this list omits " + more + " more: check the rules with peer alarm list." : text;
+        return more > 0 ? text + "\nWarning: this list of warnings omits " + more + " more: check the rules with peer alarm list." : text;
     }
 
     /** Sensors are followed by id, since a change may rename them. A probe that is out of service matters only if it keeps the name. */

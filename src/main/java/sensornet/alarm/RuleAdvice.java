@@ -111,7 +111,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         if (!meaning.isCelsius()) {
             return "";
         }
-        String warning = "\nWarning: this rule is unlikely to raise an alarm, because its limit is far from the current ";
+        String warning = "\nWarning: this rule is unlikely to raise an alarm, because its limit is far from the current value of ";
         TemperatureScale scale = watcher.scale();
         if (limits.lackMinus(values.getMin())) {
             return warning + meaning.amount(values.getMin(), scale) + ". Did you mean " + meaning.amount(-limits.high(), scale) + "?";
@@ -128,7 +128,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         return (rule.due(now.steady(), rule.forMs(), now) == Long.MAX_VALUE
                 ? "\nWarning: this rule can never raise an alarm: its delay (\"for\") must be shorter than its hours (\"during\")." : "")
                 + (rule.isAboutHosts() && rule.forMs() > RuleParser.MISSING_MS
-                        ? "\nThe host's monitored sensors still raise an alarm at their own silence limit."
+                        ? "\nThe host's monitored sensors still raise their own alarms once they exceed their silence limit."
                                 + " To change that limit, add a \"silent for\" rule." : "")
                 + listed("\nWarning: upgrade ", watcher.logbook.roster().older(), ". An older release ignores rules that use newer syntax.")
                 + (hasChannel ? "" : "\nWarning: no host has --notify, so alarms appear only on the dashboard and in peer status.")

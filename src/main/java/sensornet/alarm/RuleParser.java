@@ -186,7 +186,7 @@ public final class RuleParser {
 
     private RuleException noCondition(String word) {
         String hint = NearestWord.hint(word, CONDITIONS) + NearestWord.hint(words.peek(0), CONDITIONS);
-        return new RuleException("the rule has no condition at \"" + word + "\": write " + CONDITION_FORMS
+        return new RuleException("expected a condition, but found \"" + word + "\": write " + CONDITION_FORMS
                 + (hint.isEmpty() ? ", and put a name with spaces in quotes" : hint));
     }
 
@@ -242,21 +242,21 @@ public final class RuleParser {
             case "until" -> until(amount("a number"));
             case "during" -> during = window();
             case "to" -> channel = words.takeList("the name of a channel");
-            default -> throw new RuleException("\"" + clause + "\" is unexpected: the condition can be followed by "
-                    + "for DURATION, until N, "
-                    + "during HH:MM-HH:MM ZONE and to CHANNEL" + NearestWord.hint(clause, CLAUSES));
+            default -> throw new RuleException("\"" + clause + "\" is unexpected: the options after a condition are "
+                    + "'for DURATION', 'until N', "
+                    + "'during HH:MM-HH:MM ZONE' and 'to CHANNEL'" + NearestWord.hint(clause, CLAUSES));
         }
     }
 
     /** With two limits, the value belongs to the nearer one. */
     private void until(String text) throws RuleException {
         if (!(condition instanceof Condition.Limits limits)) {
-            throw new RuleException("\"until\" needs above, below or outside: leave it out");
+            throw new RuleException("\"until\" works only with 'above', 'below' or 'outside': leave it out");
         }
         double value = number(text, "");
         if (limits.isBad(value)) {
-            throw new RuleException("until " + text
-                    + " is in the alarm range: choose a value at which the alarm can clear, as in below 20 until 30");
+            throw new RuleException("the \"until\" value " + text
+                    + " is in the alarm range: choose a value at which the alarm can clear, as in 'below 20 until 30'");
         }
         boolean upper = limits.high() - value <= value - limits.low();
         condition = new Condition.Limits(limits.low(), limits.high(), upper ? limits.low() : value, upper ? value : limits.high());

@@ -76,7 +76,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
             return "";
         }
         return "\nWarning: upgrade " + Sentences.some(older) + ". A release before 0.10.0 applies this snooze to host "
-                + Sentences.many(hosts) + " too, and raises no alarm if it fails.";
+                + Sentences.many(hosts) + " too, and raises no alarm if that host fails.";
     }
 
     /** One {@link Defrost} for each sensor, since each recovers at its own time. */

@@ -54,8 +54,8 @@ public final class Standby {
                 }
                 if (status.online()) {
                     if (!wait && status.bridge().equals(active)) { // its first sign may be older than the last crash of the broker
-                        throw new IOException("the bridge " + status.bridge() + " is active since " + status.since()
-                                + " and sends the readings: stop it first, or leave out --once");
+                        throw new IOException("the bridge " + status.bridge() + " has been active since " + status.since()
+                                + " and is sending the readings: stop it first, or leave out --once");
                     }
                     tell.accept((wait ? "standing by" : "waiting for another sign") + ": the bridge " + status.bridge() + " is active since "
                             + status.since());

@@ -156,7 +156,7 @@ public final class CatalogDesk {
         if (stopRecording) {
             return "hidden and no longer recorded";
         }
-        return isStopped(keys) ? "hidden, and recorded again" : "hidden";
+        return isStopped(keys) ? "hidden, but its readings are recorded again" : "hidden";
     }
 
     /** Only its hiding remembers the rules of a retired sensor, so no other command may drop them. */
@@ -180,7 +180,7 @@ public final class CatalogDesk {
         List<String> keys = keys(pattern);
         String subject = catalog.name(keys.get(0));
         if (typedPlace == null && keys.stream().anyMatch(catalog.places()::has)) {
-            return removeText(SensorTexts.PLACE, keys, "The place given to " + subject + " is removed");
+            return removeText(SensorTexts.PLACE, keys, "The place assigned to " + subject + " is removed");
         }
         String place = typedPlace == null ? "" : text("the place", typedPlace, MAX_NAME);
         String summary = subject + (place.isEmpty() ? " has no place" : " is in " + place);
@@ -197,7 +197,7 @@ public final class CatalogDesk {
             return removeText(SensorTexts.INSTRUCTION, keys, "The \"What to do\" text for " + subject + " is removed");
         }
         String instruction = typedText == null ? "" : text("the text", typedText, MAX_INSTRUCTION);
-        String summary = "Alarms of " + subject + (instruction.isEmpty() ? " do not say what to do" : " end with '" + instruction + "'");
+        String summary = "Alarms of " + subject + (instruction.isEmpty() ? " include no instructions" : " end with '" + instruction + "'");
         return new Decision(summary + which(pattern), putText(SensorTexts.INSTRUCTION, keys, instruction, summary));
     }
 
@@ -285,7 +285,7 @@ public final class CatalogDesk {
         String key = selector.isPattern() ? text("the pattern", sensor, MAX_NAME) : idsMeantBy(sensor).get(0);
         boolean byName = !selector.isPattern() && catalog.name(key).equals(selector.text());
         Note note = new Note(key, stretch.start(), stretch.end(), text, exclude, "", now);
-        String summary = described(note) + (exclude ? "; these readings are left out of charts and means" : "");
+        String summary = described(note) + (exclude ? "; these readings are left out of charts and averages" : "");
         return new Decision("Noted " + summary, List.of(note.put("Note " + summary, byName)));
     }
 

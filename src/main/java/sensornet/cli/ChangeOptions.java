@@ -134,7 +134,7 @@ public final class ChangeOptions {
         String port = page.substring(page.lastIndexOf(':'));
         List<Local> same = running.stream().filter(p -> p.access().page().endsWith(port)).toList();
         return same.stream().filter(p -> p.access().page().endsWith(page)).findFirst().or(() -> same.stream().findFirst())
-                .orElseThrow(() -> new IOException("--peer " + page + " does not use that data directory (its peers are at "
+                .orElseThrow(() -> new IOException("--peer " + page + " is not among the peers in the data directory (they are at "
                         + running.stream().map(p -> p.access().page()).toList() + "): give the matching --data-dir, or leave --peer out"));
     }
 
@@ -148,7 +148,7 @@ public final class ChangeOptions {
         boolean isOneGroup = possible.stream().map(p -> optionsOf(p.access())).distinct().count() == 1;
         return possible.stream().filter(p -> isOneGroup || (p.access().group().equals(group) && p.access().broadcastPort() == port))
                 .findFirst().orElseThrow(() -> new IOException("no peer of group " + group + " on UDP port " + port
-                        + " uses that data directory: the peers that use it run with "
+                        + " uses the data directory: the peers there were started with "
                         + running.stream().map(p -> optionsOf(p.access())).distinct().toList()));
     }
 

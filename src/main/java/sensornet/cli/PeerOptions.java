@@ -46,7 +46,7 @@ public final class PeerOptions {
                 .description("The group's key, if the peers have one; also " + Opt.KEY_FILE.variable() + ".").build());
         for (Opt opt : List.of(Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE)) {
             spec.addOption(OptionSpec.builder(opt.flag).type(String.class).paramLabel(opt.label)
-                    .description("If the group uses keystores: the same file as on any one of its peers; also " + opt.variable()
+                    .description("If the group uses keystores: the file that one of its peers uses; also " + opt.variable()
                             + ".").build());
         }
     }

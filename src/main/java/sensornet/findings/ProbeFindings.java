@@ -60,7 +60,7 @@ public final class ProbeFindings {
             if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
                 // The id stays in the text, since the page has a remedy of its own, and she has to find that tile.
                 found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unmonitored. No rule monitors the new"
-                        + " probe " + claim.id() + " on " + claim.host() + ", which may be its replacement",
+                        + " probe " + claim.id() + " on " + claim.host() + ", which may have replaced the old probe",
                         "if so, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
             }
         }

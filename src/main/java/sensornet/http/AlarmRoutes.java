@@ -88,7 +88,7 @@ public final class AlarmRoutes {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {
-            throw new ChangeRefused(400, "the JSON member value must be a number: give the value that was seen, or leave it out");
+            throw new ChangeRefused(400, "the JSON member value must be a number: give the observed value, or leave it out");
         }
     }
 

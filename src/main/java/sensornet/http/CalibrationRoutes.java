@@ -81,7 +81,7 @@ final class CalibrationRoutes {
         if (!hasNewOffset) {
             return summary + warnings(after);
         }
-        return summary + ".\nNew temperatures get this offset. It replaces any earlier offset"
+        return summary + ".\nThis offset applies to new temperature readings. It replaces any earlier offset"
                 + (after.isOnMainColumn() ? " and any host's temperature-offset option" : "") + ". Recorded rows stay as they are."
                 + "\nThe offset corrects " + corrected(after) + "." + warnings(after);
     }

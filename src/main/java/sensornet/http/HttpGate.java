@@ -80,7 +80,7 @@ final class HttpGate {
             limitedLog.warn("unauthorized", "HTTP: refused a change from " + client.apply(exchange) + ", which has a wrong token");
         }
         exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
-        Answers.text(exchange, 401, "a change needs the change token as a Bearer token"
+        Answers.text(exchange, 401, "a change needs the change token, sent as a Bearer token"
                 + (given == null ? "" : "; the token sent is wrong") + "\n");
         return false;
     }

@@ -32,7 +32,8 @@ final class PageFiles {
         String file = path.equals("/") ? INDEX : path;
         try (InputStream in = NAMES.matcher(file).matches() ? PageFiles.class.getResourceAsStream("/page" + file) : null) {
             if (in == null) {
-                Answers.text(exchange, 404, "not found: there are /, /status, /sensors, /history, /query, /readings, /metrics, /healthz,"
+                Answers.text(exchange, 404, "not found: valid paths are"
+                        + " /, /status, /sensors, /history, /query, /readings, /metrics, /healthz,"
                         + " /readyz, /findings, /alarms, /logbook, /catalog, /export, /report\n");
             } else {
                 send(exchange, file, in.readAllBytes());

@@ -107,7 +107,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
 
     /** What helps a person whose base no running host has. */
     static String newCode(String person) {
-        return "start a host that has the owner's channel. A new code is needed only if the owner's topic was replaced:"
+        return "start a host that has the owner's ntfy channel. A new QR code is needed only if the owner's topic was replaced:"
                 + " in that case, press 'New code' on the dashboard, or run peer person set " + person + " --new-code";
     }
 

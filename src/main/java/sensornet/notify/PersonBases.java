@@ -65,7 +65,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
         List<String> hosts = logbook.all(ChannelOffer.KIND).stream().filter(offer -> ChannelOffer.entries(offer).anyMatch(isBase))
                 .map(LogbookEvent::key).filter(roster.members()::contains).toList();
         return new IllegalArgumentException(hosts.isEmpty() ? ifNowhere : roster.self() + " does not have the ntfy channel that the"
-                + " topic is derived from: open the dashboard or run this command on " + String.join(" or ", hosts));
+                + " person's topic is derived from: open the dashboard or run this command on " + String.join(" or ", hosts));
     }
 
     private List<Destination> ntfyOptions() {

@@ -166,8 +166,8 @@ record Overview(Writer out, ReportPeriod period) {
                 }
             }
             sensor.life().probes().stream().filter(probe -> probe.stint().overlaps(period.from(), period.to()))
-                    .forEach(probe -> changes.add(new Change(probe.named(), name, "Named " + probe.stint().id()
-                            + ", whose readings are used from the time when the previous probe stopped reporting", "")));
+                    .forEach(probe -> changes.add(new Change(probe.named(), name, "Probe " + probe.stint().id()
+                            + " was given this name. Its readings count from the time the previous probe stopped reporting.", "")));
         }
         Stream<Change> later = changes.stream().filter(each -> each.at >= period.to() && each.at < Long.MAX_VALUE);
         List<List<String>> rows = later.filter(each -> !each.sensors.isEmpty()).sorted(Comparator.comparingLong(Change::at))

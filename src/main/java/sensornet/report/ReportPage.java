@@ -23,9 +23,10 @@ final class ReportPage {
     private static final String METHOD = """
             <h2 class="front">How to read this report</h2>
             <ul class="method">
-            <li>Each reading is valid until the next one, and averages are weighted by time. A pause is a gap if it exceeds three usual
-            intervals (at least a minute), or the time that a <i>silent</i> rule allows. The last reading then counts for one interval,
-            and the rest is time <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
+            <li>Each reading is valid until the next one, and averages are weighted by time. A pause between readings is a gap if it
+            exceeds three times the sensor's usual interval (at least a minute), or the time that a <i>silent</i> rule allows.
+            The reading before a gap counts for one interval, and the rest of the gap is
+            time <b>without data</b>. The time before a new sensor's first reading is not counted.</li>
             <li><b>Limits</b> come from the alarm rules in force at each moment. Every reading beyond them is <b>out of range</b>, even
             if the excursion was too short for an alarm.</li>
             <li>A sensor with <b>several probes</b> is out of range while any probe is, and has data while any probe reports.</li>

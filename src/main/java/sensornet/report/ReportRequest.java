@@ -44,7 +44,7 @@ public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone
         long from = options.time("from").orElse(beginning(month, zone));
         long to = options.time("to").orElse(options.has("from") ? now : beginning(month.plusMonths(1), zone));
         if (from >= to) {
-            throw options.refuse("from", options.has("to") ? "must be before --to, which is not included" : "is in the future");
+            throw options.refuse("from", options.has("to") ? "must be before --to (the end time is exclusive)" : "is in the future");
         }
         if (to - from > MAX_DAYS * Intervals.DAY) {
             throw options.refuse("from", "gives a period of more than ten years: choose a shorter one");

@@ -59,7 +59,7 @@ public final class SensorReport {
         charts = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (!request.isCsv() && (charts > MAX_CHARTS || (long) charts * period.days().size() > MAX_DAY_ROWS)) {
             throw new RequestRefused("the report would have " + charts + " charts of " + period.days().size()
-                    + " days: choose fewer with --sensor or --quantity, a shorter period, or --format csv");
+                    + " days each, which is too large: narrow it with --sensor, --quantity or a shorter period, or use --format csv");
         }
         if (sensors.stream().anyMatch(sensor -> sensor.quantities().size() * period.days().size() > MAX_DAY_ROWS)) {
             throw new RequestRefused("a sensor has too many quantities for a report this long: use --quantity, or a shorter period");

@@ -101,12 +101,12 @@ final class SensorSection {
         Figures total = summary.total();
         String facts = ids().equals(sensor.name()) ? "" : "Recorded as " + html(ids()) + ". ";
         if (total.recordedSince().isPresent()) {
-            facts += "It has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
+            facts += "This sensor has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
         }
         if (!summary.probeBands().isEmpty()) {
             facts += "Several probes measured at the same time. An excursion of any probe counts, and the mean is averaged over"
                     + " the probes. ";
-            facts += total.excludedMs() > 0 ? "An exclusion applies to all probes, even if its note names only one. " : "";
+            facts += total.excludedMs() > 0 ? "An exclusion applies to all probes, even if it was entered for only one probe. " : "";
         }
         facts += summary.range().hasLimits() ? "Limits: " + html(text.limits(summary.range().terms())) + ". " : "No limits. ";
         AllowedRange.Term first = summary.range().at(period.from());

@@ -137,7 +137,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         boolean hadMore = together.stream().anyMatch(each -> each.summary.silences().count() > 1);
         return ReportText.listed(together.stream().map(each -> subject(each.summary)).toList()) + " had no data"
                 + when(first.gap.from(), length(together)) + cause.map(VerdictLines::because).orElse("") + ". "
-                + (hadMore ? "Other gaps also exceeded the silence limit. " : "") + handling(rung, snoozed);
+                + (hadMore ? "There were also other gaps longer than the allowed time without data. " : "") + handling(rung, snoozed);
     }
 
     /** The sensors of one host may come back at different times. The longest gap is the first. */

@@ -23,7 +23,7 @@ final class HeapNeed {
             throw new IOException("data directory " + disk + " holds " + sensors + " sensors, too many for a heap of " + (heapBytes >> 20)
                     + " MB: start with java -Xmx" + (sensors * AMPLE_BYTES >> 20)
                     + "m (for the service, set JAVA_OPTS in peer.env); --max-sensors "
-                    + "stops new sensors, and --keep-for lets old ones expire; nothing was changed");
+                    + "limits the number of sensors, and --keep-for lets old ones expire; nothing was changed");
         }
     }
 }

@@ -215,7 +215,7 @@ public final class Store {
         // that was cut to nothing still has a record; one without any record was lost.
         boolean lost = !whole || promise.history() == History.FULL && !journal.hasRecords();
         if (lost && !journal.hasRecords()) {
-            damage.accept("has lost its journal; rows that no other host has are in its orphaned-rows files");
+            damage.accept("has lost its journal; rows that exist on no other host are kept in its orphaned-rows files");
         }
         History history = lost ? History.NONE : promise.history();
         ViewId promised = promise.promised();

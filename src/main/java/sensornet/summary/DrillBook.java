@@ -149,7 +149,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
             return "The last drill has not been sent: the hosts must be running at the scheduled time.";
         }
         return drill.get().isPutOff() ? "The last drill was postponed because " + drill.get().obstacle() + "."
-                : "The last drill has not reached " + String.join(", ", names) + ". A drill is sent only if the server works"
+                : "The last drill has not reached " + String.join(", ", names) + ". A drill is sent only if the ntfy server is working"
                         + " and at least half of its daily message quota is left. The phones ring one at a time, a minute apart.";
     }
 }

@@ -81,7 +81,7 @@ public record SummaryBook(Logbook logbook) {
         return new Decision("Added the summary '" + text + "'. The first one is due on "
                 + SummaryText.moment(schedule.next(now), schedule.zone()) + "."
                 + (isRead ? "" : "\nWarning: no channel gets this summary yet."
-                        + " To send it to a webhook, command or escalation, add 'to CHANNEL'."),
+                        + " To send it to a webhook, command or escalation channel, add 'to CHANNEL'."),
                 List.of(Edit.put(SCHEDULE, text,
                         Map.of("after", schedule.lastDay(now).toString(), Edit.SUMMARY, "Added the summary " + text))));
     }

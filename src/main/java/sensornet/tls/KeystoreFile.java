@@ -93,8 +93,8 @@ record KeystoreFile(KeyStore keys, KeyStore authorities, List<X509Certificate> c
         authorities.load(null, null);
         for (X509Certificate ca : found) {
             if (ca.getBasicConstraints() < 0) {
-                throw new TlsException(file + " trusts " + Names.shown(ca) + ", which is not a CA: put the"
-                        + " certificate of the group's CA there");
+                throw new TlsException(file + " trusts " + Names.shown(ca) + ", which is not a CA: replace it with the"
+                        + " certificate of the group's CA");
             }
             authorities.setCertificateEntry("ca" + authorities.size(), ca);
         }

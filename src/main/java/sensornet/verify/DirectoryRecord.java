@@ -76,7 +76,7 @@ public final class DirectoryRecord {
         List<Path> csv = csvFiles(path);
         if (csv.isEmpty() && !LiveFiles.isFile(path.resolve("journal"))) {
             throw new IOException(path + " holds neither CSV files nor a journal: it is not the data directory of a peer"
-                    + " (these are data/<peer id>)");
+                    + " (usually data/<peer id>)");
         }
         Map<String, Long> lastRows = new HashMap<>();
         List<Cursor> cursors = new ArrayList<>();
@@ -268,8 +268,8 @@ public final class DirectoryRecord {
                 problem("the journal goes up to sequence " + committedAtStart
                         + ", but the CSV files have no rows; starting the peer with --keep-data writes them again");
             } else {
-                remark = "the CSV files end at sequence " + last + ", the journal at " + committedAtStart
-                        + "; starting the peer with --keep-data adds the rest";
+                remark = "the CSV files end at sequence " + last + " and the journal at " + committedAtStart
+                        + "; starting the peer with --keep-data adds the missing rows";
             }
         }
         if (!running) {
@@ -290,7 +290,7 @@ public final class DirectoryRecord {
                     + "; starting the peer with --keep-data repairs it from the CSV files, or fetches the rest from other peers");
         } else if (journal.last() == 0 && rows > 0) {
             remark = "there is no journal,"
-                    + " so starting the peer with --keep-data moves these rows to a file orphaned-rows-1 and begins a new history";
+                    + " so starting the peer with --keep-data moves the CSV rows to the file orphaned-rows-1 and begins a new history";
         }
     }
 

@@ -198,8 +198,8 @@ public final class Verify {
         if (longest.first() == record.first()) {
             return record.remark();
         }
-        String lacks = "the readings before sequence " + record.first() + " have expired here, and " + longest.path() + " holds them from "
-                + longest.first() + " on";
+        String lacks = "the readings before sequence " + record.first() + " have expired here, but " + longest.path()
+                + " still goes back to sequence " + longest.first();
         return record.remark() == null ? lacks : record.remark() + "; " + lacks;
     }
 

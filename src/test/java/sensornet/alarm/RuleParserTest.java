@@ -66,7 +66,7 @@ class RuleParserTest {
         a above 5 for 400d | longer than a year
         a above 5 for 1m for 2m | twice
         a above 5 until 6 | in the alarm range
-        a silent until 6 | needs above
+        a silent until 6 | works only with 'above', 'below' or
         a above 5 during 8:00-25:00 UTC | not a valid time range
         a above 5 during 8:00-9:00 | add a time zone
         a above 5 during 8:00-9:00 Europe/Berln | did you mean Europe/Berlin?

@@ -357,7 +357,7 @@ class PeerCommandTest {
         assertFalse(script.matches("(?s).*arg_opts=[^\n]*--(keep-data|fsync|watch)\\b.*"), "the Tab key completes options behind a switch");
         Outcome fish = run(Map.of(), "completion", "fish");
         assertEquals(2, fish.code);
-        assertEquals("peer: completion fish must be one of bash, zsh. Try --help\n", fish.err);
+        assertEquals("peer: completion does not support fish: choose bash or zsh. Try --help\n", fish.err);
     }
 
     @Test

@@ -186,7 +186,7 @@ class BluetoothIT {
         Files.write(etc.resolve("peer.env"), List.of("PEER_PEER_ID=a", "PEER_SENSOR=bluetooth",
                 "PEER_DATA_DIR=" + peers.dir().resolve("data")));
         Jar.Ended other = Jar.run("setup", "--config-dir=" + etc, "--no-start", "--yes", "--sensor=bluetooth:D0:00:00:00:CD:02");
-        assertTrue(other.err().contains(OURS + " is not in the list of addresses"), other::toString);
+        assertTrue(other.err().contains(OURS + " is not in the new list of Bluetooth addresses"), other::toString);
         Jar.Ended own = Jar.run("setup", "--config-dir=" + etc, "--no-start", "--yes", "--sensor=bluetooth:A4:C1:38:00:AB:01");
         assertEquals(0, own.code(), own::toString);
     }

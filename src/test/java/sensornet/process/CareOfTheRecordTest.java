@@ -117,7 +117,7 @@ class CareOfTheRecordTest {
         assertEquals(List.of("{name} $1", "Call Anna."), List.of(instructionOf("Freezer"), instructionOf("new")));
         assertEquals("0 The \"What to do\" text for Freezer is removed", run("instruct", "Freezer", "--undo"));
         assertEquals("Call Anna.", instructionOf("Freezer"));
-        assertEquals("0 Alarms of Freezer do not say what to do", run("instruct", "Freezer", "--undo"));
+        assertEquals("0 Alarms of Freezer include no instructions", run("instruct", "Freezer", "--undo"));
         assertEquals(List.of("null", "Basement"), List.of(instructionOf("Freezer"), placeOf("Freezer")));
 
         assertTrue(run("instruct", "new", "ä".repeat(201)).startsWith("2 peer: the text has 201 characters: shorten it to 200"));
@@ -171,7 +171,7 @@ class CareOfTheRecordTest {
         run("alarm", "add", "new below 0");
         assertTrue(run("hide", "new", "--stop-recording")
                 .endsWith("\nWarning: the rule 'new below 0' will report new as silent: remove the rule."));
-        assertEquals("0 new is hidden, and recorded again", run("hide", "new"));
+        assertEquals("0 new is hidden, but its readings are recorded again", run("hide", "new"));
         assertEquals("0 new is shown again", run("hide", "new", "--undo"));
     }
 

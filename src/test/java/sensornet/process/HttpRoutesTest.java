@@ -173,7 +173,7 @@ class HttpRoutesTest {
     @Test
     void aPathIsAnsweredAndNotWhatBeginsLikeIt() throws IOException {
         for (String path : List.of("/statusfoo", "/status/foo", "/healthzz", "/metrics.txt", "/readingsx?from=1", "/STATUS")) {
-            assertTrue(peer.get(path).startsWith("404 not found: there are /, /status"), path);
+            assertTrue(peer.get(path).startsWith("404 not found: valid paths are /, /status"), path);
         }
     }
 

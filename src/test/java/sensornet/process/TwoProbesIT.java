@@ -150,7 +150,8 @@ class TwoProbesIT {
         browser.awaitText("#head", "^Alarm: Freezer 1 .Cellar. was last at -4.0 °C");
         browser.awaitText(TILE + " .big b", "^-21.0$");
         ask("alarm", "edit", "1", "Freezer 1 above 0");
-        browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*. The other probe still monitors it.");
+        browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*."
+                + " Monitoring continues with the other probe.");
         picture("dead");
         assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("not monitored"));
         assertEquals(List.of("top", "bottom"), listed("id"));

@@ -73,8 +73,8 @@ class WhoIsToldIT {
 
     private void anotherTopicUnderTheSameNameIsAdvice(NtfyServer ntfy) {
         PeerProcess other = peers.start("b", "--notify", "owner=ntfy://" + ntfy.address() + "/old?reply=yes");
-        Await.until("the hosts are named", () -> HttpIT.get(other, "/findings").contains("one topic or server on a and another on b"));
-        assertEquals(2, HttpIT.get(other, "/findings").split("one topic or server").length, "once");
+        Await.until("the hosts are named", () -> HttpIT.get(other, "/findings").contains("topics or servers: one on a and another on b"));
+        assertEquals(2, HttpIT.get(other, "/findings").split("topics or servers").length, "once");
     }
 
     private void measure(String sensor, int value) throws IOException {

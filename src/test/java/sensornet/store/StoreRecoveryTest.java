@@ -120,8 +120,8 @@ class StoreRecoveryTest {
         long last = f.recovered.log().last();
         assertEquals(StoreFixture.expectedCsv(f.payloads(1), f.recovered.log().committed()), f.actualCsv());
         assertTrue(f.disk.exists("orphaned-rows-1"), "rows that the journal lost are kept");
-        assertEquals(List.of("could not repair its damaged journal after number " + last
-                + "; later rows that come back neither from its CSV files nor from another host are in its orphaned-rows files",
+        assertEquals(List.of("could not repair its damaged journal after sequence " + last
+                + "; any later rows that cannot be restored from its CSV files or another host are kept in its orphaned-rows files",
                 "found a damaged CSV file, and rebuilds it from its journal"), f.told);
         assertEquals(last, f.reopen().log().last());
         assertEquals(History.NONE, f.recovered.history(), "not forgotten at the next start");

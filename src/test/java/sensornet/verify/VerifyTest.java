@@ -82,7 +82,7 @@ class VerifyTest {
         Files.delete(peer.resolve("s2.csv"));
         Verdict v = verify(peer);
         assertTrue(v.identical(), "a killed peer leaves its last rows in the journal");
-        assertEquals("the CSV files end at sequence 50, the journal at 90; starting the peer with --keep-data adds the rest",
+        assertEquals("the CSV files end at sequence 50 and the journal at 90; starting the peer with --keep-data adds the missing rows",
                 v.found().get(0).remark());
         assertTrue(Verify.run(List.of(peer), 50, (done, all) -> { }).identical(), "nobody asked for more");
         Files.delete(peer.resolve("s1.csv"));
@@ -321,8 +321,8 @@ class VerifyTest {
         assertTrue(v.identical(), v.toString());
         assertEquals(45, v.upTo());
         assertFalse(v.found().get(0).running(), "the pid in the lock file is that of the peer that was copied");
-        assertEquals("the CSV files end at sequence 45, the journal at 90;"
-                + " starting the peer with --keep-data adds the rest", v.found().get(0).remark());
+        assertEquals("the CSV files end at sequence 45 and the journal at 90;"
+                + " starting the peer with --keep-data adds the missing rows", v.found().get(0).remark());
         Files.writeString(first, rows.replaceFirst("\n45,.*", ""));
         assertEquals(List.of("sequence 45 is missing"), verify(peer).found().get(0).problems());
     }

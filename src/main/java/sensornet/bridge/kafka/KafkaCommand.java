@@ -33,7 +33,7 @@ public final class KafkaCommand implements Subcommand {
         CommandSpec spec = CommandSpec.create().name("kafka");
         spec.addOption(option("--brokers", "HOST[:PORT],...", "One or more brokers of the cluster. Default port: " + PORT + "."));
         spec.addOption(option("--topic", "NAME", "The topic for the readings, which must exist. Default: " + DEFAULT_TOPIC + "."));
-        spec.addOption(option("--kafka-config", "FILE", "More settings for Kafka's client, such as those for TLS and the login; the same file as"
+        spec.addOption(option("--kafka-config", "FILE", "Additional Kafka client settings, such as TLS and login. Use the same file as"
                 + " for Kafka's own commands."));
         BridgeOptions.addTo(spec);
         spec.usageMessage().header("Sends every reading to a Kafka topic, exactly once.", "",

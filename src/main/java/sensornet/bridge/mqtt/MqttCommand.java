@@ -49,13 +49,15 @@ public final class MqttCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("mqtt");
-        spec.addOption(option("--broker", "HOST[:PORT]", "The MQTT 5 broker. Default port: " + PORT + ", with --broker-tls " + TLS_PORT + "."));
+        spec.addOption(option("--broker", "HOST[:PORT]", "The MQTT 5 broker. Default port: " + PORT + ", or " + TLS_PORT
+                + " with --broker-tls."));
         spec.addOption(option("--topic", "PREFIX", "The prefix of all topics; each group needs its own. Default: sensornet/GROUP."));
         spec.addOption(option("--discovery", "homeassistant",
                 "Also publish discovery messages, so that Home Assistant shows the sensors automatically."));
         spec.addOption(option("--rate", "N",
                 "Publish at most N messages per second, because a broker drops messages if a subscriber is too slow. Default: no limit."));
-        spec.addOption(flag("--from-end", "On the first run, skip the readings that are already recorded. States are still published."));
+        spec.addOption(flag("--from-end", "On the first run, skip the readings that are already recorded."
+                + " Each sensor's latest values are still published."));
         spec.addOption(option("--user", "NAME", "The user name for the broker login. Default: none."));
         spec.addOption(option("--password-file", "FILE", "A file whose first line is the password of --user."));
         spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));

@@ -37,7 +37,7 @@ public final class AlarmCommand implements Subcommand {
     private static final int READ_MS = 300_000;
     private static final String WORDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
     private static final String UNTIL_RECOVERED = "--until-recovered";
-    private static final String SUBJECT = "A sensor's id or name, or a pattern with *; also a host, or \"group\".";
+    private static final String SUBJECT = "A sensor's id or name, a pattern with *, a host, or \"group\".";
 
     @Override
     public CommandSpec spec() {

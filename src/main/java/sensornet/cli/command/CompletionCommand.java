@@ -30,7 +30,7 @@ public final class CompletionCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException {
         String shell = line.matchedPositionalValue(0, "bash");
         if (!shell.equals("bash") && !shell.equals("zsh")) {
-            throw new UsageException("completion " + shell + " must be one of bash, zsh");
+            throw new UsageException("completion does not support " + shell + ": choose bash or zsh");
         }
         CommandSpec root = RawOptions.spec();
         Subcommands.specs().forEach(s -> root.addSubcommand(s.name(), withSwitches(s)));

@@ -55,7 +55,7 @@ final class DrillCommand implements Subcommand {
         Table table = new Table("channel", "phone");
         phones.forEach(phone -> table.row(phone.text("name"), phone.text("text")));
         String plan = answer.text("schedule").isEmpty() ? "No drill is scheduled: see drill set --help."
-                : "The drill is " + answer.text("schedule") + ". The next one is at " + answer.text("next") + ". " + answer.text("waits");
+                : "Schedule: " + answer.text("schedule") + ". The next drill is at " + answer.text("next") + ". " + answer.text("waits");
         String hint = phones.stream().allMatch(phone -> phone.is("confirmed")) ? ""
                 : "To confirm a phone, ring it with peer person test NAME or peer alarm test, and tap 'I hear it'.\n";
         return Table.printable(plan.strip()) + "\n"

@@ -20,7 +20,7 @@ public final class HideCommand implements Subcommand {
                 .description("Also stop recording these sensors. New readings are rejected and counted.").build());
         spec.addOption(OptionSpec.builder("--undo").description("Show and record the sensors again.").build());
         ChangeOptions.addTo(spec);
-        spec.usageMessage().header("Hides sensors from the dashboard, exports, Home Assistant and patterns in rules.", "",
+        spec.usageMessage().header("Hides sensors from the dashboard, exports and Home Assistant. Rule patterns skip them.", "",
                 "  java -jar peer.jar hide 'test-*'", "      their readings stay in the history",
                 "  java -jar peer.jar hide 'Toyota-*' --stop-recording", "      stops recording the neighbours' tyre sensors", "");
         return spec;

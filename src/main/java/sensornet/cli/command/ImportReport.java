@@ -51,15 +51,15 @@ final class ImportReport {
         if (clashing > 0) {
             String first = transfer.sensors().entrySet().stream().filter(each -> each.getValue().clashing() > 0).map(Map.Entry::getKey)
                     .findFirst().orElseThrow();
-            text.append("Note: for ").append(rows(clashing)).append(", the sensor has different values with the same timestamp;"
-                    + " both are kept (")
+            text.append("Note: for ").append(rows(clashing)).append(", the sensor has different values with the same timestamp."
+                    + " Both values are kept (first affected sensor: ")
                     .append(first).append("). If these are different sensors, give --sensor or --map TITLE:sensor\n");
         }
         if (transfer.expiring() > 0) {
             text.append("Note: the group's --keep-for will expire ").append(rows(transfer.expiring())).append(" older than ")
                     .append(transfer.keepForMs() % 86_400_000 == 0 ? transfer.keepForMs() / 86_400_000 + "d"
                     : transfer.keepForMs() / 1000 + "s")
-                    .append(", at the latest when today's readings expire. Only a peer with --archive keeps them\n");
+                    .append(". These rows may remain until today's readings expire. After that, only a peer with --archive has them\n");
         }
         return text.toString();
     }

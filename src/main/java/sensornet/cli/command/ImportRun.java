@@ -95,7 +95,7 @@ final class ImportRun implements Closeable {
 
     private void showSoFar(FilePlanner planner, String name) {
         reading.clear();
-        planner.planSoFar().ifPresent(plan -> out.println("The plan so far; nothing is recorded.\n" + ImportReport.of(name, plan)));
+        planner.planSoFar().ifPresent(plan -> out.println("Nothing was recorded. The import plan so far:\n" + ImportReport.of(name, plan)));
     }
 
     private static String shortName(String name) {

@@ -66,7 +66,7 @@ public final class LogbookCommand implements Subcommand {
             return "The logbook has no event of that kind.";
         }
         if (line.hasMatchedOption("--last")) {
-            return "The latest events are internal or repeated failures, which are not shown: give a larger --last.";
+            return "The latest events are all hidden (internal events or repeated failures): give a larger --last.";
         }
         return "The logbook is empty.";
     }

@@ -38,9 +38,9 @@ final class NamedSensors {
         }
         String unknown = "no sensor has the id or name " + Texts.shown(word);
         if (!Ids.isId(word)) {
-            throw new UsageException(unknown + ": 'peer status' lists them");
+            throw new UsageException(unknown + ": 'peer status' lists the sensors");
         }
-        tell.accept(unknown + " so far: 'peer status' lists them");
+        tell.accept(unknown + " so far: 'peer status' lists the sensors");
         return List.of(word);
     }
 }

@@ -28,7 +28,7 @@ public final class NoteCommand implements Subcommand {
                 .description("The end of the period. Default: now with --exclude; otherwise the note marks a single moment.").build());
         spec.addOption(OptionSpec.builder("--exclude").description("Exclude the period from charts and averages, and mark it as excluded.")
                 .build());
-        spec.addOption(OptionSpec.builder("--undo").description("Remove the note with that text or that --from.").build());
+        spec.addOption(OptionSpec.builder("--undo").description("Remove the note that matches the given text or --from time.").build());
         ChangeOptions.addTo(spec);
         spec.usageMessage().header("Adds a note to a sensor's charts and reports.", "",
                 "  java -jar peer.jar note 'Freezer 1' 'door open for defrost'",

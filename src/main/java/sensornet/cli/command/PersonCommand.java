@@ -55,7 +55,7 @@ final class PersonCommand implements Subcommand {
     private static OptionSpec base() {
         return OptionSpec.builder(BASE).type(String.class).paramLabel("CHANNEL")
                 .description("Your own ntfy channel, from which new topics are derived."
-                        + " Needed only once, if there are several to choose from.").build();
+                        + " Needed only the first time, and only if there are several such channels.").build();
     }
 
     @Override

@@ -31,7 +31,7 @@ final class SetCommand implements Subcommand {
 
     private static List<String> header() {
         List<String> lines = new ArrayList<>();
-        lines.add("Sets " + GroupSetting.listed(setting -> setting.help().subject(), ", or ") + ", for the whole group.");
+        lines.add("Sets " + GroupSetting.listed(setting -> setting.help().subject(), " or ") + " for the whole group.");
         lines.add("");
         for (GroupSetting setting : GroupSetting.values()) {
             lines.add("  java -jar peer.jar set " + setting.key() + " " + setting.help().example());

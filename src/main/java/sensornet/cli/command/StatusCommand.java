@@ -195,7 +195,8 @@ public final class StatusCommand implements Subcommand {
         }
         StatusHealth health = new StatusHealth(peers, alarms);
         FindingList findings = health.findings(askAll(asker, answers.stream().map(HttpText.Said::peer).toList(), FindingList.PATH, MOST_FINDINGS))
-                .plus(failure == null ? List.of() : List.of(Finding.trouble("no_answer", "", "not every peer answers", "see its log")));
+                .plus(failure == null ? List.of() : List.of(Finding.trouble("no_answer", "", "not every peer answers",
+                        "see the log of each peer that does not answer")));
         out.print(json ? answers.stream().map(said -> said.text().strip()).collect(Collectors.joining(",", "{\"peers\":[", "]")) + board
                 + ",\"findings\":" + findings.json() + "}\n"
                 : new GroupTable(peers, health.lines(findings, board), states(group, peers),

@@ -55,7 +55,7 @@ public final class TailCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--resume").type(String.class).paramLabel("FILE")
                 .description("Resume where the last run with this file stopped. If the file does not exist yet, start at --from.").build());
         spec.addOption(OptionSpec.builder("--identity")
-                .description("Also print which peer took each reading, that peer's own counter, and the reading's position.").build());
+                .description("Also print each reading's originating peer, its number on that peer, and its position.").build());
         spec.addOption(OptionSpec.builder("-f", "--follow").description("Continue with new readings until Ctrl-C.").build());
         spec.addOption(filter("--sensor", "ID", List.class, "Only this sensor, by id or name. A name selects all its probes. Repeatable."));
         spec.addOption(filter("--since", "T", String.class,
@@ -68,7 +68,8 @@ public final class TailCommand implements Subcommand {
                         "  java -jar peer.jar tail --follow", "      all readings, and new ones as they come",
                         "  java -jar peer.jar tail --resume sent --follow --format json | mosquitto_pub -t sensors -q 1 -l",
                         "      sends to MQTT, and resumes where it stopped when it is started again", "")
-                .footer("", "csv matches the data files. A header line is printed if the output starts at 1, and again before a reading",
+                .footer("", "csv is the format of the data files.",
+                        "A header line is printed if the output starts at sequence 1, and again before a reading",
                         "with a quantity that the last header lacks. json is one object per line. influx is InfluxDB's line protocol.",
                         "If a merge of two groups renumbers readings, a line on stderr says so. Each reading is still printed once.",
                         "Exit codes: 0 all printed, 1 no peer answers, 2 bad usage, 3 with --resume: readings expired",
@@ -134,8 +135,8 @@ public final class TailCommand implements Subcommand {
             return ended(output, e);
         }
         if (!output.isBegun()) {
-            tell(err, "there is no " + (filter.isAll() ? "" : "such ") + "reading "
-                    + (first == 0 ? "after the last one" : "from sequence " + first + " on") + " yet");
+            tell(err, "there is no " + (first == 0 ? "new " : "") + (filter.isAll() ? "" : "matching ") + "reading yet"
+                    + (first == 0 ? "" : " at or after sequence " + first));
         }
         return first == 0 && output.hasMissed() ? MISSED : OK;
     }

@@ -77,7 +77,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         takeTokens(line);
         if (!own.isEmpty() && !values(line, TOKENS).containsAll(tokens.all())) {
             prompter.say("This host accepts a device token that " + line.host() + " lacks. To add it to every host, paste the join"
-                    + " line " + (prompter.isOnTerminal() ? "that 'sudo peer setup' shows here" : "below") + " on the other hosts.");
+                    + " line " + (prompter.isOnTerminal() ? "from this host's 'sudo peer setup'" : "below") + " on the other hosts.");
         }
     }
 

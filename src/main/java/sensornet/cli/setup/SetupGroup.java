@@ -99,7 +99,7 @@ final class SetupGroup {
                             .allMatch(target -> logbook.hasNeverHad(line.host(), target));
             if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", isOwn)) {
                 kept.remove(url);
-                prompter.say(Opt.NOTIFY.show(url) + " is removed to match " + line.host() + ".");
+                prompter.say(Opt.NOTIFY.show(url) + " is removed from this host, since " + line.host() + " does not have that channel.");
             }
         }
         options.set(Opt.NOTIFY, kept);

@@ -194,7 +194,8 @@ final class SetupLosses {
         }
         for (String id : new RecordedIds(before.peerDir()).list()) {
             if (hears(known, id) && !hears(kept, id) && logbook.isWatched(id)) {
-                losses.add(logbook.names().name(id) + " is not in the list of addresses, so this host no longer records it.");
+                losses.add(logbook.names().name(id) + " is not in the new list of Bluetooth addresses,"
+                        + " so this host no longer records it.");
             }
         }
     }

@@ -104,7 +104,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     void sayWhoStays() {
         List<String> people = namesInGroup();
         if (!people.isEmpty()) {
-            prompter.say("These people stay in the group: " + String.join(", ", people) + ". If one of them leaves, also choose"
+            prompter.say("These people stay in the group: " + String.join(", ", people) + ". To stop notifying one of them, also choose"
                     + " 'Remove a person'.");
         }
     }
@@ -124,7 +124,8 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         List<String> gone = prompter.ask("Whom to remove, by number (Enter for nobody)", "", answer -> Prompter.pickAll(answer, names));
         for (String name : gone.stream().filter(ofOptions::contains).toList()) {
             options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
-            prompter.say(name + " gets no more alarms once every host has the new join line. The read-only link works until there is a new"
+            prompter.say(name + " gets no more alarms once every host has the new join line. Their read-only link works until"
+                    + " there is a new"
                     + " key.\nTo replace the key, choose 'Revoke access'. A new key is also needed if " + name + " has a link"
                     + " with write access.");
         }

@@ -219,7 +219,7 @@ final class SetupQuestions {
         List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
         if (!gone.isEmpty()) {
             options.removeSensors(gone);
-            prompter.say("Existing readings are kept. If a new probe takes over, choose 'Replace a probe' instead, which keeps the rules.");
+            prompter.say("Existing readings are kept. To swap in a new probe and keep the rules, choose 'Replace a probe' instead.");
         }
     }
 
@@ -229,7 +229,7 @@ final class SetupQuestions {
         List<SensorSpec> sensors = listSensors(names);
         SensorSpec old = prompter.ask("Probe to replace", "", answer -> Prompter.pick(answer, sensors));
         List<AttachedSensor> found = unused(sensors);
-        String id = prompter.ask("New probe: a number, a source, or none", found.size() == 1 ? "1" : "none",
+        String id = prompter.ask("New probe: a number from the list, a source, or none", found.size() == 1 ? "1" : "none",
                 answer -> options.attempt(() -> {
                     List<String> added = List.copyOf(addSensors(answer, found).keySet());
                     if (added.size() > 1 || sensors.stream().anyMatch(spec -> added.contains(spec.id()))) {

@@ -141,7 +141,7 @@ public final class SetupStart {
                 if (!waiting.isEmpty() && !isOnOtherHosts(List.of(old.spec().id()), true)
                         && !waiting.stream().allMatch(message -> old.sender().perform(new Errand.Unschedule(message), null).isSent())) {
                     prompter.say("Warning: " + Opt.NOTIFY.show(channel) + " could not be reached,"
-                            + " so its scheduled message (dark=) was not cancelled. It will falsely report once that all hosts are down.");
+                            + " so its scheduled message (dark=) was not cancelled. Expect one false message that all hosts are down.");
                 }
             }
         }
@@ -356,8 +356,8 @@ public final class SetupStart {
     }
 
     private boolean confirmsSameSensor(SensorSettings wish) throws IOException {
-        prompter.say("The group already has a sensor named " + wish.name() + ". With that name, " + wish.id()
-                + " becomes its second probe, or replaces a failed probe.");
+        prompter.say("The group already has a sensor named " + wish.name() + ". If you use the same name, " + wish.id()
+                + " becomes that sensor's second probe, or replaces its failed probe.");
         return prompter.agrees("Does " + wish.id() + " measure " + wish.name() + " too?", false);
     }
 

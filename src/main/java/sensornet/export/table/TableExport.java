@@ -34,7 +34,7 @@ public final class TableExport {
         }
         int quantities = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
         if (request.statistics().contains(Statistic.TIME_MEAN) && quantities > TimeWeights.MAX_COLUMNS) {
-            throw new RequestRefused("--stat time-mean would have " + quantities + " columns, but allows only " + TimeWeights.MAX_COLUMNS
+            throw new RequestRefused("--stat time-mean would have " + quantities + " columns, but the limit is " + TimeWeights.MAX_COLUMNS
                     + ": choose fewer with --sensor or --quantity");
         }
         if (request.isXlsx()) {

@@ -56,7 +56,7 @@ public final class InputFile implements Closeable {
     /** @param separator of a text, where a blank stands for any number of them; empty to find it */
     public List<Sheet> sheets(Optional<Character> separator) throws IOException {
         if (path != null && Files.isDirectory(path)) {
-            throw new UnreadableFile("it is a directory: name the files in it");
+            throw new UnreadableFile("it is a directory: specify the files inside it instead");
         }
         long size = measure();
         FileLimits.checkSize(size, size);

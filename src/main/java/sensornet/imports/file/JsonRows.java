@@ -48,7 +48,7 @@ final class JsonRows {
         List<String> lines = head.lines().filter(each -> !each.isBlank()).limit(2).map(String::strip).toList();
         boolean isLines = lines.size() == 2 && lines.stream().allMatch(each -> each.startsWith("{")) && !opensList(lines);
         if (!isLines && LIST_OF_TIMES.matcher(head).find() && !LIST_OF_OBJECTS.matcher(head).find()) {
-            throw new UnreadableFile("this JSON has a list for each column: export CSV, or one object for each reading");
+            throw new UnreadableFile("this JSON has a list for each column: export CSV, or JSON with one object for each reading");
         }
         boolean isList = !isLines && (head.startsWith("[") || wrapsList());
         try (TextFile.Cursor all = text.open()) {

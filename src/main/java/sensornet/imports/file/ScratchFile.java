@@ -30,7 +30,7 @@ public final class ScratchFile implements Closeable {
 
     private static IOException noRoom(IOException cause) {
         return new IOException("cannot write a temporary file in " + System.getProperty("java.io.tmpdir") + " (" + cause.getMessage()
-                + "): free space there, or choose another place with java -Djava.io.tmpdir=DIR", cause);
+                + "): free up space there, or choose another directory with java -Djava.io.tmpdir=DIR", cause);
     }
 
     public DataOutputStream out() {

@@ -167,7 +167,7 @@ final class ColumnSurvey {
         if (survey == null) {
             if (values.size() == QuantityNames.MOST_COLUMNS) {
                 throw new UnreadableFile("column " + shown() + " holds more than " + QuantityNames.MOST_COLUMNS
-                        + " quantities: export fewer");
+                        + " quantities: export fewer quantities");
             }
             survey = new ValueSurvey(label, unit);
             values.put(key(label, unit), survey);

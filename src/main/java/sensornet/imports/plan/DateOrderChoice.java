@@ -34,8 +34,8 @@ record DateOrderChoice(DateOrder order, String reason) {
         if (possible.size() == 1 || said.isPresent()) {
             DateOrder order = said.orElse(possible.get(0));
             given.filter(other -> other != order)
-                    .ifPresent(other -> findings.note(other.option() + " is not used: the file has the " + order));
-            return new DateOrderChoice(order, possible.size() == 1 ? "as its dates show" : "as the file says");
+                    .ifPresent(other -> findings.note(other.option() + " is not used: the file's dates have the " + order));
+            return new DateOrderChoice(order, possible.size() == 1 ? "detected from the dates" : "as the file says");
         }
         if (given.isPresent() && (possible.isEmpty() || possible.contains(given.get()))) {
             return new DateOrderChoice(given.get(), "by " + given.get().option());
@@ -46,9 +46,9 @@ record DateOrderChoice(DateOrder order, String reason) {
         }
         List<DateOrder> open = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
         String orders = open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the "));
-        String doubt = likely.isEmpty() ? "some dates have the day first and others the month first, so rows in the order"
-                + " that you do not choose will be left out"
-                : "the date " + Texts.shown(dates.example()) + " may have the " + orders;
+        String doubt = likely.isEmpty() ? "some dates have the day first and others the month first, so rows that do not match"
+                + " the date order you choose will be left out"
+                : "the date " + Texts.shown(dates.example()) + " is ambiguous: it may have the " + orders;
         String advice = "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or "));
         findings.ask(OpenQuestion.choice(doubt, advice,
                 open.stream().map(order -> new OpenQuestion.Choice(order.toString(), order.option(), "")).toList()));

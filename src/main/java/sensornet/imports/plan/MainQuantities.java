@@ -92,7 +92,7 @@ final class MainQuantities {
                 askWhich(Stream.concat(Stream.of(main), closer.stream()).toList());
             } else {
                 findings.note(Texts.shown(humidity.title())
-                        + " is recorded as an extra field, because the temperature is from another location; "
+                        + " is recorded as an extra field, because the main temperature is from another location; "
                         + ImportOptions.CHANNELS + " creates one sensor per location");
             }
         }

@@ -167,7 +167,7 @@ final class MainUnits {
             return;
         }
         if (ruled.isEmpty() && !column.title().contains("%") && column.most() <= 1 && column.mean() > 0) {
-            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1, so it may be a fraction",
+            findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1, so it may be a fraction, not a percentage",
                     "give --map " + column.handle() + ":humidity_fraction, or humidity_pct if it is in percent",
                     Stream.of(ColumnRule.FRACTION, "pct").map(each ->
                             new OpenQuestion.Choice(each, ImportOptions.MAP, column.handle() + ":humidity_" + each)).toList()));

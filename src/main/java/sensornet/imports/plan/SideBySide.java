@@ -50,7 +50,7 @@ final class SideBySide {
             return List.of();
         }
         if (series.dates.size() > MOST_SERIES) {
-            throw new UnreadableFile("it has more than " + MOST_SERIES + " series, each with its own time column: export fewer");
+            throw new UnreadableFile("it has more than " + MOST_SERIES + " series, each with its own time column: export fewer series");
         }
         List<Sheet> sheets = new ArrayList<>();
         for (int i = 0; i < series.dates.size(); i++) {

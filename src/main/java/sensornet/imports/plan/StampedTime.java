@@ -73,7 +73,7 @@ final class StampedTime implements RowTime {
         TableZone.Chosen chosen = new TableZone(options, someTimes(table), needsZone ? findings : new Findings())
                 .choose(titles, table.head().remarks(), table.besideHead());
         zone = chosen.zone();
-        zoneText = needsZone ? chosen.describe() : "each includes its time zone";
+        zoneText = needsZone ? chosen.describe() : "each timestamp includes its time zone";
         long[] times = table.sample().stream().mapToLong(this::rough).filter(time -> time != NONE).toArray();
         descending = runsBackwards(times);
         beginsAfterStep = zone != null && leavesWithoutStep(times);
@@ -172,7 +172,7 @@ final class StampedTime implements RowTime {
             boolean missed = clock.missedStep();
             clock.pass(onClock);
             if (!missed && clock.missedStep()) {
-                findings.note("the clock does not step back when summer time ends before line " + row.line()
+                findings.note("summer time ends before line " + row.line() + ", but the times in the file do not go back"
                         + ": if the logger uses the same UTC offset all year, give that offset as --time-zone");
             }
             return time == null ? steady.offset() : own.getRules().getOffset(time);

@@ -80,7 +80,7 @@ final class TableConverter {
         }
         if (options.rules().isEmpty() && options.headerLine().isEmpty() && time instanceof StampedTime && isHeaderInDoubt()) {
             String line = Long.toString(table.head().line());
-            findings.ask(OpenQuestion.choice("line " + line + " names too few quantities or units, so it may not be a header",
+            findings.ask(OpenQuestion.choice("line " + line + " has too few known quantities or units, so it may not be a header",
                     "give --header " + line + " if it is the header; otherwise give --header none and name the columns,"
                             + " as in --map 2:temperature_c",
                     List.of(new OpenQuestion.Choice("it is the header", ImportOptions.HEADER, line),
@@ -89,7 +89,7 @@ final class TableConverter {
         if (time.lacksClock() && roles.mapped(ColumnRule.TIME).isEmpty() && hidesClock()) {
             findings.ask(new OpenQuestion("there are several rows per day, but no time of day",
                     "give --map TITLE:time, where TITLE is the hour column;"
-                            + " or choose the date column to put all rows at midnight", List.of(),
+                            + " to record all rows at midnight, use the date column as TITLE", List.of(),
                     ImportOptions.MAP));
         }
         columns.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList()))

@@ -70,7 +70,7 @@ final class TableZone {
             return given;
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC)) {
-            return new Chosen(ZoneOffset.UTC, "as usual for such files");
+            return new Chosen(ZoneOffset.UTC, "as is usual for this kind of file");
         }
         return ask("the times have no time zone" + (remarks.isEmpty() ? "" : ", though the file says " + quoted(remarks)));
     }
@@ -115,7 +115,8 @@ final class TableZone {
         boolean isTitled = STANDARD_TIME.matcher(titles).find();
         if (!times.isEmpty() && (isTitled || lines.stream().anyMatch(line -> NO_SUMMER_TIME.matcher(line).find()))) {
             return new Chosen(zone.getRules().getStandardOffset(times.get(0).toInstant(ZoneOffset.UTC)),
-                    "by " + ImportOptions.ZONE + " without summer time, as " + (isTitled ? "the column title" : ABOVE) + " says");
+                    "from " + ImportOptions.ZONE + ", ignoring summer time because " + (isTitled ? "the column title" : ABOVE)
+                            + " specifies standard time");
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC) && !zone.normalized().equals(ZoneOffset.UTC)) {
             findings.note("files of this kind usually have their times in UTC; omit --time-zone to use UTC");

@@ -72,7 +72,7 @@ final class MailAccount {
         require(password.isEmpty() || !user.isEmpty(), "has a password but no user: write mailtos://USER:PASSWORD@DOMAIN");
         String own = ownAddress(user, domain.host());
         login = wantsAddressAsLogin(host, domain.host()) ? own : user;
-        require(!url.parameter("reply").equalsIgnoreCase("yes"), "only ntfy has buttons: for mail, reply= is the Reply-To address");
+        require(!url.parameter("reply").equalsIgnoreCase("yes"), "reply=yes is only for ntfy buttons: for mail, give a Reply-To address");
         replyTo = ChannelUrl.list(url.parameter("reply")).stream().map(MailAccount::address).toList();
 
         String sender = url.parameter("from");

@@ -27,7 +27,7 @@ public record NtfyTopic(URI address) {
             the message away after you tap a button. Also let the app override Do Not Disturb.""";
     private static final String IPHONE = """
             A muted iPhone stays silent. "Critical Alerts" changes that, but needs version 1.8 of the app, which was
-            not released in November 2026. A push can also be lost, so add a second channel, such as Pushover or a voice call.""";
+            unreleased as of November 2026. A push can also be lost, so add a second channel, such as Pushover or a voice call.""";
     private static final String OWN_SERVER = """
             The phone must reach this server from home too. For an iPhone, the server needs upstream-base-url.""";
 

@@ -246,7 +246,8 @@ final class ChannelState {
         }
         String sides = byTopic.values().stream().map(hosts -> String.join(", ", new TreeSet<>(hosts))).sorted()
                 .collect(Collectors.joining(" and another on "));
-        return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " has one topic or server on "
+        return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " uses different topics or"
+                + " servers: one on "
                 + sides, "run peer setup --join on each misconfigured host, with the join line of a correctly configured host")
                 .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go to the wrong destination"));
     }

@@ -41,7 +41,7 @@ public final class LostChannels {
                 .filter(spec -> spec.kind() == ChannelSpec.Kind.RUN).toList();
         return commands.stream().map(ChannelSpec::id).filter(id -> !present.contains(id))
                 .map(id -> Edit.put(KIND, former.host() + " " + id, Map.of(CHANNEL, id,
-                        Edit.SUMMARY, former.host() + " is back without its data, and without channel " + id))).toList();
+                        Edit.SUMMARY, former.host() + " restarted without its data and lost channel " + id))).toList();
     }
 
     /** Forgets those that their host has again, and after seven days the others. */

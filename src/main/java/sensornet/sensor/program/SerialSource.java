@@ -142,7 +142,7 @@ public final class SerialSource implements SensorSource {
     public synchronized String trouble() {
         boolean isGarbled = running != null && running.badLines() > 0 && running.taken() == 0;
         return isGarbled ? "no line from " + port.device() + " is a valid reading: does the device send at " + port.baud()
-                + " baud? The log has the lines" : spells.latest();
+                + " baud? See the log for the rejected lines" : spells.latest();
     }
 
     @Override

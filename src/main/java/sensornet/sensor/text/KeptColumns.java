@@ -115,7 +115,7 @@ final class KeptColumns {
         group.doubt(SeenFields.SUBSTITUTES + quantity.column, Finding.trouble("reading_in_doubt", sensor,
                 "it records " + substitute.field().asSent() + " in place of " + measured
                         + ", which is correct only if the device was replaced",
-                "if that value is a set point, run sudo peer setup --sensor-option " + sensor + ":map=" + map
+                "if " + substitute.field().asSent() + " is a set point, run sudo peer setup --sensor-option " + sensor + ":map=" + map
                         + " on each host that receives it")
                 .meaning(sensor + " may show a set point as its " + quantity.word));
     }
@@ -127,16 +127,18 @@ final class KeptColumns {
                         + " to a field that no longer arrives",
                 "if its device was replaced, run sudo peer setup --sensor-option " + sensor + ":map=" + field.sentName() + ':' + column
                         + " on each host that receives it")
-                .meaning(sensor + " may record a value where no rule monitors it"));
+                .meaning(sensor + " may be recording a value in a column that no rule monitors"));
     }
 
     /** Raises a trouble, since the labels in a list may name probes that are not recorded separately. */
     void doubtLabel(String sensor, String key, String list) {
         String option = "--sensor-option " + sensor;
         group.doubt("labels in " + list, Finding.trouble("reading_in_doubt", sensor,
-                "the field " + key + " in its list " + list + " may name probes, or be a status",
-                "on each host that receives it, run sudo peer setup " + option + ":map=" + key + ":name for one sensor per " + key + ", or "
-                        + option + ":drop=" + key + " for one sensor. Split sensors get new ids, and need their own rules and options")
+                "the field " + key + " in its list " + list + " may hold either probe names or a status",
+                "on each host that receives it, run sudo peer setup " + option + ":map=" + key + ":name"
+                        + " to get one sensor per " + key + ", or "
+                        + option + ":drop=" + key + " to keep a single sensor."
+                        + " Split sensors get new ids, and need their own rules and options")
                 .meaning(sensor + " may have several probes that are not monitored separately"));
     }
 

@@ -202,8 +202,8 @@ public final class Journal {
     }
 
     private void tellCut() {
-        damage.accept("could not repair its damaged journal after number " + last()
-                + "; later rows that come back neither from its CSV files nor from another host are in its orphaned-rows files");
+        damage.accept("could not repair its damaged journal after sequence " + last()
+                + "; any later rows that cannot be restored from its CSV files or another host are kept in its orphaned-rows files");
     }
 
     /** Reads the growing file. What is past repair is moved aside, with everything after it. */

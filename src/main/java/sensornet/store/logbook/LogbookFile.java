@@ -89,7 +89,7 @@ public final class LogbookFile implements AutoCloseable {
             rewrite(damaged, lost > 0 ? onLoss.apply(lost).stream().filter(taker).map(EventText::encode).toList() : List.of());
             LOG.warn("{}: moved {} damaged lines of the logbook to {}; their events come back if another host has them", disk,
                     damaged.cardinality(), DAMAGED);
-            damage.accept("found damaged lines in its logbook; they come back if another host has them");
+            damage.accept("found damaged lines in its logbook; they are restored if another host has a copy");
         }
         file.truncate(size);
         force(); // the last process may have died between writing and forcing, and these events count as stored from now on

@@ -137,7 +137,7 @@ class LogbookCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --kind=rule   | The logbook has no event of that kind.
-            --last=5      | The latest events are internal or repeated failures, which are not shown: give a larger --last.
+            --last=5      | The latest events are all hidden (internal events or repeated failures): give a larger --last.
             --format=text | The logbook is empty.
             """)
     void anEmptyAnswerSaysWhy(String option, String why) {

@@ -109,7 +109,7 @@ class SensorHistoryReportTest {
 
         assertEquals(List.of("{Freezer=360, b=0}", "{Freezer=0, b=0}"), List.of(sums("06", OUT), sums("06", MISSING)));
         assertTrue(page().contains("Recorded as a, b from 20 Jun 23:50."), page());
-        assertTrue(page().contains("00:00|Freezer|Named b,"), page());
+        assertTrue(page().contains("00:00|Freezer|Probe b was given this name."), page());
     }
 
     @Test

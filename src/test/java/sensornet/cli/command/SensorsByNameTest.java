@@ -72,7 +72,7 @@ class SensorsByNameTest {
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
         has("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
         assertFalse(run(new TailCommand(), "--sensor", "f1").contains("no sensor"));
-        has("'peer status' lists them", refusal(new TailCommand(), "--sensor", "Cold room"));
+        has("'peer status' lists the sensors", refusal(new TailCommand(), "--sensor", "Cold room"));
     }
 
     @Test

@@ -155,7 +155,8 @@ class VerdictTest {
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 24 ? null : "-80");
         alarm(Map.of("type", "idle"), "2025-06-03T09:55:00Z", Duration.ofHours(2), "Anna");
         assertEquals(List.of("f1 and f2 had no data on Tue 3 Jun from 10:00, for 2 h, because the group recorded nothing."
-                + " Other gaps also exceeded the silence limit. The alarm was acknowledged by Anna on 3 Jun 10:35."), verdict());
+                + " There were also other gaps longer than the allowed time without data."
+                + " The alarm was acknowledged by Anna on 3 Jun 10:35."), verdict());
     }
 
     @Test

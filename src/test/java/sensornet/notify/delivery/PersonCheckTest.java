@@ -170,7 +170,7 @@ class PersonCheckTest {
         group.traits.put("owner", new ChannelTraits("ntfy", "other", true, 0));
         group.start("b", OWNER);
         assertEquals(List.of("ADVICE channels_differ: alarms to channel owner may go to the wrong destination:"
-                + " channel owner has one topic or server on a, c and another on b"), group.any().state.differences().stream()
+                + " channel owner uses different topics or servers: one on a, c and another on b"), group.any().state.differences().stream()
                 .map(finding -> finding.severity() + " " + finding.kind() + ": " + finding.line().split(";")[0]).toList());
     }
 }

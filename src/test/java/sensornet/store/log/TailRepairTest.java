@@ -114,7 +114,7 @@ class TailRepairTest extends DamagedRecord {
         f.execute(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 1_000, 1_001))));
         f.disk.remove(Journal.NAME);
         assertEquals(0, f.reopen().log().last());
-        assertEquals(List.of("has lost its journal; rows that no other host has are in its orphaned-rows files"), f.told);
+        assertEquals(List.of("has lost its journal; rows that exist on no other host are kept in its orphaned-rows files"), f.told);
     }
 
     private void longRecord() throws IOException {
