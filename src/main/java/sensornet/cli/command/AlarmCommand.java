@@ -225,7 +225,7 @@ public final class AlarmCommand implements Subcommand {
             throw new IOException("the test message did not reach every channel: " + remedy);
         }
         if (receipts.size() > reached.size()) {
-            throw new IOException("the test message was sent, but not every host could take over sending:"
+            throw new IOException("the test message was sent, but some standby hosts cannot send messages:"
                     + " check the network and the options of "
                     + Table.printable(receipts.stream().filter(receipt -> !"sent".equals(receipt.get("status")))
                             .map(receipt -> String.valueOf(receipt.get("host"))).distinct().collect(Collectors.joining(", "))));
