@@ -274,7 +274,7 @@ export async function chooseField(id) {
   const rules = rulesBehind(board.rules, canMove ? limitsOf(sensor) : []).filter(rule => rule.quantity === TEMPERATURE), [rule] = rules;
   const hasCandidate = quantity || alternativesOf(sensor).length;
   if (rules.length !== 1 || rule.name.includes('*') || !choicesOf(rule) || !hasCandidate) {
-    const kept = `These limits still apply to the main temperature until you edit them under Alarms: `
+    const kept = 'These limits still apply to the main temperature until you edit them under Alarms: '
       + `${names(rules.map(one => one.editable))}.`;
     await addRule(id, rule, advice + (rule ? kept : ''), quantity);
     return;

@@ -64,8 +64,8 @@ class CoverageTest {
     void aLimitThatMovesForOneSensorOfAPatternGetsTheSameLine() {
         sendProbe("lab1");
         String response = lab.editForOne("1", "Freezer* probe_c outside -30..-15", "lab1");
-        assertTrue(response.endsWith("from it.\nWarning: the limit of Freezer 1 moved to 'probe', and no longer monitors 'temperature'."),
-                response);
+        assertTrue(response.endsWith("will not get this limit.\n"
+                + "Warning: the limit of Freezer 1 moved to 'probe', and no longer monitors 'temperature'."), response);
     }
 
     @Test

@@ -202,7 +202,7 @@ class SetupIT {
             setup.await("Waiting up to a minute").await("b has reported no value", Await.PATIENCE.multipliedBy(2)).await("no probe")
                     .await("has not read them since it rejoined: b-2.").await("no longer has these channels: sms.").awaitExit(0);
         }
-        assertTrue(doctor().contains("channel sms gets no alarms: no running host has channel sms; b had it"));
+        assertTrue(doctor().contains("channel sms gets no alarms: no running host has channel sms; b restarted without its data"));
         Jar.Ended retired = Jar.run("retire", "sms", "--data-dir", etc.resolve("data").toString());
         assertTrue(retired.out().contains("Channel sms is no longer reported as missing"), retired::toString);
         assertFalse(doctor().contains("has channel sms"));

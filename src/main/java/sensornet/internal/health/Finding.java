@@ -57,7 +57,13 @@ public record Finding(String kind, Severity severity, String subject, String tex
     }
 
     public Finding(String kind, Severity severity, String subject, String text, String remedy) {
-        this(kind, severity, subject, text, remedy, List.of(), List.of(), "");
+        this(kind, severity, subject, text, remedy, List.of(), List.of());
+    }
+
+    @Internal
+    public Finding(String kind, Severity severity, String subject, String text, String remedy, List<Maintenance> maintenance,
+                   List<String> candidates) {
+        this(kind, severity, subject, text, remedy, maintenance, candidates, "");
     }
 
     public static Finding trouble(String kind, String subject, String text, String remedy) {
