@@ -639,6 +639,17 @@
                   <excludes>bench,bench/**</excludes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/sensornet/docs</prefix></mapper>
                 </data>
+                <!-- The option files that releases up to 0.10.0 installed cite these two names. -->
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/doc/sensornet/docs/install.md</linkName>
+                  <linkTarget>guide/installation.md</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/doc/sensornet/docs/plugs.md</linkName>
+                  <linkTarget>guide/high-availability.md</linkTarget>
+                </data>
               </dataSet>
             </configuration>
           </execution>

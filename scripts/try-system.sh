@@ -172,14 +172,14 @@ recipe() {
 
 step_mains() {
     guest "echo 'ups.status: OL' >/etc/nut/ups.dev; printf '[ups]\ndriver = dummy-ups\nport = ups.dev\n' >/etc/nut/ups.conf
-        echo MODE=standalone >/etc/nut/nut.conf; $(recipe plugs.md nut-monitor)
+        echo MODE=standalone >/etc/nut/nut.conf; $(recipe guide/high-availability.md nut-monitor)
         sync"
     cut_power
     boot on
     check 'NUT runs after a boot' within 300 guest 'upsc ups@localhost ups.status'
     check 'its monitor has not been started' guest 'test "$(systemctl show -P InactiveExitTimestampMonotonic nut-monitor)" = 0'
     check 'it records again' rows_arrive
-    check 'the recipe is accepted' guest "$(recipe plugs.md '[Mm]ains')"
+    check 'the recipe is accepted' guest "$(recipe guide/high-availability.md '[Mm]ains')"
     guest "echo 'ups.status: OB DISCHRG' >/etc/nut/ups.dev"
     check 'the phone says that the mains are off' within 120 phone_has 'Mains power has been off'
     guest "echo 'ups.status: OL CHRG' >/etc/nut/ups.dev"
@@ -266,15 +266,15 @@ step_backup() {
     check 'the peer misses the backup' within 120 guest 'peer status | grep "backup has never succeeded"'
     check 'it succeeds, and hides its password' guest 'echo RESTIC_PASSWORD=secret >>/etc/sensornet/backup.conf
         systemctl start sensornet-backup; test "$(stat -c %a /etc/sensornet/backup.conf)" = 600'
-    check 'the recipe shows the password that systemd reads' guest "$(recipe plugs.md printenv) | grep -x secret"
+    check 'the recipe shows the password that systemd reads' guest "$(recipe guide/high-availability.md printenv) | grep -x secret"
     check 'the kept password opens it' guest "export RESTIC_PASSWORD=secret
-        $(recipe plugs.md snapshots | sed 's|REPOSITORY|/srv/backup|') | grep sensornet"
+        $(recipe guide/high-availability.md snapshots | sed 's|REPOSITORY|/srv/backup|') | grep sensornet"
     check 'the finding ends' within 120 guest 'peer status >/tmp/status || true; grep guest /tmp/status; ! grep backup /tmp/status'
     check 'a fresh installation has other numbers for its user' guest 'user=$(id -u sensornet); group=$(id -g sensornet)
         dpkg --purge sensornet; rm -rf /etc/sensornet /var/lib/sensornet; userdel sensornet
         groupadd -g "$group" other; useradd -r -u "$user" -g other other; dpkg -i /share/new.deb'
     check 'the recipe restores the host' guest "export RESTIC_PASSWORD=secret
-        $(recipe what-to-do.md '\(restic -r\|chgrp\|setup --yes\|start sensornet-backup\)' | sed 's|REPOSITORY|/srv/backup|')"
+        $(recipe guide/troubleshooting.md '\(restic -r\|chgrp\|setup --yes\|start sensornet-backup\)' | sed 's|REPOSITORY|/srv/backup|')"
     check 'it records again' rows_arrive
 }
 

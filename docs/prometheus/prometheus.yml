@@ -1,4 +1,4 @@
-# An example for Prometheus: all peers of one group. See docs/out.md, "Prometheus and Grafana".
+# An example for Prometheus: all peers of one group. See docs/reference/integrations.md, "Prometheus and Grafana".
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

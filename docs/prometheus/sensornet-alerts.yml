@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. See docs/out.md, "Prometheus and Grafana".
+# Alert rules for Prometheus. See docs/reference/integrations.md, "Prometheus and Grafana".
 # A sensor's name is looked up in the summary, and not in the expression. So an alert also fires without a name, and lasts through a renaming.
 groups:
   - name: sensornet

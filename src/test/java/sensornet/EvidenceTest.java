@@ -21,7 +21,7 @@ class EvidenceTest {
     @Test
     void everyTestThatTheManualNamesExists() throws IOException {
         StringBuilder manual = new StringBuilder(Files.readString(Path.of("CONTRIBUTING.md")));
-        try (Stream<Path> files = Files.list(PAGE.getParent())) {
+        try (Stream<Path> files = Files.walk(PAGE.getParent())) {
             for (Path file : files.filter(f -> f.toString().endsWith(".md")).toList()) {
                 manual.append(Files.readString(file));
             }

@@ -45,7 +45,7 @@ class ManualTest {
     @Test
     void theOptionsOfAPeerAndTheirDefaults() throws IOException {
         Set<String> documented = new TreeSet<>();
-        for (List<String> row : rows(section("reference.md", "## Options"))) {
+        for (List<String> row : rows(section("reference/configuration.md", "## Options"))) {
             // A default is a value in code type, a number or "off". Other words describe that there is none.
             String value = find("^(`[^`]+`|\\d+|off)", row.get(1)).stream().findAny().orElse("none").replace("`", "");
             find(OPTION, row.get(0)).forEach(flag -> documented.add(flag + " " + value));
@@ -58,19 +58,20 @@ class ManualTest {
     @Test
     void theCommands() throws IOException {
         Set<String> documented = new TreeSet<>();
-        rows(section("reference.md", "## Commands")).forEach(row -> documented.addAll(commandsIn(row.get(0))));
+        rows(section("reference/configuration.md", "## Commands")).forEach(row -> documented.addAll(commandsIn(row.get(0))));
         assertAgree(commands().keySet(), documented);
     }
 
     /** An option stands in its command's row, in the table of those that commands share, or in the section that the row refers to. */
     @Test
     void theOptionsOfEachCommand() throws IOException {
-        List<List<String>> rows = rows(section("reference.md", "## Commands"));
-        Map<String, String> elsewhere = Map.of("setup", section("reference.md", "### Setup options"),
-                "import", section("import.md", "# Importing data"), "export", section("out.md", "## Spreadsheet export"),
-                "report", section("report.md", "## Options"));
+        List<List<String>> rows = rows(section("reference/configuration.md", "## Commands"));
+        Map<String, String> elsewhere = Map.of("setup", section("reference/configuration.md", "### Setup options"),
+                "import", section("reference/import.md", "# Importing data"),
+                "export", section("reference/integrations.md", "## Spreadsheet export"),
+                "report", section("reference/reports.md", "## Options"));
         Set<String> shared = new TreeSet<>(Set.of("--help"));
-        rows(section("reference.md", "### Common command options")).forEach(row -> shared.addAll(find(OPTION, row.get(0))));
+        rows(section("reference/configuration.md", "### Common command options")).forEach(row -> shared.addAll(find(OPTION, row.get(0))));
         Set<String> inCode = new TreeSet<>();
         Set<String> documented = new TreeSet<>();
         commands().forEach((command, spec) -> {
@@ -103,7 +104,7 @@ class ManualTest {
         inCode.addAll(inSources("class DeviceRoutes", "\"(/[\\w./]*\\w)/?\""));
         inCode.add("/"); // the page, which also gets all unknown paths
         Set<String> documented = new TreeSet<>();
-        rows(section("routes.md", "# HTTP API"))
+        rows(section("reference/http-api.md", "# HTTP API"))
                 .forEach(row -> documented.addAll(find("[` ](/[a-z0-9./]*)", row.get(0).replace("/SENSOR", ""))));
         assertAgree(inCode, documented);
     }
@@ -111,7 +112,8 @@ class ManualTest {
     @Test
     void theMetrics() throws IOException {
         Set<String> documented = new TreeSet<>(); // without the endings that Prometheus' library adds
-        rows(section("reference.md", "## Metrics")).forEach(row -> documented.addAll(find("`([a-z_]+?)(?:_total|_info)?[`{]", row.get(0))));
+        rows(section("reference/configuration.md", "## Metrics"))
+                .forEach(row -> documented.addAll(find("`([a-z_]+?)(?:_total|_info)?[`{]", row.get(0))));
         assertAgree(inSources("sensornet_", "\"sensornet_([a-z_]+)\""), documented);
     }
 
@@ -125,7 +127,7 @@ class ManualTest {
         }
         Set<String> documented = new TreeSet<>();
         for (String heading : List.of("## Trouble findings", "## Advice findings", "## Additional findings in commands and summaries")) {
-            rows(section("findings.md", heading)).forEach(row -> documented.addAll(find("`([a-z_]+)`", row.get(0))));
+            rows(section("reference/findings.md", heading)).forEach(row -> documented.addAll(find("`([a-z_]+)`", row.get(0))));
         }
         assertAgree(inCode, documented);
     }
@@ -167,7 +169,7 @@ class ManualTest {
 
     private static Set<String> inPages(String pattern) throws IOException {
         Set<String> found = find(pattern, Files.readString(Path.of("README.md")));
-        try (Stream<Path> files = Files.list(Path.of("docs"))) {
+        try (Stream<Path> files = Files.walk(Path.of("docs"))) {
             for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
                 found.addAll(find(pattern, Files.readString(page)));
             }

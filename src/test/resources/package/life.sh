@@ -38,7 +38,10 @@ check "the next step is not named: $(cat "$work/dpkg")" grep -q 'sudo peer setup
 check "no user" chroot "$root" id sensornet >/dev/null
 check "the user cannot try a modem" grep -qw dialout <(chroot "$root" id -nG sensornet)
 check "no manual" test -s "$root/usr/share/man/man1/peer.1.gz"
-check "no docs" test -s "$root/usr/share/doc/sensornet/docs/install.md"
+check "no docs" test -s "$root/usr/share/doc/sensornet/docs/guide/installation.md"
+for page in install.md plugs.md; do
+    check "the option files of older releases cite $page" test -s "$root/usr/share/doc/sensornet/docs/$page"
+done
 check "others can read the options" test "$(chroot "$root" stat -c %a:%G /etc/sensornet/peer.env)" = 640:sensornet
 check "a command does not use the service's key" grep -q '/etc/sensornet/group.key does not exist' <(chroot "$root" peer status 2>&1)
 check "no key" chroot "$root" sh -c 'cd /new && peer key --output group.key && install -m 640 -g sensornet group.key /etc/sensornet' >/dev/null

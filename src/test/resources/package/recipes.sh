@@ -104,7 +104,7 @@ set_up_the_host() {
 a_script() {
     mkdir -p /sys/class/thermal/thermal_zone0
     echo 48312 >/sys/class/thermal/thermal_zone0/temp
-    type_in measure.md read-board
+    type_in guide/sensors.md read-board
     records board 48.312,
 }
 
@@ -117,7 +117,7 @@ a_thermocouple() {
         in_temp_thermocouple_type=K in_temp_oversampling_ratio=1 in_temp_filter_notch_center_frequency=60 fault_oc=0 fault_ovuv=0; do
         echo "${attribute#*=}" >"$chip/${attribute%=*}"
     done
-    type_in measure.md iio:max31856
+    type_in guide/sensors.md iio:max31856
     records deep '-79.50*,,,22'
 }
 
@@ -125,7 +125,7 @@ a_relay() {
     echo 0 >/run/level
     program gpiofind '[ "$1" = GPIO17 ] && echo gpiochip0 17'
     program gpioget '[ "$#: $*" = "2: gpiochip0 17" ] || [ "$#: $*" = "2: --numeric GPIO17" ] && cat /run/level'
-    type_in measure.md read-relay
+    type_in guide/sensors.md read-relay
     records relay ,,,0
     rm /usr/local/sbin/gpiofind # from here on as in Debian 13
 }
@@ -136,24 +136,24 @@ modbus_and_a_url() {
     echo '{"temperature": 21.5}' >/srv/device/status.json
     python3 -m http.server --bind 192.168.1.41 --directory /srv/device 80 >/dev/null 2>&1 &
     soon 'the devices do not start' sh -c 'mbpoll -1 -t 3 -c 2 192.168.1.40 && curl -fs http://192.168.1.41/status.json'
-    type_in measure.md read-modbus
+    type_in guide/sensors.md read-modbus
     records freezer -79.5,46.3,
-    type_in measure.md freezer:shared
+    type_in guide/sensors.md freezer:shared
     grep -q 'freezer:shared=true' /etc/sensornet/peer.env || fail 'the sensor is not shared'
-    type_in measure.md status.json
+    type_in guide/sensors.md status.json
     records room 21.5,
 }
 
 mqtt() {
     mosquitto >/dev/null 2>&1 &
     keep_publishing zigbee2mqtt/kitchen '{"temperature": 19.7, "last_seen": "2026-03-01T06:00:00.000Z"}'
-    type_in measure.md "'zigbee2mqtt/#'"
-    type_in measure.md last_seen
+    type_in guide/sensors.md "'zigbee2mqtt/#'"
+    type_in guide/sensors.md last_seen
     soon 'last_seen is not the time of the row' grep -q '2026-03-01T06:00:00.*,19.7,' $data/zigbee2mqtt.kitchen.csv
     kill $!
 
     keep_publishing shellies/barn/ext_temperature/0 3.75 999 3.25
-    type_in measure.md ext_temperature
+    type_in guide/sensors.md ext_temperature
     records shellies.barn.ext_temperature 3.75,
     records shellies.barn.ext_temperature 3.25,
     kill $!
@@ -165,11 +165,11 @@ influx_lines() {
     local tasmota='temperature,device=plug1,sensor=ds18b20,id=01144A0CB2AA value=-18.5'
     local assistant='°F,domain=sensor,entity_id=chest_temperature value=-4.0'
     post /write "$tasmota"$'\n'"$assistant"
-    type_in devices.md plug1
-    type_in devices.md chest_temperature
+    type_in reference/http-devices.md plug1
+    type_in reference/http-devices.md chest_temperature
     post /write "$tasmota"$'\n'"$assistant"
     records temperature-plug1-01144A0CB2AA-ds18b20 -18.5,
-    records "$(recipe devices.md chest_temperature | sed -E 's/.* (.*):map=.*/\1/')" '-20(\.0+)?,'
+    records "$(recipe reference/http-devices.md chest_temperature | sed -E 's/.* (.*):map=.*/\1/')" '-20(\.0+)?,'
 }
 
 the_mains() {
@@ -177,23 +177,23 @@ the_mains() {
     printf '[ups]\ndriver = dummy-ups\nport = ups.dev\n' >/etc/nut/ups.conf
     install -d -o nut /run/nut
     { /lib/nut/dummy-ups -a ups && /lib/nut/upsd; } >/run/typed.out 2>&1 || fail 'NUT does not start'
-    type_in plugs.md 'Mains power'
+    type_in guide/high-availability.md 'Mains power'
     records mains ,,,1
 }
 
 # Like a serial port, gammu's dummy modem belongs to the group dialout.
 sms() {
     install -d -m 770 -g dialout $modem
-    type_in notify.md identify \
+    type_in reference/notifications.md identify \
         "s|/dev/serial/by-id/MODEM|$modem|; s|connection = at|connection = none\\\\nmodel = dummy\\\\nlogformat = textall\\\\nlogfile = $modem/log|"
-    type_in notify.md send-sms
+    type_in reference/notifications.md send-sms
     soon 'the test is not sent by SMS' grep -q 'This is a test' $modem/log
 }
 
 # After the last restart, since a peer that has just started waits for other hosts before it raises an alarm.
 alarms() {
     post /in/Greenhouse '{"tempc": 12.5}'
-    type_in what-to-do.md Greenhouse
+    type_in guide/troubleshooting.md Greenhouse
     ! grep -qE 'Deep freezer|Greenhouse|Mains' $phone || fail 'something rings while all is well'
 
     echo -7680 >/sys/bus/iio/devices/iio:device0/in_temp_raw
@@ -206,15 +206,15 @@ alarms() {
 
 the_backup() {
     program nano "sed -i \"/^RESTIC_REPOSITORY=/s|''|'/srv/backup'|; /^RESTIC_PASSWORD=/s|''|'on paper'|\" \"\$1\""
-    type_in plugs.md backup.conf
-    RESTIC_PASSWORD='on paper' type_in plugs.md snapshots 's|REPOSITORY|/srv/backup|'
+    type_in guide/high-availability.md backup.conf
+    RESTIC_PASSWORD='on paper' type_in guide/high-availability.md snapshots 's|REPOSITORY|/srv/backup|'
     grep -q /var/lib/sensornet /run/typed.out || fail 'the backup is not listed'
 }
 
 # The copy is not on ext4, so the table is read but not mounted.
 the_card() {
     printf 'PARTUUID=1a-01  /boot/firmware  vfat  defaults  0  2\nPARTUUID=1a-02  /  ext4  defaults,noatime  0  1\n' >/etc/fstab
-    type_in install.md lazytime '/remount/d; s|findmnt (.*) /$|findmnt --fstab \1|'
+    type_in guide/installation.md lazytime '/remount/d; s|findmnt (.*) /$|findmnt --fstab \1|'
     [[ $(cat /run/typed.out) == $'defaults\ndefaults,noatime,lazytime,commit=600' ]] || fail 'the options are not those of / alone'
 }
 

@@ -22,7 +22,7 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 
-/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/routes.md. */
+/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/reference/http-api.md. */
 final class AlarmJson {
     private AlarmJson() {
     }

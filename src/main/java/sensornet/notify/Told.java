@@ -11,7 +11,7 @@ import sensornet.base.Internal;
  */
 @Internal
 public record Told(String channel, State state, long at) {
-    /** See docs/routes.md. */
+    /** See docs/reference/http-api.md. */
     public enum State {
         SENT,
         /** It is overdue, and the channel fails or has no running host. */

@@ -49,7 +49,7 @@ class ManualMessagesTest {
         acknowledge();
         stays(-8, 25);
         stays(-18, 10);
-        isShownIn("alarms-and-people.md");
+        isShownIn("guide/alarm-overview.md");
     }
 
     @Test
@@ -59,7 +59,7 @@ class ManualMessagesTest {
         acknowledge();
         stays(-11, 25);
         stays(-9, 10);
-        isShownIn("alarms.md");
+        isShownIn("reference/alarm-rules.md");
     }
 
     @Test
@@ -69,7 +69,7 @@ class ManualMessagesTest {
         stays(-9, 10);
         stays(-4, 10);
         stays(1, 10);
-        isShownIn("alarms.md");
+        isShownIn("reference/alarm-rules.md");
     }
 
     @Test
@@ -78,7 +78,7 @@ class ManualMessagesTest {
         group.stops("freezer");
         pass(40);
         stays(-20, 10);
-        isShownIn("alarms.md");
+        isShownIn("reference/alarm-rules.md");
     }
 
     @Test
@@ -86,7 +86,7 @@ class ManualMessagesTest {
         watch(MARIA);
         group.kill("lab2");
         pass(10);
-        isShownIn("alarms.md");
+        isShownIn("reference/alarm-rules.md");
     }
 
     @Test
@@ -98,7 +98,7 @@ class ManualMessagesTest {
         group.offline.clear();
         group.merge("lab1", "lab2");
         pass(5);
-        isShownIn("alarms.md");
+        isShownIn("reference/alarm-rules.md");
     }
 
     /** Ends at 03:10, when all is still well. */

@@ -27,7 +27,7 @@ final class Soak implements AutoCloseable {
     private static final double HALF_A_YEAR = 365 / 2.0;
     /** The journal compresses nothing before it has 16 MB, and then copies a part of it. */
     private static final double MOST_DISK = 30e6;
-    /** And so much for each reading of so many days: see "Storage and disk space" in docs/operate.md. */
+    /** And so much for each reading of so many days: see "Storage and disk space" in docs/reference/operate.md. */
     private static final double MOST_DISK_FOR_A_READING = 80;
     private static final double MOST_DAYS = 1.25 * KEEP_DAYS;
     private static final int MOST_DAYS_A_SECOND = 2;

@@ -97,9 +97,9 @@ class EveryServiceTest {
     @ParameterizedTest
     @EnumSource(NotificationService.class)
     void theManualListsTheService(NotificationService service) throws IOException {
-        String channels = Files.readString(Path.of("docs", "notify.md")).split("\n## Channels\n")[1].split("\n#")[0];
+        String channels = Files.readString(Path.of("docs", "reference/notifications.md")).split("\n## Channels\n")[1].split("\n#")[0];
         String row = "\n| `" + service.prefixes().get(0);
-        assertTrue(channels.replace("[s]", "").contains(row), "the table of channels in docs/notify.md has no row" + row);
+        assertTrue(channels.replace("[s]", "").contains(row), "the table of channels in docs/reference/notifications.md has no row" + row);
     }
 
     @Test

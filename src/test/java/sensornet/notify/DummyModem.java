@@ -30,7 +30,7 @@ public final class DummyModem {
     }
 
     private static String documented(String pattern) throws IOException {
-        String page = Files.readString(Path.of("docs", "notify.md"));
+        String page = Files.readString(Path.of("docs", "reference/notifications.md"));
         return Pattern.compile(pattern).matcher(page).results().findFirst().orElseThrow().group(1);
     }
 

@@ -28,7 +28,7 @@ class JavaProgramIT {
 
     @Test
     void theExampleOfTheManualPrintsEachReadingOnceThoughItsPeerIsKilled() throws IOException {
-        String page = Files.readString(Path.of("docs", "java.md"));
+        String page = Files.readString(Path.of("docs", "reference/java-api.md"));
         String version = Jar.run("--version").out().split(" ")[1];
         assertTrue(page.contains("<version>" + version + "</version>"), "the dependency is that of " + version);
         List<PeerProcess> two = peers.startAll("a", "b");

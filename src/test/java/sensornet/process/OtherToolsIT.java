@@ -53,15 +53,15 @@ class OtherToolsIT {
         PeerProcess peer = peerWithReadings();
         String address = "127.0.0.1:" + Peers.freeTcpPort();
         String tail = PeerProcess.javaCommand() + " -jar " + PeerProcess.JAR + " tail --peer " + peer.httpAddress();
-        String send = "bash " + save("to-influx", script("out.md", "to-influx").replace("localhost:8086", address)
+        String send = "bash " + save("to-influx", script("reference/integrations.md", "to-influx").replace("localhost:8086", address)
                 .replace("peer tail", tail));
-        String timer = send + documented("out.md", "sensornet /usr/local/bin/to-influx( .*)'");
+        String timer = send + documented("reference/integrations.md", "sensornet /usr/local/bin/to-influx( .*)'");
         assertThrows(AssertionError.class, () -> shell(send), "the script fails while InfluxDB is down");
 
         Process influx = startInflux(address);
         try {
             Await.until("InfluxDB answers", () -> shell("curl -si http://" + address + "/ping || true").contains(" 204 "));
-            shell(documented("out.md", "(curl .*create database.*)").replace("localhost:8086", address));
+            shell(documented("reference/integrations.md", "(curl .*create database.*)").replace("localhost:8086", address));
             shell(timer);
             assertEquals(2, points(address));
             shell(send);
@@ -80,7 +80,7 @@ class OtherToolsIT {
         peer.feed(Collections.nCopies(25_000, "DATA|air||20||"));
         peer.feed(READINGS);
         Peers.awaitSameRows(25_000 + READINGS.size(), List.of(peer));
-        String table = shell("cd " + peers.dir() + " && duckdb -csv " + documented("out.md", "\nduckdb (.*)"));
+        String table = shell("cd " + peers.dir() + " && duckdb -csv " + documented("reference/integrations.md", "\nduckdb (.*)"));
         assertEquals(List.of("air,21.4", "cellar,13.0"), table.lines().skip(1).sorted().toList());
     }
 
@@ -92,7 +92,7 @@ class OtherToolsIT {
         assertEquals(0, Jar.run("key", "--output", key).code());
         PeerProcess peer = peerWithReadings("--key-file", key);
         String token = run(peer, "link").lines().findFirst().orElseThrow().replaceFirst(".*token=", "");
-        String program = documented("out.md", "(?s)(import pandas.*?)```").replace("localhost:8080", peer.httpAddress());
+        String program = documented("reference/integrations.md", "(?s)(import pandas.*?)```").replace("localhost:8080", peer.httpAddress());
         String printed = Commands.output(python, "-c", program.replace("VIEW-TOKEN", token) + "print(readings['air co2 (ppm)'].max())");
         assertTrue(printed.matches("(?s).*\n612(\\.0)?"), printed);
     }
@@ -104,11 +104,11 @@ class OtherToolsIT {
         twilio.createContext("/2010-04-01/Accounts/SID/Calls.json", this::takeCall);
         twilio.start();
         try {
-            String script = script("notify.md", "call-phone")
+            String script = script("reference/notifications.md", "call-phone")
                     .replaceAll("https://[^/]+", "http://127.0.0.1:" + twilio.getAddress().getPort());
             Path handled = save("handled", "");
             String call = "sh " + save("call-phone", script);
-            String channel = documented("notify.md", "'(call=text:.*)'").replace("/usr/local/bin/call-phone", call)
+            String channel = documented("reference/notifications.md", "'(call=text:.*)'").replace("/usr/local/bin/call-phone", call)
                     .replace("?after=15m", " && echo >>" + handled + "?after=1s");
             PeerProcess peer = peerWithReadings("--notify", channel);
             run(peer, "name", "air", "Room R&D");
@@ -141,8 +141,8 @@ class OtherToolsIT {
     void aBoatKeepsItsSensorsWhenSignalKStartsAgain() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) Await.PATIENCE.toMillis());
-            Path script = save("read-signalk", script("measure.md", "read-signalk").replace("8375", "" + server.getLocalPort()));
-            String options = "--sensor boat=follow:" + script + " " + documented("measure.md", "(--sensor-option boat:.*)");
+            Path script = save("read-signalk", script("guide/sensors.md", "read-signalk").replace("8375", "" + server.getLocalPort()));
+            String options = "--sensor boat=follow:" + script + " " + documented("guide/sensors.md", "(--sensor-option boat:.*)");
             assertTrue(script.toFile().setExecutable(true));
             PeerProcess peer = peers.startQuick("nav", List.of(options.split(" ")));
             for (String kelvins : List.of("255.15", "256.15")) {

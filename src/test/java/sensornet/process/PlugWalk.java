@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
 import sensornet.notify.DummyModem;
 
 /**
- * The steps of {@link WalkIT} for {@code docs/plugs.md}, with its commands and with seconds for its minutes. Freezer 1 has a probe on
- * both hosts, and six further freezers have one on lab1. lab2 has the UPS and the modem. The owner's computer stands for the Internet.
+ * The steps of {@link WalkIT} for {@code docs/guide/high-availability.md}, with its commands and with seconds for its minutes. Freezer 1
+ * has a probe on both hosts, and six further freezers have one on lab1. lab2 has the UPS and the modem. The owner's computer stands for the
+ * Internet.
  */
 final class PlugWalk {
     static final int EQUIPPED = 2;
@@ -46,7 +47,7 @@ final class PlugWalk {
 
     /** The page's command that begins so. */
     private static String documented(String start) throws IOException {
-        return first("(?m)(?<=^sudo peer )" + start + ".*", Files.readString(Path.of("docs", "plugs.md")));
+        return first("(?m)(?<=^sudo peer )" + start + ".*", Files.readString(Path.of("docs", "guide/high-availability.md")));
     }
 
     private String run(int host, String command) {

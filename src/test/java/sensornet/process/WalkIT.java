@@ -25,19 +25,19 @@ class WalkIT extends WalkSite {
 
     /** Fails unless the manual has that command. */
     private static String documented(String command) throws IOException {
-        assertTrue(Files.readString(Path.of("docs", "install.md")).contains("\nsudo peer " + command + "\n"), command);
+        assertTrue(Files.readString(Path.of("docs", "guide/installation.md")).contains("\nsudo peer " + command + "\n"), command);
         return command;
     }
 
-    /** Runs a command of docs/what-to-do.md on the first host and returns what it printed. */
+    /** Runs a command of docs/guide/troubleshooting.md on the first host and returns what it printed. */
     private String job(Lan lan, String command) throws IOException {
-        assertTrue(Files.readString(Path.of("docs", "what-to-do.md")).contains("\nsudo peer " + command + "\n"), command);
+        assertTrue(Files.readString(Path.of("docs", "guide/troubleshooting.md")).contains("\nsudo peer " + command + "\n"), command);
         return Commands.output(peer(lan, 1, "set -a; . ./peer.env;", command));
     }
 
     /** Fails unless a recipe has that text. */
     private static String recipe(String text) throws IOException {
-        assertTrue(Files.readString(Path.of("docs", "what-to-do.md")).contains(text), text);
+        assertTrue(Files.readString(Path.of("docs", "guide/troubleshooting.md")).contains(text), text);
         return text;
     }
 
@@ -110,14 +110,15 @@ class WalkIT extends WalkSite {
 
     /** The guide's lines come in their order. It has {@code ...} for what it leaves out, and for what differs in each run. */
     private static void assertIsTheDialogueOfTheGuide(String screen) throws IOException {
-        String section = first("(?s)(?<=\n\\$ sudo peer setup\n).*?\nNext:[^\n]*", Files.readString(Path.of("docs", "install.md")));
+        String section = first("(?s)(?<=\n\\$ sudo peer setup\n).*?\nNext:[^\n]*",
+                Files.readString(Path.of("docs", "guide/installation.md")));
         String dialogue = section.replaceAll("(?s)```.*?```", ""); // the prose between its blocks
         // The guide advises ntfy.sh, which a test must not use.
         String withOwnServer = dialogue.replace("through ntfy.sh? (yes/no): yes", "through ntfy.sh? (yes/no): no");
         int seen = 0;
         for (String part : withOwnServer.split("\n|\\.\\.\\.")) {
             int at = screen.indexOf(part.strip(), seen);
-            assertTrue(at >= 0, () -> "install.md shows '" + part + "', but setup has said:\n" + screen);
+            assertTrue(at >= 0, () -> "guide/installation.md shows '" + part + "', but setup has said:\n" + screen);
             seen = at + part.strip().length();
         }
     }

@@ -95,7 +95,8 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
                                 : ". To send to two hosts, add --sensor-option " + listener.id() + ":shared=true on both:"));
             }
             prompter.say("  http://" + address(config.bind()) + rest);
-            tokens.fileOf(listener).ifPresent(file -> prompter.say("Devices must send the token in " + file + ": see devices.md."));
+            tokens.fileOf(listener)
+                    .ifPresent(file -> prompter.say("Devices must send the token in " + file + ": see reference/http-devices.md."));
         }
     }
 

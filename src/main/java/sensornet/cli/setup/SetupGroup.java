@@ -153,7 +153,7 @@ final class SetupGroup {
 
     void showJoinLine() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
-            prompter.say("\nThis group has no key, so there is no join line for other hosts: see security.md.");
+            prompter.say("\nThis group has no key, so there is no join line for other hosts: see reference/security.md.");
             return;
         }
         prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this join line. Repeat that whenever the channels,"

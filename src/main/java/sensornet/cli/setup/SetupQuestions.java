@@ -180,7 +180,8 @@ final class SetupQuestions {
     /** Shows those that none of these options reads. */
     private List<AttachedSensor> unused(List<SensorSpec> used) throws IOException {
         List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
-        prompter.list(found.isEmpty() ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see measure.md."
+        prompter.list(found.isEmpty()
+                ? "No new sensor was found. A DS18B20 on a Raspberry Pi needs dtoverlay=w1-gpio: see guide/sensors.md."
                 : "Detected sensors:", found, AttachedSensor::label);
         return found;
     }
@@ -247,7 +248,7 @@ final class SetupQuestions {
     /** Who has a link can change things, and who knows a topic can read and acknowledge alarms. */
     private void lockOut() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
-            throw new IllegalArgumentException("this group has no key that setup could change: see security.md");
+            throw new IllegalArgumentException("this group has no key that setup could change: see reference/security.md");
         }
         people.sayWhoStays();
         if (options.has(Opt.NOTIFY)) {
@@ -317,7 +318,7 @@ final class SetupQuestions {
         }
         prompter.say("A server that is only on this network cannot reach your phone when you are away. For iPhones, a server needs"
                 + "\nupstream-base-url, and its messages then count against the daily quota of ntfy.sh.");
-        return prompter.ask("Your own ntfy server (http://HOST:PORT), a channel URL (see notify.md), or none", "none",
+        return prompter.ask("Your own ntfy server (http://HOST:PORT), a channel URL (see reference/notifications.md), or none", "none",
                 answer -> answer.equals("none") ? "" : addChannel(answer, completed));
     }
 
