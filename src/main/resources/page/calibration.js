@@ -1,4 +1,4 @@
-// The calibration of a probe: its dialog, and its marks in the charts.
+// Probe calibration: the dialog that records a calibration, and the calibration marks in the charts.
 
 import {act, commit, entry, field, form} from './dialog.js';
 import {$, button, make, refill} from './dom.js';
@@ -36,7 +36,11 @@ function textOf({removed, offset, certificate, due}, heading = 'Calibrated') {
   return removed ? 'Calibration removed' : [heading, ...parts.filter(part => part)].join(', ');
 }
 
-/** @type {(all: Calibration[], from: number, to: number) => Calibration[]} of all, oldest first: those that held or ended in that time */
+/**
+ * Returns the calibrations that applied, or were removed, between `from` and `to`. `all` must be sorted oldest first.
+ *
+ * @type {(all: Calibration[], from: number, to: number) => Calibration[]}
+ */
 export const touching = (all, from, to) => all.filter((one, i) => Date.parse(one.at) <= to && (Date.parse(one.at) >= from
   || !one.removed && !all.slice(i + 1).some(later => later.id === one.id && Date.parse(later.at) <= from)));
 
@@ -68,7 +72,11 @@ export function showCalibrations(marks) {
   refill($('calibrations'), JSON.stringify(texts), () => texts.map(([text, small]) => entry(text, small)));
 }
 
-/** @param {string} sensor the id of one probe: a new probe under the same name does not inherit its offset */
+/**
+ * Opens the calibration dialog.
+ *
+ * @param {string} sensor the id of one probe; a new probe with the same name does not inherit the offset
+ */
 export async function calibrate(sensor) {
   /** @type {{calibrations: Calibration[], corrects: string, monitored_instead: string[]} | undefined} */
   const answer = await ask('calibrations', {sensor})
@@ -88,7 +96,7 @@ export async function calibrate(sensor) {
     fields: [make('p', {class: 'caution'}, warning),
       field('Offset, °' + unit, offset, 'If the uncorrected probe reads 0.4 too high, enter -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],
-    // Only what was changed is sent, so that an offset is not rounded by being shown.
+    // Send only the changed fields, so that the rounded offset in the form does not overwrite the exact value.
     send: () => commit('calibrate', {sensor, ...Object.fromEntries([offset, due, certificate].filter(one => one.value !== one.defaultValue)
       .map(one => [one.name, one === offset && one.value ? one.value + unit : one.value]))})});
 }

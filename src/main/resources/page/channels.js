@@ -1,4 +1,4 @@
-// The card "Notifications": each channel, whether its phone is heard, and the drill that tries that.
+// The "Notifications" card: the status of each channel, and the drill that tests whether people hear their phones.
 
 import {board} from './alarms.js';
 import {act, commit, entry, form, menu} from './dialog.js';
@@ -16,7 +16,7 @@ import {capital, length, moment, zoneId} from './units.js';
  *   person: string | null}} Channel
  */
 
-/** No person reads these. */
+/** The kinds of channel that deliver to a program instead of a person. */
 const PROGRAMS = ['webhook', 'run', 'ping'];
 /** @type {Drill} */
 let drill = {schedule: null, next: null, waits: null, phones: []};
@@ -37,9 +37,10 @@ export function show() {
 }
 
 /**
- * Only a tap shows that a phone is heard, so nothing else is green.
+ * Returns the CSS class and text of a channel's status tag. The tag is green only after someone has tapped "I hear it", because nothing
+ * else proves that the phone is audible.
  *
- * @type {(channel: Channel, phone: Phone | undefined) => [string, string]} the colour and the word
+ * @type {(channel: Channel, phone: Phone | undefined) => [string, string]}
  */
 function tagOf({broken, hosts, problem}, phone) {
   if (broken || !hosts.length) return ['bad', 'broken'];

@@ -1,4 +1,4 @@
-// "Start maintenance": a maintenance window, which is a snooze that can end early. This also words all snoozes for tiles and banner.
+// The "Start maintenance" dialog, and the snooze texts for tiles and the banner. A maintenance window is a snooze that can end early.
 
 import {board, maintenanceWindows} from './alarms.js';
 import {act, commit, field, form, select} from './dialog.js';
@@ -28,7 +28,10 @@ export function maintenanceLines() {
 const isShownWithAlarm = ({sensor}) =>
   board.alarms.some(alarm => alarm.snoozed && [alarm.alarm, alarm.host, canonical(alarm.sensor)].includes(canonical(sensor)));
 
-/** Returns the plain snoozes that no alarm's row shows, as findings with the viewer's date format and time zone. */
+/**
+ * Returns a finding for each snooze, except maintenance windows and snoozes that an alarm's row shows. Times use the viewer's date format
+ * and time zone.
+ */
 export function snoozeFindings() {
   return board.snoozes.filter(snooze => !snooze.until_recovered && !isShownWithAlarm(snooze)).map(snooze =>
     ({kind: 'snoozed', severity: 'trouble', subject: snooze.name,
@@ -41,7 +44,11 @@ export function endButton({sensor, until_recovered: isMaintenance}, attributes) 
   return button(label, () => act(label, 'alarms/snooze', {sensor, for: '0'}), attributes);
 }
 
-/** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} the line is empty unless the sensor is snoozed */
+/**
+ * Shows the sensor's snooze in `line`, or empties `line` if there is no snooze.
+ *
+ * @type {(line: HTMLElement, sensor: Sensor | undefined) => void}
+ */
 export function showSnooze(line, sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? snoozeText(snooze) + '. ' : '';
   refill(line, text + snooze?.sensor, () => snooze ? [text, endButton(snooze, {class: 'link'})] : []);

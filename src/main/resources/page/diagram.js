@@ -5,7 +5,7 @@ import {isPhone} from './dom.js';
 /** @typedef {import('./election.js').Election} Election */
 /** @typedef {import('./election.js').Step} Step */
 
-/** hosts.css gives each step's text the same height, so that it stands beside its arrow. */
+/** The height of one row. hosts.css gives each step's text the same height, so that the text lines up with its arrow. */
 const ROW_PX = 44;
 const TIME_COLUMN_PERCENT = 12;
 /** All host names together must fit into this many characters. */
@@ -19,10 +19,10 @@ function shape(name, attributes, ...children) {
   return element;
 }
 
-/** @type {(id: string, maxLength: number) => string} keeps the end, where the names of similar hosts differ */
+/** @type {(id: string, maxLength: number) => string} Shortens an id in the middle, because similar host names differ at the end. */
 export const shortened = (id, maxLength) => id.length <= maxLength ? id : `${id.slice(0, maxLength - 5)}…${id.slice(-4)}`;
 
-/** @param {number} row 0 has the host names, 1 the former leader's failure, and each further row one message */
+/** @param {number} row 0 for the host names, 1 for the former leader's failure, and then one row per message */
 const yOf = row => row * ROW_PX + 28;
 
 /** @type {(step: Step, fromPercent: number, toPercent: number, y: number) => SVGElement} */

@@ -16,7 +16,7 @@ import {moment} from './units.js';
  * @property {string} winner
  * @property {string} former_leader
  * @property {string | null} cause why the former leader is gone; null if it is still a member
- * @property {string[]} members of the new view, in ascending priority
+ * @property {string[]} members the members of the new view, in ascending priority
  * @property {Step[]} steps
  * @property {number} omitted the number of messages that the host did not keep
  */
@@ -30,7 +30,7 @@ const ALGORITHM = 'In the bully algorithm, each host asks a host with a higher i
 const more = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
 
 /**
- * Selects the hosts that get a lifeline, and the messages between them. `rest` counts what is left out, in words.
+ * Selects the hosts that get a lifeline, and the messages between them. `rest` describes what is omitted, such as "2 more hosts".
  *
  * @type {(election: Election, self: string, maxLifelines: number) => {hosts: string[], steps: Step[], rest: string}}
  */
@@ -43,7 +43,11 @@ export function excerptOf(election, self, maxLifelines) {
   return {hosts, steps, rest: rest.filter(text => text).join(' and ')};
 }
 
-/** @param {string} id Returns a link to that host's Hosts view, or only its id if this browser cannot reach it. */
+/**
+ * Returns a link to a host's Hosts view, or the plain id if this browser cannot reach the host.
+ *
+ * @param {string} id
+ */
 function hostsViewOf(id) {
   if (!plainLinkTo(id)) return id;
   const element = link(id);
@@ -60,7 +64,12 @@ function withoutElection({peer, view}) {
     make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
 }
 
-/** @type {(election: Election, status: Status) => Element[]} A host that was cut off or suspended misses the others' election. */
+/**
+ * Returns a note if another host has become the leader since the election. This host misses elections while it is disconnected or
+ * suspended.
+ *
+ * @type {(election: Election, status: Status) => Element[]}
+ */
 function laterLeader({winner, view: electedView}, {view}) {
   if (!view || view.id <= electedView || view.leader === winner) return [];
   return [make('p', {}, 'This host has since joined the group led by ', hostsViewOf(view.leader), ', which may show a later election.')];

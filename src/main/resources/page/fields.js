@@ -1,14 +1,18 @@
-// A device may send several temperatures, such as those of a probe and of its housing. Only the owner can tell which one matters.
+// Helps the user choose which field to monitor when a device sends several, such as the temperatures of its probe and its housing.
 
 import {make, names} from './dom.js';
 import {limitsOf} from './probes.js';
 import {amount, converted, described, rawValuesOf} from './units.js';
 
 export const TEMPERATURE = 'temperature_c';
-/** In a rule these words mean the main columns, so no rule can name an extra field that is called so. */
+/** In a rule, these words mean the main columns, so a rule cannot refer to an extra field with one of these names. */
 const RESERVED = ['temperature', 'humidity', 'pressure'];
 
-/** @type {{subject: string, candidates?: string[]}[]} */
+/**
+ * The findings that a sensor may show the wrong field. Each such "doubt" lists the candidate fields.
+ *
+ * @type {{subject: string, candidates?: string[]}[]}
+ */
 let doubts = [];
 
 /** @param {typeof doubts} findings */
@@ -20,20 +24,25 @@ const columnsOf = probe => rawValuesOf(probe).map(([name]) => name);
 /** @type {(probe: Probe) => string[]} */
 const temperaturesOf = probe => columnsOf(probe).filter(name => described(name).temperature);
 
-/** @type {(ids: string[]) => string[][]} the candidates of each doubt. A field that was converted to °C is stored with the suffix _c */
+/**
+ * Returns the candidate columns of each doubt about these ids. Each name also appears with the suffix _c, which a field gets when it is
+ * converted to °C.
+ *
+ * @type {(ids: string[]) => string[][]}
+ */
 const doubtsOf = ids => doubts.filter(doubt => ids.includes(doubt.subject))
   .map(doubt => doubt.candidates.flatMap(name => [name, name + '_c']));
 
 /** @type {(ids: string[]) => string[]} */
 const candidatesOf = ids => doubtsOf(ids).flat();
 
-/** @type {(column: string) => string} the column whose unit applies. Rules take a temperature without a unit for °C */
+/** @type {(column: string) => string} Returns the column whose unit applies to `column`. Rules treat a temperature without a unit as °C. */
 export const scaleOf = column => described(column).temperature && !described(column).unit ? TEMPERATURE : column;
 
 /** @type {(ids: string[]) => boolean} */
 export const isTemperatureInDoubt = ids => candidatesOf(ids).some(name => described(name).temperature);
 
-/** @type {(sensor: Sensor | undefined) => string[]} the columns among which the owner has to choose; empty if there is no choice */
+/** @type {(sensor: Sensor | undefined) => string[]} Returns the columns that the user must choose between, if any. */
 export function alternativesOf(sensor) {
   if (!sensor) return [];
   const columns = columnsOf(sensor);
@@ -42,14 +51,18 @@ export function alternativesOf(sensor) {
   return columns.filter(name => several.includes(name));
 }
 
-/** @type {(sensor: Sensor) => string} the column that settles a doubt without a choice, as a second humidity does; or else empty */
+/**
+ * Returns the candidate column of a doubt that leaves nothing to choose between, such as a second humidity. Otherwise returns ''.
+ *
+ * @type {(sensor: Sensor) => string}
+ */
 export function onlyCandidateOf(sensor) {
   const alternatives = alternativesOf(sensor), candidates = candidatesOf(sensor.ids);
   if (alternatives.some(name => candidates.includes(name))) return '';
   return columnsOf(sensor).find(name => candidates.includes(name)) ?? '';
 }
 
-/** @type {(probe: Probe, column: string) => string} its label, with the device's field if the group knows that */
+/** @type {(probe: Probe, column: string) => string} Returns a column's label, with the device's field name if it is known. */
 export function fieldLabel(probe, column) {
   const {label} = described(column), source = probe.sources?.[column]?.field ?? column;
   if (source !== column) return `${label} (device field ${source})`;
@@ -59,13 +72,13 @@ export function fieldLabel(probe, column) {
 /** @type {(probe: Probe, column: string) => string} */
 function currentValue(probe, column) {
   const value = rawValuesOf(probe).find(([name]) => name === column)?.[1];
-  // The main column keeps its last value when the device stops sending that field. It is then no candidate of the doubt.
+  // The main column keeps its last value when the device stops sending that field. The finding then omits it from the candidates.
   const hasStopped = column === TEMPERATURE && isTemperatureInDoubt([probe.id]) && !candidatesOf([probe.id]).includes(column);
   if (value === undefined || hasStopped) return 'no current value';
   return amount(converted(scaleOf(column), value), scaleOf(column));
 }
 
-/** @type {(probe: Probe, quantity: string) => string} a rule may name a main column by the device's field */
+/** @type {(probe: Probe, quantity: string) => string} Resolves a rule's quantity, which may be an alias of a main column. */
 const columnOf = ({sources = {}}, quantity) => Object.keys(sources).find(column => sources[column].alias === quantity) ?? quantity;
 
 /** @type {(sensor: Sensor) => string[]} */
@@ -75,7 +88,11 @@ export const monitoredColumns = sensor => [...new Set(limitsOf(sensor).map(limit
 export const withValues = (probe, columns) =>
   columns.map(column => `${fieldLabel(probe, column)}: ${currentValue(probe, column)}`).join('; ');
 
-/** @type {(sensor: Sensor) => [string, string][]} the lines for the sensor's view. A plain thermometer needs none beside its limits */
+/**
+ * Returns the "Monitored" and "Not monitored" rows of the sensor view. A plain thermometer gets neither, since its limits say enough.
+ *
+ * @type {(sensor: Sensor) => [string, string][]}
+ */
 export function monitoringFacts(sensor) {
   const inQuestion = [...alternativesOf(sensor), onlyCandidateOf(sensor)].filter(name => name);
   const notable = new Set([...inQuestion, ...Object.keys(sensor.sources ?? {})]);
@@ -86,7 +103,11 @@ export function monitoringFacts(sensor) {
   return facts.filter(([, text]) => notable.size && text);
 }
 
-/** @type {(sensor: Sensor, column: string, isChosen: boolean) => HTMLElement} one answer to the question which value to monitor */
+/**
+ * Creates a radio button for the question "Which value should be monitored?".
+ *
+ * @type {(sensor: Sensor, column: string, isChosen: boolean) => HTMLElement}
+ */
 export function fieldOption(sensor, column, isChosen) {
   const rivals = (sensor.sources?.[column]?.rivals ?? []).map(name => described(name).label);
   const disabled = RESERVED.includes(column);

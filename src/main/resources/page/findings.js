@@ -1,4 +1,4 @@
-// What stands on top of the page: one line for each cause. The peer decides whether all is well; this only chooses words and colour.
+// Turns findings into the lines of the dashboard's banner. The peer detects the problems; this module only chooses wording and colour.
 
 import {capital} from './units.js';
 
@@ -10,12 +10,12 @@ import {capital} from './units.js';
 const MOST_ON_WALL = 5;
 const TEST_COMMAND = 'peer alarm test';
 const TEST_BUTTON = '“Send a test” under Alarms';
-/** With these, an alarm reaches nobody. */
+/** The kinds of finding that are shown in red, because an alarm may reach nobody. */
 const RED = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
-/** With these, a thaw of some sensor would ring no phone. */
+/** The kinds of finding that mean that a sensor could go out of range without anyone being notified. */
 const UNWATCHED = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_without_sensor', 'probe_unwatched', 'snoozed', 'cannot_judge',
   'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled', 'phone_unanswered'];
-/** The peer's remedies name commands. These are for the kinds that the page has a button for. */
+/** Remedies that refer to the dashboard's buttons, by kind of finding. They replace the peer's remedies, which refer to commands. */
 const WITH_BUTTONS = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
   ['host_retired', 'press “Undo retiring” under Hosts, unless you are about to switch it off'],
@@ -34,7 +34,11 @@ const WITH_BUTTONS = new Map([
 
 /** @param {string} text */
 const stopped = text => text.replace(/\.?$/, '.');
-/** @param {Finding} finding a name at the beginning keeps its spelling */
+/**
+ * Returns the finding's text as a sentence. A name at the start is not capitalized.
+ *
+ * @param {Finding} finding
+ */
 const what = ({text, subject}) => stopped(subject && text.startsWith(subject) || /^\S+:/.test(text) ? text : capital(text));
 
 /** @type {(finding: Finding) => string} Returns the remedy, with a button in place of the command if the dashboard has one. */
@@ -55,16 +59,20 @@ export function causeOf(finding) {
     text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
 }
 
-/** @type {(cause: Cause) => boolean} an acknowledged alarm also stays on top, because its buttons are below the headline */
+/**
+ * Returns whether a cause goes to the top of the banner. Acknowledged alarms do too, because their buttons are below the headline.
+ *
+ * @type {(cause: Cause) => boolean}
+ */
 const isUrgent = ({level, kinds}) => level === 'bad' || kinds.some(kind => kind.startsWith('alarm_'));
 
 /**
- * A phone has room for the worst cause, and for those that say that a sensor is unwatched or that alarms cannot reach anybody. The others
- * are folded.
+ * Groups the banner's lines. To fit a phone, `causes` has only the worst problem, the red problems, and those that leave a sensor
+ * unmonitored. The other problems go into `more`, which is collapsed.
  *
- * @param {Finding[]} findings as /findings has them
- * @param {Cause[]} told what the page says in its own words, in the viewer's unit and zone, the worst first
- * @param {boolean} isWall nobody can unfold anything there
+ * @param {Finding[]} findings the findings from /findings
+ * @param {Cause[]} told the dashboard's own lines in the viewer's unit and time zone, worst first; they replace findings of the same kinds
+ * @param {boolean} isWall whether this is the wall display, which shows more lines because nobody can expand them
  * @returns {{causes: Cause[], more: Cause[], advice: Cause[], level: string}} `causes` is empty only if all is well
  */
 export function banner(findings, told, isWall = false) {

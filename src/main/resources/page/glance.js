@@ -1,11 +1,11 @@
-// A sensor at a glance: the state that the peer gives it, in words. Tiles, list and wall all draw this, so they agree.
+// Describes a sensor's state in words. The tiles, the list and the wall display all use this description, so they agree.
 
 import {isHousekeeping, wordsOf} from './kinds.js';
 import {amount, converted, described, isDerived, isTemperature, length, rawValuesOf} from './units.js';
 
 export const WRONG_CLOCK_S = 60;
 const UNSET_CLOCK_S = 20 * 365 * 86_400;
-/** The value by which a flag says that the battery is low. */
+/** For each battery flag, the value that means that the battery is low. */
 const LOW = new Map([['battery_ok', 0], ['battery_low', 1]]);
 /** @type {Level[]} */
 const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'maintenance', 'within', 'unjudged'];
@@ -46,7 +46,8 @@ export function glance(sensor, watch, now) {
 }
 
 /**
- * What is shown large: what is in trouble, or else what is watched. A weak battery does not hide the temperature.
+ * Returns the quantity to show in large type, preferring one in alarm or past a limit, and then a monitored one. Housekeeping values are a
+ * last resort, so a weak battery does not displace the temperature.
  *
  * @param {Sensor} sensor
  * @param {Map<string, number>} values
@@ -65,7 +66,8 @@ function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isCopying}, i
   if (age < -WRONG_CLOCK_S) return `clock ${length(-age)} ahead`;
   if (quiet && isSending) return `timestamps ${length(age)} behind`;
   if (!isOld) return length(age) + ' ago';
-  return !quiet && isSending ? 'no new value' : `silent for ${length(age)}`; // it may go on without the quantity that is watched
+  // A sensor may keep sending readings that lack the monitored quantity.
+  return !quiet && isSending ? 'no new value' : `silent for ${length(age)}`;
 }
 
 /** @type {(sensor: Sensor, values: Map<string, number>, quantity: string, watch: Watch, now: number) => [Level, string]} */
@@ -75,22 +77,26 @@ function shownState({state}, values, quantity, {alarms, limits, isSnoozed, isInM
   if (alarm?.quantity && alarm.quantity !== quantity) return ['ringing', topicOf(alarm.quantity) + ' alarm'];
   if (alarm) return ['ringing', 'Alarm for ' + length((now - Date.parse(alarm.since)) / 1000)];
   if (isInMaintenance) return ['maintenance', 'In maintenance'];
-  if (state === 'alarm') return ['ringing', 'Alarm']; // it has come since the alarms were asked for
+  if (state === 'alarm') return ['ringing', 'Alarm']; // The alarm was raised after /alarms was last fetched.
   if (state === 'silent') return ['quiet', ''];
   if (state === 'past_limit') {
     const broken = limits.find(limit => sideOf(limit, values.get(limit.quantity)))?.quantity ?? quantity;
     return ['beyond', broken === quantity ? 'Past its limit' : topicOf(broken) + ' past its limit'];
   }
-  if (isSnoozed) return ['unjudged', 'Snoozed']; // green would say that a thaw rings
-  // A rule about its battery or its silence does not say that a fridge is cold, and neither does one whose hours have not come.
+  if (isSnoozed) return ['unjudged', 'Snoozed']; // Green would imply that a thaw raises an alarm.
+  // Green needs a value within the shown quantity's own limits. 'ok' may be due to a battery, silence or off-schedule rule.
   const own = limits.filter(limit => limit.quantity === quantity);
   return [state === 'ok' && own.length && !own.some(limit => sideOf(limit, values.get(quantity))) ? 'within' : 'unjudged', ''];
 }
 
-/** @type {(quantity: string) => string} what a quantity tells about: "Battery" for "Battery OK" */
+/** @type {(quantity: string) => string} Returns a quantity's label without "OK" or "low": "Battery" for "Battery OK". */
 const topicOf = quantity => described(quantity).label.replace(/ (ok|low)$/i, '');
 
-/** @type {(quantity: string, words: string[], value: number) => string} a state with what it is of, unless its words say that */
+/**
+ * Describes an on/off value together with its subject, such as "door open". `words` holds the words for 0 and 1.
+ *
+ * @type {(quantity: string, words: string[], value: number) => string}
+ */
 export function stateText(quantity, words, value) {
   if (LOW.has(quantity)) return LOW.get(quantity) === value ? 'battery low' : 'battery OK';
   const [topic, ...own] = [topicOf(quantity), ...words].map(text => text.toLowerCase());
@@ -99,10 +105,10 @@ export function stateText(quantity, words, value) {
 }
 
 /**
- * The tightest of the limits that always hold; without any, of those that hold at times.
+ * Describes the tightest range of the limits that always apply. If every limit has a schedule, describes the first limit.
  *
- * @param {Limit[]} limits of one quantity
- * @param {string[] | null} words for 0 and 1, if it is a state
+ * @param {Limit[]} limits the limits of one quantity
+ * @param {string[] | null} words the words for 0 and 1, or null unless the quantity is an on/off state
  */
 function limitsText(limits, words) {
   const always = limits.filter(limit => !limit.during), some = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
@@ -128,13 +134,17 @@ function batteryOf(values) {
 /** @param {Glance} one */
 export const isInAlarm = ({level}) => level === 'ringing' || level === 'handled';
 
-/** @type {(all: Glance[]) => Glance[]} those without trouble keep their order */
+/** @type {(all: Glance[]) => Glance[]} Sorts sensors by severity, worst first. Sensors without a problem keep their order. */
 export function troubleFirst(all) {
   const rank = (/** @type {Glance} */ {level}) => Math.min(WORST_FIRST.indexOf(level), WORST_FIRST.indexOf('within'));
   return [...all].sort((a, b) => rank(a) - rank(b));
 }
 
-/** @type {(all: Glance[], favourites: string[]) => Group[]} one group without a title if no sensor has a place */
+/**
+ * Groups sensors by place, with the favourites first. Returns one untitled group if no sensor has a place.
+ *
+ * @type {(all: Glance[], favourites: string[]) => Group[]}
+ */
 export function byPlace(all, favourites) {
   const places = [...new Set(all.map(one => one.sensor.place))].filter(place => place)
     .sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));

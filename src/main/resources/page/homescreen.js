@@ -1,7 +1,7 @@
-// Copies the change link to another device, or to an icon on the Home Screen.
+// Helps the user copy the link that allows changes to another device, or to a Home Screen icon.
 //
-// Safari deletes what a page has stored after a week without a visit, and with it the right to change things. An icon on the Home Screen
-// keeps its own store, but begins with an empty one. So the link has to be carried over once.
+// Safari deletes a site's storage, including the change token, after a week without a visit. A Home Screen icon has its own storage, which
+// persists but starts empty, so the user must paste the link there once.
 
 import {mayChange, recall, remember} from './access.js';
 import {allowChanges, inform} from './dialog.js';
@@ -10,7 +10,11 @@ import {LOOPBACK} from './move.js';
 
 /** @typedef {{standalone?: boolean, maxTouchPoints: number}} Device only Safari has `standalone` */
 
-/** @type {(device: Device, hasToken: boolean) => 'copy' | 'paste' | ''} what is left to do in this browser */
+/**
+ * Returns the user's next step in this browser, or '' if there is none.
+ *
+ * @type {(device: Device, hasToken: boolean) => 'copy' | 'paste' | ''}
+ */
 export function stepFor({standalone, maxTouchPoints}, hasToken) {
   if (standalone === undefined || maxTouchPoints === 0) return '';
   if (standalone) return hasToken ? '' : 'paste';
@@ -27,7 +31,7 @@ function linkWithCopyButton() {
   const copy = button('Copy', () => {
     link.focus();
     link.setSelectionRange(0, link.value.length);
-    // Over plain HTTP there is no navigator.clipboard. If this fails too, the link is selected for the browser's own menu.
+    // Plain HTTP has no navigator.clipboard. If execCommand fails too, the link stays selected so that the user can copy it.
     if (document.execCommand('copy')) say(copy, 'Copied');
   }, {class: 'main'});
   return make('p', {class: 'copy'}, link, copy);

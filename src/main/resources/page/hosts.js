@@ -11,7 +11,7 @@ import {state} from './state.js';
 import {count, length} from './units.js';
 
 /**
- * @typedef {object} Row a host as /status and /neighbours tell of it; of one that is gone, only the id and the state are known
+ * @typedef {object} Row a host as /status and /neighbours report it; for an absent host, only the id and state are known
  * @property {string} id
  * @property {string} level
  * @property {string} state
@@ -23,7 +23,7 @@ import {count, length} from './units.js';
  * @property {string} [version]
  * @property {string} [address]
  */
-/** @typedef {{name: string, isOnly: boolean}} Duty a sensor or a channel, and whether no other host has it */
+/** @typedef {{name: string, isOnly: boolean}} Duty a host's sensor or channel, and whether it depends on that host alone */
 /** @typedef {{id: string, hosts: string[], lost: string[]}} Shared */
 /** @typedef {{at: string, kind: string, text: string, view?: number, election?: boolean}} HostEvent */
 /**
@@ -36,7 +36,7 @@ import {count, length} from './units.js';
  * @property {HostEvent[]} timeline
  */
 
-/** Fewer readings than these are on their way. */
+/** A host is shown as behind if it lags by more readings than this. A smaller lag is just readings in transit. */
 const BEHIND = 10_000;
 const MOST_NAMED = 40, SENSORS_EVERY_MS = 10_000;
 /** @type {string[]} */
@@ -46,7 +46,11 @@ let sensors = [];
 let sensorsDue = 0;
 const askReaders = polled('group/readers', 0, /** @type {Record<string, string>} */ ({}));
 
-/** @param {string} id A click takes the view and the tokens along. A copied link has neither. */
+/**
+ * Creates a link to another host's dashboard. A plain click carries over the current view and the tokens; a copied link has neither.
+ *
+ * @param {string} id
+ */
 export function link(id) {
   const element = make('a', {href: plainLinkTo(id)}, id);
   element.addEventListener('click', (/** @type {MouseEvent} */ event) => {
@@ -57,7 +61,7 @@ export function link(id) {
   return element;
 }
 
-/** The tiles may show only some sensors. This view needs all, and so asks only while it is open. */
+/** Fetches all sensors, since the tiles may have loaded only some. Does nothing unless the Hosts view is open. */
 export async function refreshSensors() {
   if (state.view !== 'hosts' || performance.now() < sensorsDue) return;
   // /sensors names the host only for monitored sensors and for probes with a serial number.
@@ -68,13 +72,13 @@ export async function refreshSensors() {
 }
 
 /**
- * The sensors that a host reads, or read until it was lost. Those that would be unwatched without it come first.
+ * Returns the sensors that a host reads, or read until it failed. Sensors whose monitoring depends on this host alone come first.
  *
  * @type {(host: string, all: Sensor[], shared: Shared[], living: string[]) => Duty[]}
  */
 export function sensorsOf(host, all, shared, living) {
   const sharedById = new Map(shared.map(one => [one.id, one]));
-  const withoutRule = new Set(board.unwatched); // The state of such a sensor may also be 'silent'.
+  const withoutRule = new Set(board.unwatched); // A sensor without a rule may have the state 'silent' instead of 'no_rule'.
   return all.flatMap(sensor => {
     const ways = sensor.probes.filter(probe => probe.role !== 'lost')
       .map(probe => sharedById.get(probe.id) ?? {hosts: [probe.host], lost: NOBODY});
@@ -102,7 +106,7 @@ function bytes(size) {
   return size >= 1e9 ? (size / 1e9).toFixed(size < 1e10 ? 1 : 0) + ' GB' : Math.round(size / 1e6) + ' MB';
 }
 
-/** @type {(sequence: number, status: Status) => number} counts the readings up to a sequence number that have not expired */
+/** @type {(sequence: number, status: Status) => number} Counts the unexpired readings up to a sequence number. */
 export const readingsUpTo = (sequence, status) => Math.max(0, sequence - status.log.first + 1);
 
 /**
@@ -142,7 +146,7 @@ function stateOf(status, host) {
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
 function rowsOf(status, hosts) {
   const isThere = (/** @type {string} */ id) => hosts.some(host => host.id === id);
-  // /status misses only hosts that failed since this one started. An alarm also knows those that were shut down, or went earlier.
+  // /status lists only hosts that failed since this host started. The alarms also cover hosts that were shut down or failed earlier.
   const gone = board.alarms.filter(({host}) => host && !isThere(host)).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
   return [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),

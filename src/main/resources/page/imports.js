@@ -1,4 +1,4 @@
-// The files that were imported, and undoing that.
+// Lists the imported files, and lets the user undo an import.
 
 import {commit, entry, form} from './dialog.js';
 import {$, button, names, refill} from './dom.js';

@@ -1,4 +1,4 @@
-// "What to do": the text that ends each alarm of a sensor.
+// Shows and edits a sensor's "What to do" instruction, which appears at the end of each of its alarms.
 
 import {commit, field, form} from './dialog.js';
 import {make} from './dom.js';
@@ -6,7 +6,7 @@ import {make} from './dom.js';
 const MOST_CHARACTERS = 200;
 const WARNING = 'Do not include secrets such as a door code: the ntfy server and all dashboard users can read this text permanently.';
 
-/** @type {(alarm: Alarm) => string} for under an open alarm; `alarm list` has the same words */
+/** @type {(alarm: Alarm) => string} Returns the line shown under an open alarm, worded as in `alarm list`. */
 export const instructionText = ({instruction}) => instruction ? 'What to do: ' + instruction : '';
 
 /** @param {Sensor} sensor */

@@ -1,17 +1,17 @@
-// How the tiles use a screen. All places share one grid, so their tiles line up, and a few tiles grow until they fill the first screen.
+// Computes the tile grid. All places share one grid so that their tiles line up. If there are few tiles, they grow to fill the screen.
 
-/** @typedef {{columns: number, height: number, shape: 'small' | 'wide' | 'tall'}} Layout app.css arranges a tile for each shape */
+/** @typedef {{columns: number, height: number, shape: 'small' | 'wide' | 'tall'}} Layout app.css has a tile style for each shape */
 
-/** In pixels, as app.css has them. */
+/** The gap between tiles and the height of a place's heading, in pixels. Both must match app.css. */
 const GAP = 10, HEADING = 36;
 const NARROWEST = 144, WIDEST = 700, HIGHEST = 270;
-/** The width of a tile by its height, at which it looks largest. */
+/** The ratio of width to height at which a tile looks largest. */
 const SHAPE = 1.7;
-/** From this width on, a tile has room for its small chart beside the value. From this height on, it has room for a large one below. */
+/** The minimum tile width for a small chart beside the value, and the minimum height for a large chart below the value. */
 const WIDE = 225, TALL = 145;
 
 /**
- * A place stands beside the one before it if it fits there whole.
+ * Counts the rows of tiles and of headings, given each place's tile count. A place shares the previous place's row if all its tiles fit.
  *
  * @type {(places: number[], columns: number) => {rows: number, headings: number}}
  */
@@ -35,9 +35,9 @@ function shapeOf(width, height) {
 }
 
 /**
- * The columns that give the largest tiles. If not all can fit, that is the fewest rows.
+ * Returns the layout with the largest tiles. If the tiles cannot all fit on the screen, this is the layout with the fewest rows.
  *
- * @param {number[]} places how many tiles each has
+ * @param {number[]} places the number of tiles in each place
  * @param {number} width
  * @param {number} height
  * @returns {Layout}
@@ -54,10 +54,10 @@ export function layoutFor(places, width, height) {
   return {columns: best.columns, height: best.height, shape: shapeOf(best.tileWidth, best.height)};
 }
 
-/** What stands above the tiles on a calm day. It is not measured, since tiles must not change places when an alarm comes. */
+/** The usual height of everything above the tiles. It is not measured, because an alarm must not rearrange the tiles. */
 const ABOVE = 225;
 
-/** @param {HTMLElement} list of places, each with a list of tiles */
+/** @param {HTMLElement} list the list of places, each of which contains a list of tiles */
 export function arrange(list) {
   const rooms = /** @type {HTMLElement[]} */ ([...list.children]), places = rooms.map(room => room.lastElementChild.childElementCount);
   if (!list.clientWidth) return;

@@ -1,15 +1,15 @@
-// What else a change of a limit touches. Every rule rings by itself, and one with a * watches several sensors.
+// Warns about the side effects of changing a limit: each rule raises its own alarm, and a pattern rule covers several sensors.
 
 import {names} from './dom.js';
 
-/** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known all that the group has of each */
+/** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known the group's sensors, limits and rules */
 
 const MOST_NAMED = 6;
 
 /** @type {(sensor: Sensor, limit: Limit) => boolean} */
 const has = (sensor, limit) => sensor.ids.includes(limit.sensor);
 
-/** @type {(rules: Rule[], limits: Limit[]) => Rule[]} those that set these limits */
+/** @type {(rules: Rule[], limits: Limit[]) => Rule[]} Returns the rules that set these limits. */
 export const rulesBehind = (rules, limits) => rules.filter(({rule}) => limits.some(limit => limit.rule === rule));
 
 /** @type {(known: Known, rule: Rule, chosen: string) => string} */
@@ -34,17 +34,18 @@ function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
 }
 
 /**
- * What to know before saving the form of a rule, or nothing.
+ * Returns the warning to show in the rule form, or '' if there is none.
  *
  * @param {Known} known
- * @param {Rule | undefined} edited undefined for a new rule
- * @param {{sensor: string, quantity: string}} chosen in the form: a name or a pattern, and no quantity unless it is to get a limit
+ * @param {Rule | undefined} edited the rule being edited, or undefined for a new rule
+ * @param {{sensor: string, quantity: string}} chosen the form's sensor name or pattern, and its quantity (empty unless the rule sets a
+ *   limit)
  */
 export function cautionFor(known, edited, {sensor, quantity}) {
   return [edited && otherSensors(known, edited, sensor), otherRules(known, edited, sensor, quantity)].filter(text => text).join(' ');
 }
 
-/** @type {typeof cautionFor} the same if a pattern rule is to change for only one of its sensors */
+/** @type {typeof cautionFor} Returns the warning for changing a pattern rule for only one of its sensors. */
 export function cautionForOne(known, pattern, {sensor, quantity}) {
   const effect = `If you tighten the limit, a rule is added for ${sensor}. If you widen the limit, lengthen the delay or change the `
     + `quantity, the rule for ${pattern.name} is split into one rule per existing sensor, `

@@ -17,7 +17,7 @@ const rows = new Map();
 let extremes = new Map();
 let askedFor = '', askedAt = 0;
 
-/** @type {(one: Glance) => string} extremes hold for one quantity, unit and day */
+/** @type {(one: Glance) => string} Returns the cache key of a sensor's extremes, which are valid for one quantity, unit and day. */
 const keyOf = ({sensor, quantity}) => [sensor.id, quantity, described(quantity).unit, midnight(now())].join();
 
 /** @type {(groups: Group[], mock: Set<string>) => void} */
@@ -66,7 +66,12 @@ function showExtremes(one) {
   say(cells[4], today ? value(today.greatest, unit) : '');
 }
 
-/** @type {(one: Glance) => boolean} whether its value has passed today's extremes. Only the peer knows whether that reading counts */
+/**
+ * Returns whether the current value is outside today's cached extremes. They are then fetched again, because only the peer knows whether
+ * the reading counts.
+ *
+ * @type {(one: Glance) => boolean}
+ */
 function hasNewExtreme(one) {
   const today = extremes.get(keyOf(one)), present = valuesOf(one.sensor).find(([name]) => name === one.quantity)?.[1];
   return !one.isOld && (present < today?.least || present > today?.greatest);

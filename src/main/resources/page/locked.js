@@ -1,10 +1,10 @@
-// The script of the page that a browser without a token gets. That browser can fetch no file, so the peer writes this one into the page.
+// Lets a browser without a token paste an access link. Such a browser cannot fetch files, so the peer inlines this script.
 
 const input = /** @type {HTMLInputElement} */ (document.getElementById('link'));
 const problem = document.getElementById('problem');
 const query = new URLSearchParams(location.search);
 
-/** Takes only the tokens of the pasted link, so the browser stays on this host, and at the sensor that a message has led it to. */
+/** Opens the dashboard with only the tokens of the pasted link, so the browser keeps this host and any sensor in the current URL. */
 function openPage() {
   const text = input.value.trim();
   const token = (/[?&]token=([\w-]+)/.exec(text) ?? /^([\w-]+)(?:[&#\s]|$)/.exec(text))?.[1];

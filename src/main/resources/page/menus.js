@@ -1,11 +1,15 @@
-// The menus of the header and of the charts. Each is a <details class="popup">, which needs help only to close again.
+// The popup menus of the header and the charts. Each is a <details class="popup">, which opens natively but needs a script to close.
 
 import {inform} from './dialog.js';
 import {$} from './dom.js';
 
 const openMenus = () => [...document.querySelectorAll('details.popup[open]')];
 
-/** @param {Element} menu The keyboard must not be left on a hidden choice. */
+/**
+ * Closes a menu, and moves the keyboard focus off its hidden items.
+ *
+ * @param {Element} menu
+ */
 function close(menu) {
   if (menu.contains(document.activeElement)) menu.querySelector('summary').focus();
   menu.removeAttribute('open');
@@ -21,6 +25,7 @@ function closeOnClick(event) {
 export function listen() {
   const help = /** @type {HTMLTemplateElement} */ ($('help-text'));
   $('help').addEventListener('click', () => inform('Help', async () => [help.content.cloneNode(true)]));
-  document.addEventListener('click', closeOnClick, {capture: true}); // before a choice opens a dialog, which then returns to the menu
+  // Capturing closes the menu before an item opens a dialog, so the dialog later returns the focus to the menu's button.
+  document.addEventListener('click', closeOnClick, {capture: true});
   document.addEventListener('keydown', event => event.key === 'Escape' && openMenus().forEach(close));
 }

@@ -1,4 +1,4 @@
-// Which sensors are shown, and whether as tiles, as a list or on the wall.
+// Selects the sensors to show, and renders them as tiles, as a list or on the wall display.
 
 import {isWall} from './access.js';
 import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from './alarms.js';
@@ -19,16 +19,16 @@ import {count} from './units.js';
 
 const PAGE = 120, FEW = 24, FIRST_CHARTED = 3, DAY_S = 86_400;
 const askLimits = polled('alarms/limits', 30_000, {limits: /** @type {Limit[]} */ ([])});
-/** When the record begins; 0 until something is charted. */
+/** The start of the history in epoch milliseconds, or 0 until the initial charts are chosen. */
 let begin = 0;
 export const recordBegin = () => begin;
 /** @type {Glance[]} */
 let shown = [];
-/** Draws the sensor that is open from what the last round knew, so that a tap is answered at once. */
+/** Renders the open sensor from the last poll's data, so that a tap takes effect immediately. */
 let showOpen = () => {};
 
 /**
- * @param {Host[]} hosts they know which of their sensors make values up, or have none
+ * @param {Host[]} hosts the hosts, which list their mock sensors and their sensors without a value
  * @param {object[]} shared the sensors that several hosts can receive
  * @param {boolean} isCopying whether this host is still copying the history
  */
@@ -41,7 +41,7 @@ export async function refresh(hosts, shared = [], isCopying = false) {
     limit: PAGE, first});
   if (!sensors.length && state.page && matching) return change({page: 0});
   const asked = charted();
-  // The sentence on top names the places of a few silent sensors.
+  // Load a few silent sensors too, because the banner names their places.
   const named = isWall ? [...alarmed(), ...quiet] : [...asked, ...alarmed(), ...quiet.slice(0, FEW)];
   await learn(sensors, [...named, ...maintenanceWindows().map(snooze => snooze.sensor)].slice(0, PAGE));
   if (!isWall) {
@@ -54,7 +54,8 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   const never = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
     .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
-  if (isWall) return (await import('./wall.js')).showWall(shown, never, mock, matching); // a phone does not load it
+  // The module is imported on demand, so that phones do not download it.
+  if (isWall) return (await import('./wall.js')).showWall(shown, never, mock, matching);
 
   if (state.sensor) await refreshCalibrations();
   showOpen = () => {
@@ -72,7 +73,7 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   showList(state.isList && shown.length ? groups : [], mock);
 }
 
-/** What needs the record, and can be slow: present values and alarms do not wait for it. */
+/** Refreshes the sparklines or today's extremes. History queries can be slow, so current values and alarms do not wait for this. */
 export async function refreshHistory() {
   if (hasTiles(state)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(begin));
 }
@@ -88,7 +89,7 @@ function glancing(limits, quiet, isCopying) {
   }, now());
 }
 
-/** Keeps the choice of sensors right when they are joined or hidden. */
+/** Updates the open, charted and favourite sensors after sensors are joined or hidden. */
 function follow() {
   if (canonical(state.sensor) !== state.sensor) settle({sensor: canonical(state.sensor)});
   const [sensors, favourites] = [state.sensors ?? [], state.favourites]
@@ -96,12 +97,14 @@ function follow() {
   if (String(favourites) !== String(state.favourites)) settle({favourites});
   if (String(sensors) === String(state.sensors ?? [])) return;
   settle({sensors: sensors.length ? sensors : null});
-  if (!sensors.length) begin = 0; // choose again
+  if (!sensors.length) begin = 0; // This makes refresh() choose the initial charts again.
 }
 
 /**
- * What is charted at first: the place of the first sensor that is in alarm, or else alive; without a place, a few such sensors. The range
- * is a day, or less if the record is younger, or more if all is older.
+ * Chooses the initial charts. Prefers reporting sensors in alarm, then any reporting sensors, then the most recent ones. Charts the first
+ * such sensor's whole place, or a few such sensors if it has no place.
+ *
+ * The range is one day. It is shorter if the history is shorter, and longer if all readings are old.
  *
  * @param {Sensor[]} sensors
  */
@@ -137,7 +140,7 @@ function showFinder(matching, never) {
 
 export function listen() {
   const match = /** @type {HTMLInputElement} */ ($('match')), sort = /** @type {HTMLSelectElement} */ ($('sort'));
-  const showState = () => { // the browser's Back changes it too
+  const showState = () => { // The browser's Back button also changes the state, so the inputs must follow it.
     if (match.value.trim() !== state.match) match.value = state.match;
     sort.value = state.sort;
     showOpen();

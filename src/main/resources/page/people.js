@@ -1,4 +1,4 @@
-// The dialogs that add, change and remove a colleague. Few visits need them, so the page loads this module on demand.
+// The dialogs that add, edit and remove a recipient. Few visits need them, so the dashboard loads this module on demand.
 
 import {mayChange} from './access.js';
 import {commit, field, form, inform, menu, select} from './dialog.js';
@@ -29,7 +29,8 @@ function delayFields(value, group) {
 }
 
 /**
- * Opens a form whose answer has a new topic. It asks for the owner's channel if several could be hers.
+ * Opens a form that creates an ntfy topic for a person. The topic is based on the owner's channel, so the form asks which channel that is
+ * if there are several.
  *
  * @param {Group} group
  * @param {{title: string, about: string, action: string, fields: Element[]}} look
@@ -51,10 +52,10 @@ const showNewCode = (code, ...further) => inform(titleOf(code.name), async () =>
 
 /** @param {string} topic */
 function topicToCopy(topic) {
-  const shown = make('b', {}, topic); // a field would hide its end from whoever types it into another phone
+  const shown = make('b', {}, topic); // An input field would cut off the topic, which the user may need to type into another phone.
   const copyButton = button('Copy', () => {
     getSelection().selectAllChildren(shown);
-    // Over plain HTTP there is no navigator.clipboard. If this fails too, the topic is selected for the browser's own menu.
+    // Plain HTTP has no navigator.clipboard. If execCommand fails too, the topic stays selected so that the user can copy it.
     if (document.execCommand('copy')) say(copyButton, 'Copied');
   });
   return make('p', {class: 'copy'}, shown, copyButton);
@@ -64,12 +65,12 @@ function topicToCopy(topic) {
 const step = (title, ...content) => make('li', {}, make('b', {}, title), ...content);
 
 /**
- * Looks for a new answer of her phone for as long as the dialog shows `tick`.
+ * Polls until the person taps "I hear it", and shows the confirmation in `tick`. Stops when `tick` is no longer in an open dialog.
  *
  * @type {(name: string, tick: HTMLElement, isNew: boolean) => Promise<void>}
  */
 async function awaitTap(name, tick, isNew) {
-  /** @type {string | null | undefined} her answer from before the dialog; undefined until the host has said it */
+  /** @type {string | null | undefined} The person's last confirmation before the dialog opened; undefined until it is fetched. */
   let before = isNew ? null : undefined;
   do {
     await attempt(async () => {
@@ -84,7 +85,7 @@ async function awaitTap(name, tick, isNew) {
 
 /**
  * @param {Code} code
- * @param {boolean} isNew a new topic is tested at once, so that the owner sees it if the server refuses
+ * @param {boolean} isNew whether the topic is new; it is then tested immediately, so that the owner sees if the server rejects it
  */
 function instructions({name, text, topic, server, advice, link, rows}, isNew) {
   const outcome = make('p', {class: 'lines outcome'});
@@ -115,7 +116,7 @@ export async function add() {
   const fields = [field('The colleague’s name', input), ...delayFields(USUAL_DELAY, group)];
   askForTopic(group, {title: 'Add a person', about, action: 'Add', fields}, async ({name, after, base}) => {
     const code = await tell('people/add', {name, after, base});
-    // The links in her messages have no token, so her browser has to get it once.
+    // Links in notifications carry no token, so the new person must open the dashboard link once.
     const next = button('Next: dashboard link', () => inform(`Dashboard link for ${code.name}`, invitation), {class: 'main'});
     await showNewCode(code, next);
   });

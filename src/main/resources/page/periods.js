@@ -1,19 +1,23 @@
-// The periods that the Report dialog offers, and what /report is asked for each.
+// The periods that the Report dialog offers, and their query parameters for /report.
 
 import {field} from './dialog.js';
 import {make} from './dom.js';
 import {Refusal} from './server.js';
 import {month, plain} from './units.js';
 
-/** @typedef {[string, string]} Choice a value, which is a month or two days with a slash between them, and its words */
+/** @typedef {[string, string]} Choice an option's value ("2026-03" or "2026-01-01/2026-04-01") and its label */
 
 const MONTHS = 13, QUARTERS = 5, YEARS = 2;
 const DATES = 'dates';
 
-/** @type {(year: number, monthFromZero: number, day?: number) => string} a month or day may run over into another year */
+/**
+ * Formats a date as YYYY-MM-DD. An out-of-range month or day rolls over, as in the Date constructor.
+ *
+ * @type {(year: number, monthFromZero: number, day?: number) => string}
+ */
 const dayOf = (year, monthFromZero, day = 1) => plain(new Date(year, monthFromZero, day, 12)).slice(0, 10);
 
-/** @type {(count: number, choice: (back: number) => Choice) => Choice[]} the running one comes first */
+/** @type {(count: number, choice: (back: number) => Choice) => Choice[]} Lists the last `count` periods, starting with the current one. */
 const latest = (count, choice) => Array.from({length: count}, (_, back) => choice(back))
   .map(([value, words], back) => [value, back ? words : words + ', so far']);
 
@@ -32,9 +36,9 @@ export function periods(today) {
 
 /**
  * @param {Date} today
- * @param {boolean} isFirstMonth last month has no readings then
- * @param {Choice[]} further what else the list offers
- * @returns {HTMLElement[]} the list, and two dates that show once they are chosen in it
+ * @param {boolean} isFirstMonth whether the history began this month, which is then preselected instead of last month
+ * @param {Choice[]} further additional options for the list
+ * @returns {HTMLElement[]} the list, and a row of two date fields that appears for "Custom date range"
  */
 export function periodFields(today, isFirstMonth, further) {
   const {Quarter, Year, Month} = periods(today), [chosen] = Month[isFirstMonth ? 0 : 1];
@@ -47,12 +51,16 @@ export function periodFields(today, isFirstMonth, further) {
   const row = make('div', {class: 'row', hidden: true});
   list.addEventListener('change', () => {
     row.hidden = list.value !== DATES;
-    row.replaceChildren(...row.hidden ? [] : dates); // a date that is only hidden would still have to be valid
+    row.replaceChildren(...row.hidden ? [] : dates); // Remove the date fields, because the browser validates hidden fields too.
   });
   return [field('Period', list), row];
 }
 
-/** @type {(values: {month: string, first: string, last: string}) => {month: string} | {from: string, to: string}} `to` is not included */
+/**
+ * Converts the form's values to parameters for /report. `to` is exclusive.
+ *
+ * @type {(values: {month: string, first: string, last: string}) => {month: string} | {from: string, to: string}}
+ */
 export function periodParameters({month: chosen, first, last}) {
   if (chosen !== DATES) {
     const [from, to] = chosen.split('/');

@@ -1,4 +1,4 @@
-// Answers that seldom change, and so are not asked for in every round.
+// Caches responses that seldom change, so that they are not fetched on every poll.
 
 import {ask, changesSent} from './server.js';
 
@@ -7,9 +7,9 @@ const RETRY_MS = 10_000;
 /**
  * @template T
  * @param {string} path
- * @param {number} everyMs how long an answer holds, unless this page makes a change
- * @param {T} answer what holds until the first one comes
- * @returns {(key?: string) => Promise<T>} the newest answer. Another key than last time asks at once
+ * @param {number} everyMs how long a response is cached; a change made from this tab expires it early
+ * @param {T} answer the value to return until the first response arrives
+ * @returns {(key?: string) => Promise<T>} a function that returns the latest response, and bypasses the cache when `key` changes
  */
 export function polled(path, everyMs, answer) {
   let askedFor = '', due = 0;
@@ -20,7 +20,7 @@ export function polled(path, everyMs, answer) {
     try {
       answer = await ask(path);
       due = performance.now() + everyMs;
-    } catch (error) { // a slow side question is no sign of a dead host: /status decides that
+    } catch (error) { // Keep the cached value. A slow secondary request does not mean that the host is down; /status decides that.
       console.info(`${path}: ${error}`);
       due = performance.now() + RETRY_MS;
     }

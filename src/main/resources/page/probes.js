@@ -1,4 +1,4 @@
-// A sensor with several probes: it is as bad as its worse living probe, and silent only when all are.
+// Handles a sensor with several probes (a "pair"). It shows the worst value of its reporting probes, and is silent only if all are.
 
 /** @type {Limit[]} */
 let allLimits = [];
@@ -8,7 +8,7 @@ export const judgeProbesBy = latest => { allLimits = latest; };
 
 export const knownLimits = () => allLimits;
 
-/** @type {(probes: Probe[]) => Probe[]} a probe that is gone is shown nowhere, unless its sensor has no other */
+/** @type {(probes: Probe[]) => Probe[]} Drops replaced or removed probes (role 'gone'), unless there is only one probe. */
 export const withoutGone = probes => probes.length > 1 ? probes.filter(probe => probe.role !== 'gone') : probes;
 
 /** @type {(sensor: Sensor | undefined) => boolean} */
@@ -17,21 +17,26 @@ export const isPair = sensor => sensor?.probes?.length > 1;
 /** @type {(sensor: Sensor) => Limit[]} */
 export const limitsOf = sensor => allLimits.filter(limit => sensor.ids.includes(limit.sensor));
 
-/** @type {(sensor: Sensor | undefined) => Probe[]} of a pair; none for any other sensor, or if the peer calls it silent */
+/** @type {(sensor: Sensor | undefined) => Probe[]} Returns a pair's reporting probes; empty for a single probe or a silent sensor. */
 export const livingProbes = sensor =>
   isPair(sensor) && sensor.state !== 'silent' ? sensor.probes.filter(probe => probe.role === 'living') : [];
 
 /** @type {(sensor: Sensor | undefined, id: string) => Probe | undefined} */
 export const probeOf = (sensor, id) => sensor?.probes?.find(probe => probe.id === id);
 
-/** @type {(sensor: Sensor | undefined, id: string) => Probe | undefined} that probe, if it is silent while another one watches */
+/**
+ * Returns the probe with this id if it has stopped reporting while another probe of the sensor still reports.
+ *
+ * @type {(sensor: Sensor | undefined, id: string) => Probe | undefined}
+ */
 export function lostProbe(sensor, id) {
   const living = livingProbes(sensor);
   return living.length && !living.some(probe => probe.id === id) ? probeOf(sensor, id) : undefined;
 }
 
 /**
- * The value that is furthest beyond a limit, or nearest to one. Without limits it is the warmer temperature, or else the first value.
+ * Returns the value that is furthest beyond a limit, or else nearest to a limit. Without limits, returns the highest value for the main
+ * temperature, and the first value for other quantities.
  *
  * @type {(values: number[], quantity: string, limits: Limit[]) => number}
  */
@@ -43,7 +48,11 @@ function worst(values, quantity, limits) {
   return values.reduce((a, b) => excess(b) > excess(a) ? b : a);
 }
 
-/** @type {(all: Record<string, number | null>[], limits: Limit[]) => Record<string, number>} for each quantity that has a value */
+/**
+ * Returns the worst value of each quantity that has a value.
+ *
+ * @type {(all: Record<string, number | null>[], limits: Limit[]) => Record<string, number>}
+ */
 function worstOfEach(all, limits) {
   const present = all.flatMap(values => Object.entries(values)).filter(([, value]) => value !== null);
   const valuesOf = (/** @type {string} */ quantity) => present.filter(([name]) => name === quantity).map(([, value]) => value);
@@ -51,7 +60,8 @@ function worstOfEach(all, limits) {
 }
 
 /**
- * The peer gives a sensor the values of the probe that spoke last, which would jump between the two. This gives it the worse ones.
+ * Replaces a pair's values with the worst values of its reporting probes. The peer sends the values of whichever probe reported last, so
+ * the display would otherwise jump between the probes.
  *
  * @param {Sensor} sensor
  */
@@ -65,10 +75,10 @@ export function takeWorseValues(sensor) {
   });
 }
 
-/** @type {(sensor: Sensor) => boolean} whether a probe of a pair is missing, or is silent while another one reports */
+/** @type {(sensor: Sensor) => boolean} Returns whether a pair's probe is missing, or is silent while another probe reports. */
 export const hasFailedProbe = sensor => isPair(sensor) && sensor.probes.some(({id, role}) => role === 'lost' || lostProbe(sensor, id));
 
-/** @type {(sensor: Sensor) => string} such as "2 probes"; empty for a sensor with one */
+/** @type {(sensor: Sensor) => string} Returns a summary such as "1 of 2 probes silent", or '' for a single probe. */
 export function probesText(sensor) {
   if (!isPair(sensor)) return '';
   const all = sensor.probes.length, silent = all - livingProbes(sensor).length;

@@ -22,13 +22,13 @@ import {amount, converted, described, moment} from './units.js';
 
 /** The units of these quantities identify them, so they need no label. */
 const MAIN_QUANTITIES = ['temperature_c', 'humidity_pct', 'pressure_hpa'];
-/** A peer's default id is a UUID, which would fill several lines of each row. */
+/** Long host ids are shortened, because the default id is a UUID, which would wrap over several lines in each row. */
 const MAX_HOST_LENGTH = 24, SHORTENED_HOST_LENGTH = 13;
 const EVENT_TAGS = new Map([['failed', ['Failure', 'bad']], ['quorum', ['No quorum', 'bad']], ['merge', ['Merge', 'good']]]);
 const askDetails = polled('group', 0, /** @type {Details | null} */ (null));
 let wasShown = false;
 
-/** @type {(status: Status, details: Details) => string[][]} pairs of a label and its value */
+/** @type {(status: Status, details: Details) => string[][]} Returns the group's status and settings as [label, value] pairs. */
 export function factsOf({view}, details) {
   const facts = [['View', view ? String(view.id) : 'none'], ['Leader', view?.leader ?? 'none']];
   if (view?.quorum > 1) facts.push(['Quorum', `${view.quorum} hosts${view.quorate ? '' : ', not reached'}`]);
@@ -36,7 +36,7 @@ export function factsOf({view}, details) {
   return facts;
 }
 
-/** @type {(event: HostEvent) => string[][]} pairs of a tag's text and its level */
+/** @type {(event: HostEvent) => string[][]} Returns an event's tags as [text, CSS class] pairs. */
 export function tagsOf({kind, view, election}) {
   return [view && [`View ${view}`, 'plain'], election && ['Election', 'warn'], EVENT_TAGS.get(kind)].filter(tag => tag);
 }
@@ -60,11 +60,15 @@ export function cellsOf({sequence, host, name, values}) {
   return [`#${sequence}`, shortHost, name === host ? shortHost : name, Object.entries(values).map(valueText).join(', ')];
 }
 
-/** @param {Status} status Sends no request unless the Hosts view is open. */
+/**
+ * Renders the group's events, settings, log and last election. Sends no request unless the Hosts view is open.
+ *
+ * @param {Status} status
+ */
 export async function showReplication(status) {
   if (state.view !== 'hosts') return;
   if (!wasShown) {
-    // A group with alarm rules is in real use, and its owner seldom needs the protocol's details.
+    // Start collapsed if there are alarm rules: such a group is in real use, and its owner seldom needs the protocol's details.
     ['log-fold', 'election-fold'].forEach(id => $(id).toggleAttribute('open', board.rules.length === 0));
     wasShown = true;
   }

@@ -2,12 +2,16 @@
 
 import {$, button, make} from './dom.js';
 
-/** The compatibility policy fixes this prefix. Nothing else here depends on the words of a response. */
+/** The compatibility policy guarantees this prefix. Nothing else here depends on the wording of a response. */
 const WARNING = 'Warning: ';
 const CONFIRMATION_MS = 12_000;
 let closeConfirmation = () => {};
 
-/** @type {(text: string) => {warnings: string[], summary: string, details: string[]}} the first ordinary line says what was done */
+/**
+ * Splits a response into its parts. The summary is the first line that is not a warning.
+ *
+ * @type {(text: string) => {warnings: string[], summary: string, details: string[]}}
+ */
 export function splitResponse(text) {
   const lines = text.split('\n').filter(line => line);
   const [summary = '', ...details] = lines.filter(line => !line.startsWith(WARNING));
@@ -24,7 +28,7 @@ function addDetails(message, label, lines) {
   message.querySelector('details').append(...paragraphs(lines));
 }
 
-/** @type {(text: string) => Element} shows a warning or an error. A repeated one moves to the top, and does not appear twice */
+/** @type {(text: string) => Element} Shows a warning or an error. A repeated message moves to the top instead of appearing twice. */
 export function showWarning(text) {
   /** @type {Element} */
   const message = [...$('done').children].find(one => one.getAttribute('data-text') === text)
@@ -36,7 +40,11 @@ export function showWarning(text) {
   return message;
 }
 
-/** @type {(text: string, undo?: () => void) => void} replaces the previous confirmation, since only the newest change can be undone */
+/**
+ * Shows the response to a change. It replaces the previous confirmation, since only the newest change can be undone.
+ *
+ * @type {(text: string, undo?: () => void) => void}
+ */
 export function showResponse(text, undo) {
   closeConfirmation();
   const {warnings, summary, details} = splitResponse(text);

@@ -1,4 +1,4 @@
-// The dialog that adds a rule or edits one. Its choices write the rule's text, which is there for what they cannot say.
+// The dialog that adds or edits a rule. Its fields generate the rule's text, which the user can edit for anything they cannot express.
 
 import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
@@ -15,21 +15,21 @@ import {capital, converted, degrees, described, isTemperature, moment, rawValues
 /**
  * @typedef {object} Choices the fields of the form. Limits are in the viewer's unit, and empty if there is none
  * @property {string} sensor a name or a pattern
- * @property {string} quantity empty while the owner has yet to choose among several fields
- * @property {boolean} [isNamed] whether the rule names even the main temperature, which settles a reading in doubt
- * @property {string} condition 'limits', or the words of the rule
+ * @property {string} quantity the column to monitor; empty until the user has chosen among several fields
+ * @property {boolean} [isNamed] whether the rule names the main temperature explicitly, which confirms that it is the right field
+ * @property {string} condition 'limits', or a condition in rule syntax, such as 'silent' or 'above 0'
  * @property {string} low
  * @property {string} high
  * @property {string} delay in seconds
  */
 
 const DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
-/** The name of the list that "Change the limit" has instead of the list of all sensors. */
+/** The name of the "Sensors to change" select, which replaces the sensor select in the "Change the limit" dialog. */
 const SCOPE = 'scope';
-/** The entry in the list of quantities that stands for all fields among which the owner has to choose. */
+/** The value of the quantity option that groups the fields that the user must choose between, such as "Temperatures". */
 const SEVERAL = '*';
 const NO_LIMIT = 'Enter a limit under “Below” or “Above”.', NO_FIELD = 'Choose the value to monitor.';
-/** A rule about a state may name no column, as in "Mains off". These are the words for its 0 and 1. */
+/** The labels for 0 and 1 of the generic states, which a rule such as "Mains off" uses without naming a column. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
 
 /** @param {string} name */
@@ -41,7 +41,7 @@ function durationOf(seconds) {
   return seconds % 60 === 0 ? seconds / 60 + 'm' : seconds + 's';
 }
 
-/** @type {(low: string, high: string) => string} the part of a rule between its sensor and its delay; empty without a limit */
+/** @type {(low: string, high: string) => string} Returns a condition such as "outside 2..8", or '' if both limits are empty. */
 export function limitText(low, high) {
   if (low && high) return `outside ${low}..${high}`;
   return low ? 'below ' + low : high && 'above ' + high;
@@ -50,7 +50,7 @@ export function limitText(low, high) {
 /** @type {(quantity: string) => string} */
 const unitOf = quantity => described(scaleOf(quantity)).unit;
 
-/** @type {(choices: Choices) => string} empty until a limit is given */
+/** @type {(choices: Choices) => string} Returns the rule's text, or '' while a required quantity or limit is missing. */
 export function textOf({sensor, quantity, isNamed, condition, low, high, delay}) {
   if (!quantity && condition !== 'silent') return '';
   const mark = unitOf(quantity) === '°F' && isTemperature(scaleOf(quantity)) ? 'F' : '';
@@ -59,7 +59,11 @@ export function textOf({sensor, quantity, isNamed, condition, low, high, delay})
   return test && [quoted(sensor), named, test, Number(delay) && 'for ' + durationOf(Number(delay))].filter(word => word).join(' ');
 }
 
-/** @type {(quantity: string, limit: number | null) => string} only a temperature is rounded: the limit of a vacuum may be 2.5e-7 */
+/**
+ * Formats a limit for an input field. Only temperatures are rounded, because a vacuum's limit may be as small as 2.5e-7.
+ *
+ * @type {(quantity: string, limit: number | null) => string}
+ */
 function fieldOf(quantity, limit) {
   if (!Number.isFinite(limit)) return '';
   const scale = scaleOf(quantity);
@@ -67,14 +71,14 @@ function fieldOf(quantity, limit) {
 }
 
 /**
- * The peer reads a number in °F as a temperature. That does not fit a difference, nor a limit that the page could not convert because no
- * visible sensor has its quantity.
+ * Returns whether saving the form in °F would corrupt the rule's limit. The peer reads a number in °F as an absolute temperature. That is
+ * wrong for a temperature difference, and for a limit that the dashboard could not convert because no visible sensor has its quantity.
  *
  * @param {Rule} rule
  */
 const isMisreadInFahrenheit = rule => degrees() === 'F' && rule.limit_text.includes('°F') && converted(rule.quantity, 0) !== 32;
 
-/** @type {(rule: Rule) => Choices | null} null if the form cannot show all that the rule says */
+/** @type {(rule: Rule) => Choices | null} Returns the form's values for a rule, or null if the form cannot express the whole rule. */
 export function choicesOf(rule) {
   const isSilenceOfOneQuantity = rule.kind === 'silent' && rule.quantity !== null;
   if (rule.kind === 'missing' || rule.has_until || isSilenceOfOneQuantity || rule.during || rule.to) return null;
@@ -99,7 +103,11 @@ function fill(list, options, chosen) {
   list.replaceChildren(...options.map(([value, label]) => new Option(label, value, false, value === chosen)));
 }
 
-/** @type {(quantity: string, words: string[] | null, first: Choices) => [string[][], string]} the options, and the one to choose */
+/**
+ * Returns the options of the "Alarm when it" select, and the value to preselect.
+ *
+ * @type {(quantity: string, words: string[] | null, first: Choices) => [string[][], string]}
+ */
 export function conditionsFor(quantity, words, first) {
   const own = words ?? STATES.get(quantity), others = [['unchanged', 'does not change'], ['silent', 'is silent']];
   const [isOne, isZero] = [first.low === '' && first.high === '0', first.low === '1' && first.high === ''];
@@ -111,8 +119,8 @@ export function conditionsFor(quantity, words, first) {
 
 /**
  * @param {Sensor[]} all
- * @param {Choices} first what is chosen when the dialog opens
- * @param {HTMLSelectElement} sensor the list that chooses a name or a pattern
+ * @param {Choices} first the form's initial values
+ * @param {HTMLSelectElement} sensor the select that holds the sensor's name or a pattern
  * @param {(choices: Choices) => void} onChoice
  */
 function choiceFields(all, first, sensor, onChoice) {
@@ -156,7 +164,7 @@ function choiceFields(all, first, sensor, onChoice) {
   question.addEventListener('click', (/** @type {Event} */ {target}) => {
     if (!(target instanceof HTMLInputElement)) return;
     if (unitOf(column()) !== unit && (low.value || high.value)) {
-      low.value = high.value = ''; // The same numbers would be another limit in this field's unit.
+      low.value = high.value = ''; // The same numbers would mean a different limit in the new field's unit.
       say(cleared, 'This value has a different unit, so enter its limits again.');
     }
     isAnswered = true;
@@ -172,7 +180,7 @@ function choiceFields(all, first, sensor, onChoice) {
     question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Alarm delay', delay)), cleared, limits, conversion];
 }
 
-/** @type {(seconds: number) => string} exact, unlike `length` */
+/** @type {(seconds: number) => string} Formats a delay without rounding, unlike `length` in units.js. */
 export const delayText = seconds => durationOf(seconds).replace(/\D$/, unit => ({h: ' h', m: ' min', s: ' s'})[unit]);
 
 /** @type {(rule: string, place: Element) => Promise<void>} */
@@ -192,7 +200,11 @@ async function tryRule(rule, place) {
 const sensorList = (all, chosen) =>
   select('sensor', [...new Set([...all.map(one => one.name), chosen])].filter(name => name).map(name => [name, name]), chosen);
 
-/** @type {(rule: Rule, sensor: Sensor) => HTMLSelectElement} only a pattern rule leaves a choice of whose limit changes */
+/**
+ * Creates the "Sensors to change" select. Only a pattern rule gets a second option, which changes just this sensor.
+ *
+ * @type {(rule: Rule, sensor: Sensor) => HTMLSelectElement}
+ */
 function scopeList(rule, {name}) {
   const onlyOne = rule.name.includes('*') ? [[name, 'only this one: ' + name]] : [];
   return select(SCOPE, [[rule.name, 'all of them: ' + rule.name], ...onlyOne], rule.name);
@@ -200,8 +212,8 @@ function scopeList(rule, {name}) {
 
 /**
  * @param {Sensor[]} all
- * @param {Choices | null} first null for a rule that only its text can show
- * @param {Rule} [edited] a rule that exists. Its text stays as it is until a choice is changed
+ * @param {Choices | null} first the form's initial values, or null if the rule can only be edited as text
+ * @param {Rule} [edited] the rule being edited, whose text is kept until the user changes a field
  * @param {HTMLSelectElement} [scope] see `scopeList`
  */
 function ruleFields(all, first, edited, scope) {
@@ -226,7 +238,7 @@ function ruleFields(all, first, edited, scope) {
   const answers = () => [...text.form.querySelectorAll('[name=field]')];
   text.addEventListener('input', () => {
     say(tried, '');
-    answers().forEach(answer => { answer.required = false; }); // A typed rule says by itself what it monitors.
+    answers().forEach(answer => { answer.required = false; }); // A typed rule already specifies what it monitors.
   });
   const asText = field('Rule', text, `Example: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const missing = () => answers().some(answer => answer.matches(':invalid')) ? NO_FIELD : NO_LIMIT;
@@ -243,7 +255,7 @@ function given({rule}) {
   return rule;
 }
 
-/** @type {(id: string | undefined) => Promise<Sensor[]>} all visible sensors, and that one even if it is hidden */
+/** @type {(id: string | undefined) => Promise<Sensor[]>} Fetches all visible sensors, plus the sensor `id` even if it is hidden. */
 async function sensorsWith(id) {
   /** @type {Sensor[]} */
   const all = await everySensor();
@@ -252,9 +264,9 @@ async function sensorsWith(id) {
 }
 
 /**
- * @param {string} id the sensor that is chosen at first
- * @param {Rule} [template] gives the limits of the main temperature, and the delay
- * @param {string} [quantity] the column that is chosen at first
+ * @param {string} id the sensor to preselect
+ * @param {Rule} [template] a rule that supplies the initial temperature limits and delay
+ * @param {string} [quantity] the column to preselect
  */
 export async function addRule(id = charted()[0], template, about = '', quantity = '') {
   const all = await sensorsWith(id), sensor = (all.find(one => one.ids.includes(id)) ?? all[0])?.name ?? '', unit = degrees();
@@ -263,7 +275,12 @@ export async function addRule(id = charted()[0], template, about = '', quantity 
     send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: given(values), unit})});
 }
 
-/** @param {string} id a sensor whose reading is in doubt. Its own limit moves to the chosen field, but a pattern rule stays as it is */
+/**
+ * Asks which field to monitor for a sensor that may show the wrong one. If the sensor's only temperature rule is its own and fits the form,
+ * that rule moves to the chosen field. Otherwise, as with a pattern rule, the dialog adds a new rule.
+ *
+ * @param {string} id
+ */
 export async function chooseField(id) {
   const all = await sensorsWith(id), sensor = all.find(one => one.ids.includes(id)), unit = degrees();
   if (!sensor) return;
@@ -312,7 +329,11 @@ export async function editRule(rule, title = 'Edit the rule', sensor) {
   form({title, about, action: 'Save', send, fields: [...fields, button(removal, () => removeRule(rule), {class: 'link'})]});
 }
 
-/** @param {Sensor} sensor a second, wider rule would leave the old one ringing, so this opens the rule that it has */
+/**
+ * Opens the sensor's existing rule, or a menu if it has several. Adding a wider rule would not stop the old rule from raising alarms.
+ *
+ * @param {Sensor} sensor
+ */
 export function changeLimit(sensor) {
   const rules = rulesBehind(board.rules, limitsOf(sensor)), title = 'Change the limit of ' + sensor.name;
   if (rules.length === 1) return editRule(rules[0], title, sensor);

@@ -1,11 +1,11 @@
-// The schedules of summaries and drills, in words and in a form.
+// Parses and describes the schedules of summaries and drills, and creates their form fields.
 
 import {field, select} from './dialog.js';
 import {make} from './dom.js';
 import {zoneId} from './units.js';
 
 const WEEKDAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
-/** How a schedule begins, and that in words. */
+/** Pairs of a schedule's prefix, such as "weekly Mon", and its label. */
 export const SUMMARY_PERIODS = [['daily', 'Every day'], ...WEEKDAYS.map(day => ['weekly ' + day.slice(0, 3), 'Every ' + day]),
   ['monthly', 'On the 1st of each month']];
 export const DRILL_PERIODS = [...WEEKDAYS.map(day => ['monthly ' + day.slice(0, 3), `On the first ${day} of each month`]),
@@ -24,6 +24,6 @@ export function scheduleText(schedule) {
   return period ? `${words} at ${time}${zone === zoneId ? '' : ` (${zone})`} ${to}`.trim() : schedule;
 }
 
-/** @type {(periods: string[][], period: string, time: string) => Element} its values are named `period` and `time` */
+/** @type {(periods: string[][], period: string, time: string) => Element} Creates the form fields `period` and `time`. */
 export const scheduleFields = (periods, period, time) => make('div', {class: 'row'}, field('When', select('period', periods, period)),
   field('At', make('input', {name: 'time', type: 'time', required: true, value: time})));

@@ -1,4 +1,4 @@
-// One sensor: what stands above and below its chart.
+// The sensor view: the current value, state and details shown around one sensor's chart.
 
 import {silenceLimitOf} from './alarms.js';
 import {calibrationOf} from './calibration.js';
@@ -13,7 +13,11 @@ import {nameOf, newest, sensorOf} from './sensors.js';
 import {state} from './state.js';
 import {described, length} from './units.js';
 
-/** @type {(probe: Probe, isShared: boolean) => [string, string]} its value stands in the legend of the chart */
+/**
+ * Returns the label and text of a probe's row. The row omits the probe's value, which the chart's legend shows.
+ *
+ * @type {(probe: Probe, isShared: boolean) => [string, string]}
+ */
 function probeFact(probe, isShared) {
   const calibration = calibrationOf(probe.id);
   const absence = `${probe.role === 'lost' ? 'missing' : 'silent'} for ${length(probe.age_seconds)}`;
@@ -47,7 +51,7 @@ function limitButton({sensor, allLimits}) {
 
 /**
  * @param {Glance | undefined} one the sensor that is open, if it is known
- * @param {string} note what to say of its readings beside their age, or why there are none
+ * @param {string} note a remark to show after the reading's age, or the reason why there are no readings
  * @param {string} receivers the hosts of a shared sensor, in words
  */
 export function showSensor(one, note, receivers) {
@@ -62,7 +66,7 @@ export function showSensor(one, note, receivers) {
   refill($('sensor-facts'), JSON.stringify([facts.map(([title]) => title), facts[0], state.sensor]),
     () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
       make('dd', {}, text, ...i ? [] : [' ', limitButton(one)]))));
-  // Values change with each reading, which must not take the focus from the button.
+  // Update the texts in place, because rebuilding the rows for each reading would take the focus from the button.
   facts.forEach(([, text], i) => say($('sensor-facts').children[i].lastChild.firstChild, text));
 }
 

@@ -1,4 +1,4 @@
-// The title and the unit of the group, and the QR code for a colleague.
+// The group's title and temperature unit, and the QR code that shares the dashboard with a colleague.
 
 import {remember} from './access.js';
 import {done, field, form, inform, select} from './dialog.js';
@@ -7,14 +7,18 @@ import {LOOPBACK} from './move.js';
 import {ask, tell} from './server.js';
 import {change, settle, state} from './state.js';
 
-/** The standard asks for four light modules around a QR code. */
+/** The QR standard requires a light border of four modules (squares). */
 const BORDER = 4;
 let group = {title: '', unit: 'C'};
 
-/** @type {(name: string) => string} what the site is called, in a group of that name */
+/** @type {(name: string) => string} Returns the dashboard's title, given the group's name. */
 export const titleOf = name => group.title || (name === 'sensors' ? 'Sensornet' : name);
 
-/** @param {{title: string, unit: string}} settings of the group. Its unit holds unless the viewer has chosen the other */
+/**
+ * Applies the group's settings. The viewer's own choice of unit overrides the group's unit.
+ *
+ * @param {{title: string, unit: string}} settings
+ */
 export function follow(settings) {
   group = settings;
   const fahrenheit = (state.degrees || group.unit.toLowerCase()) === 'f';
@@ -46,7 +50,7 @@ function edit() {
     }});
 }
 
-/** @param {string[]} rows a 1 for each dark module */
+/** @param {string[]} rows the rows of the QR code, with a '1' for each dark square */
 export function qrCode(rows) {
   const size = rows.length + 2 * BORDER;
   const canvas = make('canvas', {width: size, height: size, class: 'qr', role: 'img', 'aria-label': 'QR code of the link'});
@@ -58,7 +62,7 @@ export function qrCode(rows) {
 /** The read-only link, with its QR code. */
 export async function invitation() {
   const {name, url} = await ask('address'), page = new URL(location.origin);
-  // The group's name outlives this host, but does not reach who comes through a VPN or a proxy.
+  // Prefer the group's mDNS name, which still works if this host fails. The name does not work through a VPN or a proxy.
   if (name && new URL(url).origin === page.origin) page.hostname = name;
   const {link, rows} = await ask('share', {page: page.origin});
   return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, LOOPBACK.test(page.hostname)

@@ -3,13 +3,17 @@
 import {matches} from './topics.js';
 import {moment} from './units.js';
 
-/** @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined} of those that hold back all its alarms, the one that lasts longest */
+/**
+ * Returns the snooze that ends last among those that cover the whole sensor.
+ *
+ * @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined}
+ */
 export function snoozeOf({name, ids}, snoozes) {
   return snoozes.filter(snooze => [name, ...ids].some(word => matches(snooze.sensor, word)))
     .sort((a, b) => Date.parse(b.until) - Date.parse(a.until))[0];
 }
 
-/** @type {(snooze: Snooze, time: number) => string} how long it holds */
+/** @type {(snooze: Snooze, time: number) => string} Describes when a snooze ends, such as "until 14:30". */
 export function untilText(snooze, time) {
   return `until ${moment(Date.parse(snooze.until), time)}${snooze.until_recovered ? ' at the latest' : ''}`;
 }

@@ -1,4 +1,4 @@
-// The wall's sound, while an alarm is not acknowledged. A browser plays none before somebody has touched the page, so the button says so.
+// Beeps on the wall display during an unacknowledged alarm. Browsers block sound until a user interacts, so the button asks for a tap.
 
 import {$, say} from './dom.js';
 import {settle, state} from './state.js';
@@ -24,7 +24,7 @@ function show() {
   $('sound').classList.toggle('blocked', state.hasSound && !isAllowed());
 }
 
-/** Resolves once the browser allows it, which may be never. */
+/** Starts audio. The promise resolves once the browser allows sound, which may never happen. */
 function start() {
   audio ??= new AudioContext();
   audio.onstatechange = show;
@@ -41,12 +41,12 @@ function beep(times) {
   }
 }
 
-/** @param {() => boolean} isRinging as last known, so that a host that dies does not end the sound */
+/** @param {() => boolean} isRinging checks the last known alarms, so that the sound continues if the host fails */
 export function offerSound(isRinging) {
   $('sound').hidden = false;
   $('sound').addEventListener('click', () => {
     settle({hasSound: !state.hasSound || !isAllowed()});
-    if (state.hasSound) start().then(() => beep(1)); // for setting the volume
+    if (state.hasSound) start().then(() => beep(1)); // One beep lets the user adjust the volume.
     show();
   });
   if (state.hasSound) start();

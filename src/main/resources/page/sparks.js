@@ -1,16 +1,16 @@
-// The small chart of a tile: its last day, drawn to a scale that includes its limits.
+// A tile's sparkline: a small chart of the last day, on a scale that includes the sensor's limits.
 
 import {growth, states} from './kinds.js';
 
-/** @typedef {{mean: number[], min: number[], max: number[], least: number, greatest: number}} Line as history.js gives it */
-/** @typedef {{line: string, band: string, limits: string}} Spark the steps of three SVG paths */
+/** @typedef {{mean: number[], min: number[], max: number[], least: number, greatest: number}} Line a series from history.js */
+/** @typedef {{line: string, band: string, limits: string}} Spark the `d` attributes of three SVG paths */
 
 export const SPARK_WIDTH = 48, SPARK_HEIGHT = 20;
 const MARGIN = 2;
-/** The least height of a scale without limits, so that a thermostat's ripple does not look like trouble. */
+/** The minimum span of the y axis for each unit, so that a thermostat's ripple does not look like a problem. */
 const CALM = new Map([['°C', 6], ['°F', 11]]);
 
-/** @type {(part: number, parts: number) => string} the middle of that part */
+/** @type {(part: number, parts: number) => string} Returns the x coordinate of the middle of a time bucket. */
 const xOf = (part, parts) => ((part + 0.5) * SPARK_WIDTH / parts).toFixed(1);
 
 /** @type {(values: number[], leastHeight: number) => (value: number) => string} */
@@ -20,7 +20,7 @@ function scaleFor(values, leastHeight) {
   return value => (SPARK_HEIGHT - MARGIN - (SPARK_HEIGHT - 2 * MARGIN) * (value - bottom) / height).toFixed(1);
 }
 
-/** @type {(mean: number[]) => number[][]} the parts that have values, in runs from one gap to the next */
+/** @type {(mean: number[]) => number[][]} Returns the indexes of the buckets that have values, split into runs at each gap (null). */
 function runsOf(mean) {
   /** @type {number[][]} */
   const runs = [[]];
@@ -32,7 +32,8 @@ function runsOf(mean) {
 }
 
 /**
- * The mean of half an hour hides a thaw that has just begun. So the line ends at the present value, and a band shows the extremes.
+ * Draws a gauge's sparkline. A half-hour mean hides a thaw that has just begun, so the line ends at the current value, and a band shows the
+ * extremes.
  *
  * @param {Line} line
  * @param {{present: number | undefined, limits: number[], unit: string}} now `present` is undefined for a silent sensor
@@ -41,14 +42,14 @@ function runsOf(mean) {
 export function gaugeSpark({mean, min, max, least, greatest}, {present, limits, unit}) {
   const y = scaleFor([least, greatest, present ?? least, ...limits], CALM.get(unit) ?? 0), runs = runsOf(mean);
   const points = (/** @type {number[]} */ run, /** @type {number[]} */ values) => run.map(i => `${xOf(i, mean.length)} ${y(values[i])}`);
-  const lines = runs.map(run => `M${points(run, mean).join('L')}h0`); // a line of no length is a dot
+  const lines = runs.map(run => `M${points(run, mean).join('L')}h0`); // "h0" makes a single point visible as a dot.
   const endsInGap = mean.lastIndexOf(null) > runs.at(-1).at(-1);
   if (present !== undefined) lines.push(`${endsInGap ? 'M' : 'L'}${SPARK_WIDTH} ${y(present)}h0`);
   return {line: lines.join(''), band: runs.map(run => `M${[...points(run, max), ...points(run, min).reverse()].join('L')}z`).join(''),
     limits: limits.map(limit => `M0 ${y(limit)}H${SPARK_WIDTH}`).join('')};
 }
 
-/** @type {(values: (number | null)[]) => Spark} a stroke for each part that has a value */
+/** @type {(values: (number | null)[]) => Spark} Draws a vertical bar for each time bucket that has a value. */
 function bars(values) {
   const y = scaleFor([0, Math.max(...values) || 1], 0);
   const strokes = values.map((value, part) => value === null ? '' : `M${xOf(part, values.length)} ${y(0)}V${y(value)}`);

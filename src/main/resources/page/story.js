@@ -1,4 +1,4 @@
-// The view "Logbook": the alarms and changes of the logbook, and what happened to the hosts as this one saw it.
+// The Logbook view: the logbook's alarms and changes, merged with the host events that this host observed.
 
 import {$, make, refill} from './dom.js';
 import {midnight} from './history.js';
@@ -12,31 +12,39 @@ import {capital, day, moment} from './units.js';
 /** @typedef {{at: string, kind: string, text: string, by?: string, topic?: string}} Happening */
 
 const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, NEWEST = 200, MOST_SENSORS = 10_000;
-/** As the logbook has it, and as releases before 0.9.0 wrote it. */
+/** Matches a UTC time in an event's text, in the current format or in the ISO format of releases before 0.9.0. */
 const UTC_TIME = /\d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d(:\d\d)? UTC|\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
-/** @type {Record<string, string>} by the kind of an event, or else by its topic */
+/** @type {Record<string, string>} Icon names, looked up by an event's kind and then by its topic. */
 const ICONS = {'alarm.cleared': 'check', 'alarm.ack': 'check', 'alarm.snooze': 'snooze', 'check': 'check', 'rule': 'limit',
   'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
 const askNewest = polled('logbook?news&last=' + NEWEST, EVERY_MS, /** @type {LogbookEvent[]} */ ([]));
 const askAll = polled('logbook?news', EVERY_MS, /** @type {LogbookEvent[] | null} */ (null));
-/** @type {Sensor[]} also the hidden ones, since an auditor asks about last year's freezers too */
+/** @type {Sensor[]} The sensors that the filter offers. Hidden ones are included, since an audit also covers last year's freezers. */
 let sensors = [];
 let sensorsDue = 0, wantsOlder = false;
 
 const filter = (/** @type {string} */ name) => /** @type {HTMLSelectElement} */ ($('story-' + name));
 
-/** @param {LogbookEvent} event its sentence with times as the page writes them. What a person typed, at the end of a note, stays */
+/**
+ * Returns an event's text, with UTC times converted to the viewer's time zone. Text that a user typed at the end of a note is unchanged.
+ *
+ * @param {LogbookEvent} event
+ */
 function sentenceOf({time, fields: {summary, outage, text = ''}}) {
   if (outage) return outage;
   const typed = summary.endsWith(text) ? text : '', own = summary.slice(0, summary.length - typed.length);
   return own.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
 }
 
-/** @type {(timeline: Happening[], news: LogbookEvent[]) => Happening[]} the newest first. A change of several events is told once */
+/**
+ * Merges host events and logbook events, newest first. A change that wrote several events with the same text appears once.
+ *
+ * @type {(timeline: Happening[], news: LogbookEvent[]) => Happening[]}
+ */
 export function merged(timeline, news) {
-  // An open alarm is written again when its rule is edited.
+  // Keep only the first 'alarm.raised' of each alarm, because editing a rule writes its open alarms again.
   const fresh = news.filter(one => one.kind !== 'alarm.raised' || one === news.find(({kind, key}) => kind === one.kind && key === one.key));
-  // The ends of all alarms of a network outage have one sentence, which also stands for their beginnings.
+  // The alarms of a network outage all end with the same sentence about the outage, so their 'alarm.raised' events are omitted.
   const cutOff = new Set(news.filter(one => one.fields.outage).map(one => one.key));
   const told = fresh.filter(one => one.kind !== 'alarm.raised' || !cutOff.has(one.key))
     .map(one => ({at: one.time, kind: one.kind, by: one.author, text: sentenceOf(one), topic: topicOf(one.kind)}));
@@ -47,8 +55,8 @@ export function merged(timeline, news) {
 /**
  * @param {Happening[]} timeline
  * @param {LogbookEvent[]} news
- * @param {{topic: string, sensor?: Sensor, names?: string[]}} wanted the topic may also be 'all', or 'usual' for all but the hosts. The
- *   names are those of all sensors
+ * @param {{topic: string, sensor?: Sensor, names?: string[]}} wanted the filter. `topic` may also be 'all', or 'usual' for everything
+ *   except host events. `names` lists the names of all sensors
  */
 export function filtered(timeline, news, {topic, sensor, names = []}) {
   const all = sensor ? merged([], eventsOf(sensor, news, names)) : merged(timeline, news);
@@ -80,13 +88,13 @@ async function offerSensors() {
 
 /**
  * @param {Happening[]} timeline
- * @param {string} key changes when there is news for certain. The peer reads a file for it, and so is otherwise seldom asked
+ * @param {string} key a value whose change signals new events and forces a fetch. Other fetches are rare, since the peer must read a file
  */
 export async function showStory(timeline, key) {
   const isOpen = state.view === 'logbook';
   if (isOpen) await attempt(offerSensors);
   const topic = filter('topic').value, sensor = sensors.find(one => one.id === filter('sensor').value);
-  // A filter looks through all of the logbook, or last spring's thaw would seem not to have happened.
+  // A filter must search the whole logbook, or older events would seem not to have happened.
   const whole = isOpen && (wantsOlder || sensor || topic !== 'usual') ? await askAll(key) : null;
   const news = whole ?? await askNewest(key), all = filtered(timeline, news, {topic, sensor, names: sensors.map(one => one.name)});
   refill($('story'), JSON.stringify([all, midnight(now())]), () => byDay(all));

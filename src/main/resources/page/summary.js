@@ -1,4 +1,4 @@
-// The daily check, and the summaries that are sent.
+// The daily check, the list of scheduled summaries, and the summary of the last 24 hours.
 
 import {board} from './alarms.js';
 import {act, commit, entry, field, form, inform, select} from './dialog.js';

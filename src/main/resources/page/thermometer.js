@@ -1,4 +1,4 @@
-// The tile of a Bluetooth thermometer that nobody has named or watches yet. It may be the neighbour's.
+// The tile of a new Bluetooth thermometer, which has no name or rule yet and may belong to a neighbour.
 
 import {act, done, field, form, select} from './dialog.js';
 import {button, make, say} from './dom.js';
@@ -16,7 +16,7 @@ export function isNew({sensor, isUnwatched}) {
 }
 
 /**
- * Puts the model and the two buttons on a new thermometer's tile, and takes them off again.
+ * Shows the model and the buttons "Name it" and "Not mine" on a new thermometer's tile. Removes the buttons once it is no longer new.
  *
  * @param {{box: HTMLElement, name: HTMLElement, suggest: HTMLElement, via: HTMLElement}} tile
  * @param {Glance} one
@@ -36,7 +36,7 @@ export function showIfNew({box, name, suggest, via}, one) {
   via.after(make('p', {class: 'offer'}, button('Name it …', () => adopt(id, model), {class: 'main'}), button('Not mine', notMine)));
 }
 
-/** @type {(sensor: Sensor) => string} the end of the address tells two of one model apart */
+/** @type {(sensor: Sensor) => string} Returns the model and the end of the address, which distinguishes devices of one model. */
 export const label = ({id, model}) => `${model} ${id.slice(-4).toUpperCase()}`;
 
 /** @type {(id: string, model: string) => void} */
@@ -44,7 +44,8 @@ function adopt(id, model) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const number = (/** @type {string} */ name) => make('input', {name, type: 'number', step: 'any'});
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
-  const hasChoice = alternativesOf(sensorOf(id)).length > 0; // The rule's dialog then follows, and asks which temperature is meant.
+  // If there are several temperatures, the rule dialog opens afterwards and asks which to monitor.
+  const hasChoice = alternativesOf(sensorOf(id)).length > 0;
   const limit = [make('div', {class: 'row'}, field(`Alarm below, °${unit}`, number('low')), field(`Alarm above, °${unit}`, number('high'))),
     field('Alarm delay', select('delay', DELAYS, '20m'), 'With a limit, you also get an alarm if the thermometer stops reporting.')];
   form({title: 'Your ' + model, about: 'Name this thermometer, and set a limit to get alarms.', action: 'Save',
@@ -57,11 +58,16 @@ function adopt(id, model) {
     }});
 }
 
-/** @type {(id: string, values: Record<string, string>, unit: string) => Promise<void>} after a refusal, all of it can be sent again */
+/**
+ * Saves the name, place and limit. If the peer rejects one request, it is safe to send them all again.
+ *
+ * @type {(id: string, values: Record<string, string>, unit: string) => Promise<void>}
+ */
 async function save(id, values, unit) {
   const name = values.name.trim(), limit = limitText(values.low, values.high);
   const answers = [await tell('name', {sensor: id, name})];
   if (values.place.trim()) answers.push(await tell('place', {pattern: name, place: values.place}));
   if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit} for ${values.delay}`, unit}));
-  done(answers.map(answer => answer.text).reverse().join('\n')); // The limit matters most, and only the first line is not folded.
+  // Reverse the responses, because the limit matters most and all lines but the first are collapsed.
+  done(answers.map(answer => answer.text).reverse().join('\n'));
 }

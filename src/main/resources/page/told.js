@@ -1,4 +1,4 @@
-// Who has been told of an open alarm, and who is next. `alarm list` has the same sentences.
+// Describes who has been notified of an open alarm, and who is next. `alarm list` uses the same sentences.
 
 import {names} from './dom.js';
 import {moment} from './units.js';
@@ -17,10 +17,11 @@ function sentence({state, at}, now, channels) {
   return `${who} will be notified at ${moment(time, now)}${UNLESS}.`;
 }
 
-/** @type {(all: Told[], now: number) => string} channels of which the same is to be said share a sentence */
+/** @type {(all: Told[], now: number) => string} Describes an alarm's notifications. Channels with the same status text share a sentence. */
 export function toldText(all, now) {
   const form = (/** @type {Told} */ told) => sentence(told, now, ['']);
   const text = [...new Set(all.map(form))].map(each => all.filter(told => form(told) === each))
     .map(same => sentence(same[0], now, same.map(told => told.channel))).join(' ');
-  return text.replaceAll(UNLESS, (words, place) => place === text.indexOf(UNLESS) ? words : ''); // once is enough
+  // Keep only the first "unless somebody acknowledges".
+  return text.replaceAll(UNLESS, (words, place) => place === text.indexOf(UNLESS) ? words : '');
 }

@@ -1,4 +1,4 @@
-// What an event of the logbook is about, for the filters of that view.
+// Classifies logbook events by topic and by sensor, for the filters of the Logbook view.
 
 /** @param {string} kind */
 export function topicOf(kind) {
@@ -9,7 +9,7 @@ export function topicOf(kind) {
 /** @param {string} text */
 const literal = text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** @type {(pattern: string, name: string) => boolean} a * stands for any text */
+/** @type {(pattern: string, name: string) => boolean} Returns whether the name matches the pattern, in which * stands for any text. */
 export function matches(pattern, name) {
   const [first, ...rest] = pattern.split('*'), last = rest.pop();
   if (last === undefined) return first === name;
@@ -21,18 +21,22 @@ export function matches(pattern, name) {
   return name.startsWith(first) && name.slice(from).endsWith(last);
 }
 
-/** @param {string} rule its first word, which may be in quotes, says what it watches */
+/**
+ * Returns the sensor name or pattern that a rule monitors. This is the rule's first word, which may be quoted.
+ *
+ * @param {string} rule
+ */
 function subjectOf(rule) {
   const [, quoted, bare] = /^"((?:[^"]|"")*)"|^(\S*)/.exec(rule);
   return bare ?? quoted.replaceAll('""', '"');
 }
 
 /**
- * The events that concern a sensor: by one of its ids, by a pattern, by an alarm of its own, or because their sentence names it.
+ * Returns the events that match a sensor by id, name or pattern, belong to one of its alarms, or mention its name in their text.
  *
  * @param {{ids: string[], name: string}} sensor
  * @param {LogbookEvent[]} events
- * @param {string[]} allNames so that “Freezer 2” in a sentence is not taken for “Freezer”
+ * @param {string[]} allNames the names of all sensors, so that “Freezer 2” in a text is not mistaken for “Freezer”
  */
 export function eventsOf({ids, name}, events, allNames) {
   const longer = allNames.filter(other => other !== name && other.includes(name));

@@ -1,4 +1,4 @@
-// The views of the page: the links to them, and which parts each one shows.
+// Navigation between the dashboard's views: handles their links, and shows the sections of the current view.
 
 import {$} from './dom.js';
 import {go, onChange, state} from './state.js';
@@ -18,7 +18,7 @@ export function listen() {
   const links = [...$('views').querySelectorAll('a'), $('facts').querySelector('a')];
   links.forEach(link => link.addEventListener('click', event => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault(); // the link alone would forget the search, the favourites and the choice of charts
+    event.preventDefault(); // Following the link would drop the search, the favourites and the chosen charts from the URL.
     go(viewOf(link));
   }));
   onChange(show);

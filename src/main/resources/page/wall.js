@@ -1,4 +1,4 @@
-// /?wall: all sensors on one screen, trouble first, to be read across a room.
+// The wall display (/?wall): all sensors on one screen, problems first, readable from across a room.
 
 import {board} from './alarms.js';
 import {$, make, refill, say} from './dom.js';
@@ -7,14 +7,14 @@ import {newest} from './sensors.js';
 import {offerSound} from './sound.js';
 import {count, described} from './units.js';
 
-/** More cannot be read from afar. */
+/** With more cells than this, the text is too small to read from a distance. */
 const MOST_CELLS = 120;
-/** The width of a cell by its height, at which its text fills it. app.css sizes the text for this. */
+/** The ratio of width to height at which a cell's text fills the cell. app.css sizes the text for this ratio. */
 const SHAPE = 2;
-/** A slow sensor is green between its readings, and then says how old its value is. */
+/** A value older than this is shown with its age, because a slow sensor stays green between its readings. */
 const JUST_NOW_S = 100;
 
-/** @type {(cells: number, width: number, height: number) => number} the number of columns that gives the largest text */
+/** @type {(cells: number, width: number, height: number) => number} Returns the column count that gives the largest text. */
 export function columnsFor(cells, width, height) {
   const sizes = Array.from({length: cells}, (_, i) => Math.min(width / (i + 1) / SHAPE, height / Math.ceil(cells / (i + 1))));
   return Math.max(1, sizes.indexOf(Math.max(...sizes)) + 1);
@@ -33,9 +33,9 @@ function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMo
 
 /**
  * @param {Glance[]} all
- * @param {{id: string}[]} never sensors that have not given a value
+ * @param {{id: string}[]} never the sensors that have never reported a value
  * @param {Set<string>} mock
- * @param {number} total how many sensors have given one
+ * @param {number} total the number of sensors that have reported a value
  */
 export function showWall(all, never, mock, total) {
   const cells = troubleFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));

@@ -1,7 +1,8 @@
-"""Hears Bluetooth thermometers for --sensor bluetooth. Home Assistant's decoders know the makers' packets.
+"""Receives readings from Bluetooth thermometers for --sensor bluetooth, using Home Assistant's packet decoders.
 
-Its argument is a list of the only addresses to record, or --check, which only says what is missing. Each line on stdout is a reading.
-On stderr, lines that begin with "listening", "found" or "left out" are for the log, and the last other one says why it has ended.
+The optional argument is a comma-separated list of the addresses to record, or --check, which only reports missing prerequisites.
+Each reading is one JSON line on stdout. On stderr, lines that begin with "listening", "found" or "left out" are for the peer's log.
+The last of the other lines on stderr says why the script exited.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 MAKERS = ("Govee", "INKBIRD", "Xiaomi", "BTHome", "Ruuvitag", "SensorPush", "ThermoPro", "ThermoBeacon", "Qingping")
-# By a decoder's key and unit. Barbecue probes, which turn a frost into 0 °C, have other keys, such as temperature_probe_1.
+# Maps a decoder's key and unit to a column. This excludes barbecue probes (temperature_probe_1), which report 0 °C below freezing.
 COLUMNS = {("temperature", "°C"): "temperature_c", ("humidity", "%"): "humidity_pct", ("battery", "%"): "battery_pct",
            ("voltage", "mV"): "battery_mv"}
 ADAPTER = "org.bluez.Adapter1"
@@ -31,15 +32,15 @@ SILENCE_S = 300
 
 @dataclass(frozen=True)
 class Quirk:
-    """Something false that a decoder gives. A packet has the quirk if it meets all three conditions: name, model and values."""
+    """A known case of wrong decoder output. A packet has the quirk if its name, model and values all match."""
 
     reason: str
-    # A pattern for the beginning of the name that the device sends. Until it has sent one, its address stands in.
+    # A regex for the start of the device's advertised name. Until the device has sent a name, its address is matched instead.
     name: str = ""
-    # The beginning of what the decoder calls the device.
+    # A prefix of the model name that the decoder reports.
     model: str = ""
     values: dict[str, float] = field(default_factory=dict)
-    # The only column that is false. Without one, the whole packet is left out.
+    # The column to drop. If empty, the whole packet is dropped.
     column: str = ""
 
     def matches(self, name: str, model: str, values: dict[str, float]) -> bool:
@@ -48,12 +49,12 @@ class Quirk:
 
 
 QUIRKS = (
-    # Only these exact pairs are false: an IBS-P01B sends 655.35 % beside a true temperature, and a wet sensor 103 %.
+    # Match only these exact pairs: an IBS-P01B sends 655.35 % with a valid temperature, and a wet sensor sends 103 %.
     # Inkbird's ITH-11-B: https://github.com/home-assistant/core/issues/147584
     Quirk("it holds no measurement", values={"temperature_c": 0, "humidity_pct": 6553.5}),
     # ThermoPro's TP357S: https://github.com/home-assistant/core/issues/161143
     Quirk("it holds no measurement", values={"temperature_c": -0.1, "humidity_pct": 255}),
-    # The decoder takes it for an H5108: https://github.com/Bluetooth-Devices/govee-ble/issues/200
+    # The decoder mistakes an H5112 for an H5108: https://github.com/Bluetooth-Devices/govee-ble/issues/200
     Quirk("it is really an H5112, which alternates between two probes", name=r"(GV|Govee_)H?5112"),
     # In govee-ble 0.44.0, decode_temps_from_4_bytes turns -9.8 °C into 0.9 °C.
     Quirk("the decoder reads a frost of this model as above 0 °C", name=r".*H5106"),
@@ -66,14 +67,14 @@ QUIRKS = (
 
 @dataclass
 class Device:
-    """What is remembered of an address."""
+    """The state kept for one Bluetooth address."""
 
-    # The objects in which bleak has last held its manufacturer data and its service data.
+    # Bleak's last manufacturer data and service data objects. They are compared by identity to detect a new payload.
     payloads: tuple[object, object] = (None, None)
-    # What is not yet printed, with its time. Some models send humidity and battery in packets of their own.
+    # The (time, value) of each column that is not printed yet. Some models send humidity and battery in separate packets.
     values: dict[str, tuple[float, float]] = field(default_factory=dict)
     printed_minute: int | None = None
-    # The reasons for which the log has said that something was left out.
+    # The reasons for dropping data that have already been logged.
     mentioned: set[str] = field(default_factory=set)
 
     def has_recent_row(self, minute: int) -> bool:
@@ -90,7 +91,7 @@ def say(line: str) -> None:
 
 
 def numbers(update: Any) -> dict[str, float]:
-    """A decoder's values by their columns. Those of a second device behind the same address are left out."""
+    """Returns a decoder's numeric values by column. Ignores the values of a second device at the same address."""
     found = {}
     for key, value in update.entity_values.items():
         column = COLUMNS.get((str(key.key), str(update.entity_descriptions[key].native_unit_of_measurement)))
@@ -101,17 +102,17 @@ def numbers(update: Any) -> dict[str, float]:
 
 
 def decode(decoders: dict[str, Any], packet: Any) -> tuple[str, dict[str, float]]:
-    """The model, which is empty if no decoder knows the packet, and the values."""
+    """Returns a packet's model and values. The model is empty if no decoder supports the packet."""
     model = ""
     for maker, decoder in decoders.items():
-        parser = decoder()  # One that has seen earlier packets would repeat their values.
+        parser = decoder()  # A reused parser would repeat the values of earlier packets.
         try:
             if not parser.supported(packet):
                 continue
             update = parser.update(packet)
             values = numbers(update)
             kind = re.sub(r"[^\w ./-]", "", str(next(iter(update.devices.values())).model))[:40]
-        except Exception:  # Anybody in range can send anything.
+        except Exception:  # Any device in range can send a malformed packet, which must not stop the script.
             values, kind = {}, "with a damaged packet"
         model = kind if kind.lower().startswith(maker.lower()) else f"{maker} {kind}"
         if values:
@@ -120,7 +121,7 @@ def decode(decoders: dict[str, Any], packet: Any) -> tuple[str, dict[str, float]
 
 
 class Receiver:
-    """Prints the first temperature of each clock minute, so that hosts mostly print the same packet, and the group records it once."""
+    """Prints each device's first temperature of each clock minute, so hosts usually pick the same packet and the group records it once."""
 
     def __init__(self, decoders: dict[str, Any], wanted: list[str], cached: set[str]) -> None:
         from habluetooth import BluetoothServiceInfoBleak
@@ -133,14 +134,14 @@ class Receiver:
         self.is_silent = False
 
     def note_silence(self) -> None:
-        """A host with nothing in range would fill its log, so each silence is said once."""
+        """Logs each period of silence only once, so that a host with no device in range does not fill its log."""
         if not self.is_silent:
             say(f"listening, but no packet has come for {SILENCE_S // 60} minutes: the adapter may hang, so it is switched off and on"
                 " at that interval until one comes")
         self.is_silent = True
 
     def hear(self, sender: Any, data: Any) -> None:
-        """Bleak also calls this when only the signal has changed. It replaces the object of a payload just when a packet brings one."""
+        """Handles a Bleak callback, which may only be a change in signal strength. A payload is new only if Bleak replaced its object."""
         self.heard_at = time.monotonic()
         if self.is_silent:
             say("listening, and packets come again")
@@ -151,7 +152,7 @@ class Receiver:
         payloads = (properties.get("ManufacturerData"), properties.get("ServiceData"))
         device = self.devices.pop(sender.address, None) or Device(payloads if sender.address in self.cached else (None, None))
         self.devices[sender.address] = device
-        if len(self.devices) > MOST_DEVICES:  # Phones change their addresses all the time.
+        if len(self.devices) > MOST_DEVICES:  # Evict the least recently seen address, since phones keep changing theirs.
             del self.devices[next(iter(self.devices))]
         fresh = data._replace(manufacturer_data={} if payloads[0] is device.payloads[0] else data.manufacturer_data,
                               service_data={} if payloads[1] is device.payloads[1] else data.service_data)
@@ -159,7 +160,7 @@ class Receiver:
         try:
             if fresh.manufacturer_data or fresh.service_data:
                 self.record(device, self.wrap(sender, fresh, "local", self.heard_at, False))
-        except Exception as error:  # Bleak would swallow it, and this host would be deaf in silence.
+        except Exception as error:  # Bleak would swallow the exception, and this host would silently stop recording.
             sys.exit(f"the Bluetooth libraries fail with {error!r}: use those of Debian 13")
 
     def record(self, device: Device, packet: Any) -> None:
@@ -182,13 +183,13 @@ class Receiver:
             print(json.dumps({"sensor_id": sensor, **recent, "rssi": packet.rssi}), flush=True)
             device.printed_minute = minute
             device.values.clear()
-        elif not device.has_recent_row(minute):  # Between two rows, a packet with only the battery is usual.
+        elif not device.has_recent_row(minute):  # Battery-only packets are normal between readings, so they are not logged.
             device.mention(f"a packet of {sensor} ({model})",
                            "it has no temperature within the decoder's range, is encrypted, or is of a model that is not recorded")
 
 
 async def call(bus: Any, service: str, path: str, method: str, signature: str = "", *body: object) -> Any:
-    """Asks bluetoothd, and does not start one that somebody has stopped."""
+    """Calls a D-Bus method of bluetoothd, without auto-starting the daemon if it was stopped."""
     from dbus_fast import Message, MessageFlag
     interface, member = method.split(".")
     message = Message(service, path, "org.freedesktop.DBus." + interface, member, signature=signature, body=list(body),
@@ -202,21 +203,22 @@ async def call(bus: Any, service: str, path: str, method: str, signature: str = 
 
 
 async def listen(decoders: dict[str, Any], argument: str, greeting: str) -> None:
-    from bleak import BleakScanner  # Each decoder's package brings these, so main looks for a decoder first.
+    from bleak import BleakScanner  # These libraries are installed with any decoder, so main checks for a decoder first.
     from dbus_fast import BusType, Variant
     from dbus_fast.aio import MessageBus
     bus = await asyncio.wait_for(MessageBus(bus_type=BusType.SYSTEM).connect(), ANSWER_S)
     reply = await call(bus, "org.bluez", "/", "ObjectManager.GetManagedObjects")
     if argument == "--check":
         return
-    daemon, objects = reply.sender, reply.body[0]  # A bluetoothd that is started again has another name, and has forgotten us.
+    # Use bluetoothd's unique bus name, so that calls fail after a restart of the daemon, which forgets our scan.
+    daemon, objects = reply.sender, reply.body[0]
     adapters = sorted((not each[ADAPTER]["Powered"].value, path) for path, each in objects.items() if ADAPTER in each)
     if not adapters:
         sys.exit("bluetoothd has no adapter: sudo systemctl restart bluetooth")
     path = adapters[0][1]
     cached = {each["org.bluez.Device1"]["Address"].value for each in objects.values() if "org.bluez.Device1" in each}
     receiver = Receiver(decoders, argument.upper().split(",") if argument else [], cached)
-    # Without DuplicateData, BlueZ keeps an Inkbird's earlier packets, and does not tell when one of them comes again.
+    # Without DuplicateData, BlueZ caches an Inkbird's earlier packets, and does not report a packet that repeats one of them.
     scanner = BleakScanner(receiver.hear, adapter=path.split("/")[-1], bluez={"filters": {"DuplicateData": True}})
     while True:
         await call(bus, daemon, path, "Properties.Set", "ssv", ADAPTER, "Powered", Variant("b", True))
@@ -229,15 +231,15 @@ async def listen(decoders: dict[str, Any], argument: str, greeting: str) -> None
             # Bleak notices neither a restart of bluetoothd nor rfkill.
             if not (await call(bus, daemon, path, "Properties.Get", "ss", ADAPTER, "Discovering")).body[0].value:
                 sys.exit("the Bluetooth adapter has stopped listening, and is started again")
-        # An adapter can hang and still claim to listen.
+        # Power-cycle the adapter, because it can hang while still reporting that it is scanning.
         receiver.note_silence()
         await call(bus, daemon, path, "Properties.Set", "ssv", ADAPTER, "Powered", Variant("b", False))
         await asyncio.wait_for(scanner.stop(), ANSWER_S)
 
 
 def main(argument: str = "") -> None:
-    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # It ends with a peer that was killed.
-    logging.disable()  # The decoders would complain of each packet.
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # Exit on the next write if the peer was killed.
+    logging.disable()  # The decoders would otherwise log a message for each packet.
     decoders = {}
     for maker in MAKERS:
         try:
