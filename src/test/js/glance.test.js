@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {byPlace, glance, stateText, troubleFirst} from '../../main/resources/page/glance.js';
+import {byPlace, glance, stateText, problemsFirst} from '../../main/resources/page/glance.js';
 import {settle} from '../../main/resources/page/state.js';
 import {converted, learnQuantities} from '../../main/resources/page/units.js';
 
@@ -68,7 +68,7 @@ test('only what the peer calls a temperature becomes °F', context => {
 
 test('trouble comes first, and the others keep their order', () => {
   const levels = ['unjudged', 'within', 'quiet', 'handled', 'unjudged', 'ringing'];
-  assert.deepEqual(troubleFirst(levels.map(level => ({level}))).map(one => one.level),
+  assert.deepEqual(problemsFirst(levels.map(level => ({level}))).map(one => one.level),
     ['ringing', 'handled', 'quiet', 'unjudged', 'within', 'unjudged']);
 });
 

@@ -1,13 +1,13 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {judgeProbesBy, lostProbe, probesText, takeWorseValues, withoutGone} from '../../main/resources/page/probes.js';
+import {setKnownLimits, lostProbe, probesText, takeWorseValues, withoutGone} from '../../main/resources/page/probes.js';
 
 const probe = (id, temperature, more = {}) =>
   ({id, temperature_c: temperature, humidity_pct: null, pressure_hpa: null, further: {}, derived: {}, role: 'living', ...more});
 
 function sensorOf(probes, limits = []) {
-  judgeProbesBy(limits.map(limit => ({sensor: 'a', quantity: 'temperature_c', ...limit})));
+  setKnownLimits(limits.map(limit => ({sensor: 'a', quantity: 'temperature_c', ...limit})));
   const sensor = {...probes.at(-1), ids: probes.map(one => one.id), probes: withoutGone(probes)};
   takeWorseValues(sensor);
   return sensor;

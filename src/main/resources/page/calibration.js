@@ -27,12 +27,12 @@ const NONE = {calibrations: /** @type {Calibration[]} */ ([])};
 const askHistory = polled('calibrations?history', 60_000, NONE);
 
 /** @param {number} offset in °C */
-const shown = offset => Number((state.fahrenheit ? offset * 1.8 : offset).toFixed(3));
+const displayOffset = offset => Number((state.fahrenheit ? offset * 1.8 : offset).toFixed(3));
 
 /** @param {Calibration} calibration */
 function textOf({removed, offset, certificate, due}, heading = 'Calibrated') {
-  const parts = [offset && `offset ${offset > 0 ? '+' : ''}${shown(offset)} °${degrees()}`, certificate && 'certificate ' + certificate,
-    due && 'due ' + due];
+  const parts = [offset && `offset ${offset > 0 ? '+' : ''}${displayOffset(offset)} °${degrees()}`,
+    certificate && 'certificate ' + certificate, due && 'due ' + due];
   return removed ? 'Calibration removed' : [heading, ...parts.filter(part => part)].join(', ');
 }
 
@@ -41,28 +41,28 @@ function textOf({removed, offset, certificate, due}, heading = 'Calibrated') {
  *
  * @type {(all: Calibration[], from: number, to: number) => Calibration[]}
  */
-export const touching = (all, from, to) => all.filter((one, i) => Date.parse(one.at) <= to && (Date.parse(one.at) >= from
+export const relevantBetween = (all, from, to) => all.filter((one, i) => Date.parse(one.at) <= to && (Date.parse(one.at) >= from
   || !one.removed && !all.slice(i + 1).some(later => later.id === one.id && Date.parse(later.at) <= from)));
 
 /** @type {(sensors: string[], times: {from: number, to: number}) => Promise<Mark[]>} */
 export async function calibrationMarks(sensors, {from, to}) {
-  return touching((await askHistory()).calibrations.filter(one => sensors.includes(canonical(one.id))), from, to)
+  return relevantBetween((await askHistory()).calibrations.filter(one => sensors.includes(canonical(one.id))), from, to)
     .map(one => ({sensor: canonical(one.id), at: Date.parse(one.at), by: one.by,
       text: textOf(one) + (sensorOf(one.id)?.ids.length > 1 ? ` (probe ${one.id})` : '')}));
 }
 
 /** @type {Calibration[] | null} */
-let known = null;
+let cachedHistory = null;
 
 export async function refreshCalibrations() {
   const answer = await askHistory();
-  known = answer === NONE ? null : answer.calibrations;
+  cachedHistory = answer === NONE ? null : answer.calibrations;
 }
 
 /** @param {string} probe */
 export function calibrationOf(probe) {
-  if (!known) return '';
-  const last = known.findLast(one => one.id === probe);
+  if (!cachedHistory) return '';
+  const last = cachedHistory.findLast(one => one.id === probe);
   return !last || last.removed ? 'none' : textOf(last, moment(Date.parse(last.at), now()));
 }
 
@@ -83,7 +83,7 @@ export async function calibrate(sensor) {
     .catch(error => { showWarning('The calibration could not be loaded: ' + error.message); });
   if (!answer) return;
   const old = answer.calibrations.find(one => one.id === sensor), unit = degrees();
-  const offset = make('input', {name: 'offset', type: 'number', step: 'any', value: old?.offset ? shown(old.offset) : ''});
+  const offset = make('input', {name: 'offset', type: 'number', step: 'any', value: old?.offset ? displayOffset(old.offset) : ''});
   const due = make('input', {name: 'due', type: 'date', value: old?.due ?? ''});
   const certificate = make('input', {name: 'certificate', autocomplete: 'off', value: old?.certificate ?? ''});
   const remove = button('Remove the calibration', () => act('Remove the calibration', 'calibrate', {sensor, undo: true}), {class: 'link'});

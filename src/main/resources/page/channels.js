@@ -17,11 +17,11 @@ import {capital, length, moment, zoneId} from './units.js';
  */
 
 /** The kinds of channel that deliver to a program instead of a person. */
-const PROGRAMS = ['webhook', 'run', 'ping'];
+const PROGRAM_KINDS = ['webhook', 'run', 'ping'];
 /** @type {Drill} */
 let drill = {schedule: null, next: null, waits: null, phones: []};
 const askDrill = polled('drill', 10_000, drill);
-const people = () => import('./people.js');
+const loadPeople = () => import('./people.js');
 
 export async function refresh() {
   drill = await askDrill(JSON.stringify(board.channels));
@@ -52,16 +52,16 @@ function tagOf({broken, hosts, problem}, phone) {
 }
 
 /** @param {Channel} channel */
-function when({name, kind, after_seconds: after, hosts, person}) {
+function timingText({name, kind, after_seconds: after, hosts, person}) {
   if (!hosts.length) return `${name} gets no alarms.` + (person ? ' A new QR code is needed only if the owner’s ntfy topic changed.' : '');
   if (kind === 'ping') return 'This service detects when all hosts are down.';
   return after ? `Notified if nobody acknowledges within ${length(after)}.` : 'Notified immediately.';
 }
 
 /** @type {(channel: Channel, phone: Phone | undefined) => string} */
-function proof({kind}, phone) {
+function confirmationText({kind}, phone) {
   if (phone) return capital(phone.text) + (phone.confirmed ? '.' : '. Ring the phone, and tap “I hear it” in the test message.');
-  return PROGRAMS.includes(kind) ? '' : 'Sensornet cannot check whether anybody reads these messages.';
+  return PROGRAM_KINDS.includes(kind) ? '' : 'Sensornet cannot check whether anybody reads these messages.';
 }
 
 /** @param {Channel} channel */
@@ -70,12 +70,13 @@ function channelRow(channel) {
   const phone = drill.phones.find(one => one.name === name);
   const [level, word] = tagOf(channel, phone);
   const tag = make('span', {class: 'tag ' + level}, word);
-  const state = [when(channel), proof(channel, phone), hosts.length === 1 && `Only ${names(hosts)} can send to this channel.`,
+  const state = [timingText(channel), confirmationText(channel, phone),
+    hosts.length === 1 && `Only ${names(hosts)} can send to this channel.`,
     problem && `Last attempt: ${problem}.`, !person && 'To change this channel, run peer setup on each host.']
     .filter(text => text).join(' ');
   if (!person) return entry(name === kind ? name : `${name} (${kind})`, state, tag);
-  const newCode = button('New code', async () => (await people()).newCode(person), {class: 'main'});
-  const edit = button('Edit', async () => (await people()).edit(person, after), {'aria-label': 'Edit ' + name});
+  const newCode = button('New code', async () => (await loadPeople()).newCode(person), {class: 'main'});
+  const edit = button('Edit', async () => (await loadPeople()).edit(person, after), {'aria-label': 'Edit ' + name});
   return entry(name, state, tag, hosts.length ? null : newCode, edit);
 }
 
@@ -100,5 +101,5 @@ function setDrill() {
 }
 
 export function listen() {
-  $('add-person').addEventListener('click', async () => (await people()).add());
+  $('add-person').addEventListener('click', async () => (await loadPeople()).add());
 }

@@ -7,9 +7,9 @@ import {canonical} from './sensors.js';
 import {now} from './server.js';
 import {snoozeOf, untilText} from './snoozes.js';
 
-const LENGTHS = [['2h', '2 hours'], ['4h', '4 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['2d', '2 days'], ['7d', '1 week']];
+const DURATIONS = [['2h', '2 hours'], ['4h', '4 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['2d', '2 days'], ['7d', '1 week']];
 /** The banner lists at most this many sensors in maintenance one by one. */
-const MOST_LINES = 3;
+const MAX_LINES = 3;
 
 /** @type {(snooze: Snooze) => string} */
 function snoozeText(snooze) {
@@ -20,7 +20,7 @@ function snoozeText(snooze) {
 /** Returns the banner's lines about maintenance. If there are many sensors, their tiles have the details. */
 export function maintenanceLines() {
   const all = maintenanceWindows().sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
-  if (all.length > MOST_LINES) return ['In maintenance: ' + names(all.map(snooze => snooze.name), MOST_LINES + 1)];
+  if (all.length > MAX_LINES) return ['In maintenance: ' + names(all.map(snooze => snooze.name), MAX_LINES + 1)];
   return all.map(snooze => `${snooze.name}: ${snoozeText(snooze)}`);
 }
 
@@ -56,17 +56,17 @@ export function showSnooze(line, sensor) {
 
 /** @param {Sensor} sensor */
 export function defrost({name, id}) {
-  const why = make('input', {name: 'comment', required: true, maxlength: 500, autocomplete: 'off', placeholder: 'Yearly defrost'});
-  const longest = select('length', [['', 'Choose …'], ...LENGTHS], '');
-  longest.required = true;
+  const reason = make('input', {name: 'comment', required: true, maxlength: 500, autocomplete: 'off', placeholder: 'Yearly defrost'});
+  const maxDuration = select('length', [['', 'Choose …'], ...DURATIONS], '');
+  maxDuration.required = true;
   /** @param {{comment: string, length: string}} values */
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
     ['alarms/snooze', {sensor: name, for: '0'}]);
   form({title: 'Start maintenance: ' + name, action: 'Start', needsName: true, send,
     about: 'This sensor sends no alarms during a defrost or service. Monitoring resumes once the value has gone out of range and '
       + 'recovered, or has gone from too high to too low (or the reverse). Any problem that remains after maintenance raises an alarm.',
-    fields: [field('Reason', why, 'The report shows the reason and your name.'),
-      field('Maximum duration', longest,
+    fields: [field('Reason', reason, 'The report shows the reason and your name.'),
+      field('Maximum duration', maxDuration,
         'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End maintenance” on its tile.'),
       make('p', {class: 'caution'}, 'Tap “End maintenance” on the tile when you have finished. Otherwise, if the work was brief, '
         + 'monitoring resumes only once the value has been in range for two hours, and opening the door restarts the timer. '

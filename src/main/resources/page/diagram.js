@@ -12,7 +12,7 @@ const TIME_COLUMN_PERCENT = 12;
 const HEADER_CHARACTERS = 54, PHONE_HEADER_CHARACTERS = 32;
 
 /** @type {(name: string, attributes: Record<string, string | number>, ...children: (Node | string)[]) => SVGElement} */
-function shape(name, attributes, ...children) {
+function svgElement(name, attributes, ...children) {
   const element = document.createElementNS('http://www.w3.org/2000/svg', name);
   Object.entries(attributes).forEach(([key, value]) => element.setAttribute(key, String(value)));
   element.append(...children);
@@ -27,11 +27,11 @@ const yOf = row => row * ROW_PX + 28;
 
 /** @type {(step: Step, fromPercent: number, toPercent: number, y: number) => SVGElement} */
 function arrow({ms, from, to, word, meaning}, fromPercent, toPercent, y) {
-  return shape('g', {class: 'arrow'},
-    shape('title', {}, `${word} from ${from} to ${to}: ${meaning}`),
-    shape('text', {class: 'time', x: 0, y: y + 4}, `${ms} ms`),
-    shape('line', {x1: `${fromPercent}%`, x2: `${toPercent}%`, y1: y, y2: y, 'marker-end': 'url(#arrowhead)'}),
-    shape('text', {class: 'word', x: `${(fromPercent + toPercent) / 2}%`, y: y - 7}, word));
+  return svgElement('g', {class: 'arrow'},
+    svgElement('title', {}, `${word} from ${from} to ${to}: ${meaning}`),
+    svgElement('text', {class: 'time', x: 0, y: y + 4}, `${ms} ms`),
+    svgElement('line', {x1: `${fromPercent}%`, x2: `${toPercent}%`, y1: y, y2: y, 'marker-end': 'url(#arrowhead)'}),
+    svgElement('text', {class: 'word', x: `${(fromPercent + toPercent) / 2}%`, y: y - 7}, word));
 }
 
 /** @type {(election: Election, hosts: string[], steps: Step[]) => SVGElement} */
@@ -44,17 +44,17 @@ export function sequenceDiagram(election, hosts, steps) {
   const lifelines = hosts.map(id => {
     const x = `${percentOf(id)}%`;
     const isLost = id === election.former_leader && election.cause !== null;
-    const lifeline = shape('g', {class: 'lifeline'}, shape('title', {}, id),
-      shape('text', {x, y: yOf(0)}, shortened(id, maxNameLength)),
-      shape('line', {x1: x, x2: x, y1: yOf(0) + 8, y2: yOf(isLost ? 1 : lastRow) - 16}));
-    if (isLost) lifeline.append(shape('text', {class: 'lost', x, y: yOf(1) + 3}, '×'));
-    if (id === election.winner) lifeline.append(shape('text', {class: 'winner', x, y: yOf(lastRow)}, 'new leader'));
+    const lifeline = svgElement('g', {class: 'lifeline'}, svgElement('title', {}, id),
+      svgElement('text', {x, y: yOf(0)}, shortened(id, maxNameLength)),
+      svgElement('line', {x1: x, x2: x, y1: yOf(0) + 8, y2: yOf(isLost ? 1 : lastRow) - 16}));
+    if (isLost) lifeline.append(svgElement('text', {class: 'lost', x, y: yOf(1) + 3}, '×'));
+    if (id === election.winner) lifeline.append(svgElement('text', {class: 'winner', x, y: yOf(lastRow)}, 'new leader'));
     return lifeline;
   });
-  const arrowhead = shape('marker', {id: 'arrowhead', markerWidth: 6, markerHeight: 6, refX: 6, refY: 3, orient: 'auto'},
-    shape('path', {d: 'M0 0L6 3L0 6z'}));
+  const arrowhead = svgElement('marker', {id: 'arrowhead', markerWidth: 6, markerHeight: 6, refX: 6, refY: 3, orient: 'auto'},
+    svgElement('path', {d: 'M0 0L6 3L0 6z'}));
   const arrows = steps.map((step, i) => arrow(step, percentOf(step.from), percentOf(step.to), yOf(i + 2)));
   const label = 'Sequence diagram of the election. Its steps follow as text.';
-  return shape('svg', {width: '100%', height: (lastRow + 1) * ROW_PX, role: 'img', 'aria-label': label},
+  return svgElement('svg', {width: '100%', height: (lastRow + 1) * ROW_PX, role: 'img', 'aria-label': label},
     arrowhead, ...lifelines, ...arrows);
 }

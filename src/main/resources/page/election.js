@@ -27,7 +27,7 @@ const ALGORITHM = 'In the bully algorithm, each host asks a host with a higher i
   + ' The winner then synchronizes all logs and starts a new view.';
 
 /** @type {(number: number, noun: string) => string} */
-const more = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
+const moreText = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
 
 /**
  * Selects the hosts that get a lifeline, and the messages between them. `rest` describes what is omitted, such as "2 more hosts".
@@ -39,7 +39,7 @@ export function excerptOf(election, self, maxLifelines) {
   const all = [...new Set([election.former_leader, election.winner, self, ...partners, ...election.members])];
   const hosts = all.slice(0, maxLifelines);
   const steps = election.steps.filter(step => hosts.includes(step.from) && hosts.includes(step.to));
-  const rest = [more(all.length - hosts.length, 'host'), more(election.steps.length - steps.length + election.omitted, 'message')];
+  const rest = [moreText(all.length - hosts.length, 'host'), moreText(election.steps.length - steps.length + election.omitted, 'message')];
   return {hosts, steps, rest: rest.filter(text => text).join(' and ')};
 }
 
@@ -70,7 +70,7 @@ function withoutElection({peer, view}) {
  *
  * @type {(election: Election, status: Status) => Element[]}
  */
-function laterLeader({winner, view: electedView}, {view}) {
+function laterLeaderNote({winner, view: electedView}, {view}) {
   if (!view || view.id <= electedView || view.leader === winner) return [];
   return [make('p', {}, 'This host has since joined the group led by ', hostsViewOf(view.leader), ', which may show a later election.')];
 }
@@ -100,5 +100,5 @@ export function showElection(election, status) {
   const when = election && moment(Date.parse(election.at), now(), true);
   const key = JSON.stringify([election?.at, when, status.peer.id, status.view?.id, others(), isPhone()]);
   refill($('election'), key,
-    () => election ? [...laterLeader(election, status), ...withElection(election, status.peer.id, when)] : withoutElection(status));
+    () => election ? [...laterLeaderNote(election, status), ...withElection(election, status.peer.id, when)] : withoutElection(status));
 }

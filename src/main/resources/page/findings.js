@@ -7,16 +7,16 @@ import {capital} from './units.js';
  *   command?: string}} Finding
  */
 
-const MOST_ON_WALL = 5;
+const MAX_ON_WALL = 5;
 const TEST_COMMAND = 'peer alarm test';
 const TEST_BUTTON = '“Send a test” under Alarms';
 /** The kinds of finding that are shown in red, because an alarm may reach nobody. */
-const RED = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
+const RED_KINDS = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
 /** The kinds of finding that mean that a sensor could go out of range without anyone being notified. */
-const UNWATCHED = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_without_sensor', 'probe_unwatched', 'snoozed', 'cannot_judge',
-  'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled', 'phone_unanswered'];
+const UNMONITORED_KINDS = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_without_sensor', 'probe_unwatched',
+  'snoozed', 'cannot_judge', 'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled', 'phone_unanswered'];
 /** Remedies that refer to the dashboard's buttons, by kind of finding. They replace the peer's remedies, which refer to commands. */
-const WITH_BUTTONS = new Map([
+const BUTTON_REMEDIES = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
   ['host_retired', 'press “Undo retiring” under Hosts, unless you are about to switch it off'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
@@ -33,17 +33,17 @@ const WITH_BUTTONS = new Map([
 ]);
 
 /** @param {string} text */
-const stopped = text => text.replace(/\.?$/, '.');
+const withFullStop = text => text.replace(/\.?$/, '.');
 /**
  * Returns the finding's text as a sentence. A name at the start is not capitalized.
  *
  * @param {Finding} finding
  */
-const what = ({text, subject}) => stopped(subject && text.startsWith(subject) || /^\S+:/.test(text) ? text : capital(text));
+const headlineOf = ({text, subject}) => withFullStop(subject && text.startsWith(subject) || /^\S+:/.test(text) ? text : capital(text));
 
 /** @type {(finding: Finding) => string} Returns the remedy, with a button in place of the command if the dashboard has one. */
 function remedyOf({kind, subject, remedy, command}) {
-  if (!command) return WITH_BUTTONS.get(kind) ?? remedy;
+  if (!command) return BUTTON_REMEDIES.get(kind) ?? remedy;
   if (kind === 'phone_unanswered') {
     const button = command === TEST_COMMAND ? TEST_BUTTON : `“Edit” beside ${subject} under Alarms`;
     return `check the ntfy app on ${subject ? 'that phone' : 'each phone'}, test it with ${button}, and tap “I hear it”`;
@@ -54,9 +54,9 @@ function remedyOf({kind, subject, remedy, command}) {
 /** @type {(finding: Finding) => Cause} */
 export function causeOf(finding) {
   const remedy = remedyOf(finding);
-  return {level: RED.includes(finding.kind) ? 'bad' : 'warn', head: what(finding).replaceAll(' °', '\u00a0°'), kinds: [finding.kind],
-    isUnwatched: UNWATCHED.includes(finding.kind), ...finding.candidates && {sensorInDoubt: finding.subject},
-    text: remedy && stopped(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
+  return {level: RED_KINDS.includes(finding.kind) ? 'bad' : 'warn', head: headlineOf(finding).replaceAll(' °', '\u00a0°'),
+    kinds: [finding.kind], isUnwatched: UNMONITORED_KINDS.includes(finding.kind), ...finding.candidates && {sensorInDoubt: finding.subject},
+    text: remedy && withFullStop(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
 }
 
 /**
@@ -71,14 +71,15 @@ const isUrgent = ({level, kinds}) => level === 'bad' || kinds.some(kind => kind.
  * unmonitored. The other problems go into `more`, which is collapsed.
  *
  * @param {Finding[]} findings the findings from /findings
- * @param {Cause[]} told the dashboard's own lines in the viewer's unit and time zone, worst first; they replace findings of the same kinds
+ * @param {Cause[]} ownCauses the dashboard's own lines in the viewer's unit and time zone, worst first; they replace findings of
+ *   the same kinds
  * @param {boolean} isWall whether this is the wall display, which shows more lines because nobody can expand them
  * @returns {{causes: Cause[], more: Cause[], advice: Cause[], level: string}} `causes` is empty only if all is well
  */
-export function banner(findings, told, isWall = false) {
-  const kinds = told.flatMap(cause => cause.kinds);
-  const all = [...told, ...findings.filter(one => one.severity !== 'advice' && !kinds.includes(one.kind)).map(causeOf)];
-  const causes = all.filter((cause, i) => i === 0 || cause.isUnwatched || cause.level === 'bad' || isWall && i <= MOST_ON_WALL);
+export function banner(findings, ownCauses, isWall = false) {
+  const kinds = ownCauses.flatMap(cause => cause.kinds);
+  const all = [...ownCauses, ...findings.filter(one => one.severity !== 'advice' && !kinds.includes(one.kind)).map(causeOf)];
+  const causes = all.filter((cause, i) => i === 0 || cause.isUnwatched || cause.level === 'bad' || isWall && i <= MAX_ON_WALL);
   causes.sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
   return {causes, more: all.filter(cause => !causes.includes(cause)),
     advice: findings.filter(one => one.severity === 'advice').map(causeOf),

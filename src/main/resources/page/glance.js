@@ -6,7 +6,7 @@ import {amount, converted, described, isDerived, isTemperature, length, rawValue
 export const WRONG_CLOCK_S = 60;
 const UNSET_CLOCK_S = 20 * 365 * 86_400;
 /** For each battery flag, the value that means that the battery is low. */
-const LOW = new Map([['battery_ok', 0], ['battery_low', 1]]);
+const LOW_BATTERY = new Map([['battery_ok', 0], ['battery_low', 1]]);
 /** @type {Level[]} */
 const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'maintenance', 'within', 'unjudged'];
 
@@ -54,8 +54,8 @@ export function glance(sensor, watch, now) {
  * @param {Watch} watch
  */
 function mainQuantity(sensor, values, {alarms, limits}) {
-  const names = [...values.keys()], broken = limits.filter(limit => sideOf(limit, values.get(limit.quantity)));
-  return [...[...alarms, ...broken].map(one => one.quantity), ...names.filter(name => limits.some(limit => limit.quantity === name)),
+  const names = [...values.keys()], breached = limits.filter(limit => sideOf(limit, values.get(limit.quantity)));
+  return [...[...alarms, ...breached].map(one => one.quantity), ...names.filter(name => limits.some(limit => limit.quantity === name)),
     ...names.filter(name => !isDerived(sensor, name))].find(name => name && !isHousekeeping(name)) ?? names[0];
 }
 
@@ -80,8 +80,8 @@ function shownState({state}, values, quantity, {alarms, limits, isSnoozed, isInM
   if (state === 'alarm') return ['ringing', 'Alarm']; // The alarm was raised after /alarms was last fetched.
   if (state === 'silent') return ['quiet', ''];
   if (state === 'past_limit') {
-    const broken = limits.find(limit => sideOf(limit, values.get(limit.quantity)))?.quantity ?? quantity;
-    return ['beyond', broken === quantity ? 'Past its limit' : topicOf(broken) + ' past its limit'];
+    const breached = limits.find(limit => sideOf(limit, values.get(limit.quantity)))?.quantity ?? quantity;
+    return ['beyond', breached === quantity ? 'Past its limit' : topicOf(breached) + ' past its limit'];
   }
   if (isSnoozed) return ['unjudged', 'Snoozed']; // Green would imply that a thaw raises an alarm.
   // Green needs a value within the shown quantity's own limits. 'ok' may be due to a battery, silence or off-schedule rule.
@@ -98,7 +98,7 @@ const topicOf = quantity => described(quantity).label.replace(/ (ok|low)$/i, '')
  * @type {(quantity: string, words: string[], value: number) => string}
  */
 export function stateText(quantity, words, value) {
-  if (LOW.has(quantity)) return LOW.get(quantity) === value ? 'battery low' : 'battery OK';
+  if (LOW_BATTERY.has(quantity)) return LOW_BATTERY.get(quantity) === value ? 'battery low' : 'battery OK';
   const [topic, ...own] = [topicOf(quantity), ...words].map(text => text.toLowerCase());
   const rest = topic.split(' ').filter(word => !own.includes(word));
   return [...rest, own[value]].join(' ').replace(/\bok$/, 'OK');
@@ -111,8 +111,8 @@ export function stateText(quantity, words, value) {
  * @param {string[] | null} words the words for 0 and 1, or null unless the quantity is an on/off state
  */
 function limitsText(limits, words) {
-  const always = limits.filter(limit => !limit.during), some = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
-  const low = Math.max(...some.map(limit => limit.low ?? -Infinity)), high = Math.min(...some.map(limit => limit.high ?? Infinity));
+  const always = limits.filter(limit => !limit.during), shown = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
+  const low = Math.max(...shown.map(limit => limit.low ?? -Infinity)), high = Math.min(...shown.map(limit => limit.high ?? Infinity));
   const decimals = isTemperature(quantity) || described(quantity).temperature ? 2 : 6;
   const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(decimals)));
   let range = `${from} to ${to}`;
@@ -125,17 +125,18 @@ function limitsText(limits, words) {
 /** @param {Map<string, number>} values */
 function batteryOf(values) {
   const names = [...values.keys()].filter(name => described(name).battery);
-  if (names.some(name => LOW.get(name) === values.get(name))) return 'low';
-  const level = names.find(name => described(name).unit === '%') ?? names.find(name => !LOW.has(name) && described(name).kind !== 'state');
+  if (names.some(name => LOW_BATTERY.get(name) === values.get(name))) return 'low';
+  const level = names.find(name => described(name).unit === '%')
+    ?? names.find(name => !LOW_BATTERY.has(name) && described(name).kind !== 'state');
   if (level) return amount(converted(level, values.get(level)), level);
-  return names.some(name => LOW.has(name)) ? 'OK' : '';
+  return names.some(name => LOW_BATTERY.has(name)) ? 'OK' : '';
 }
 
 /** @param {Glance} one */
 export const isInAlarm = ({level}) => level === 'ringing' || level === 'handled';
 
 /** @type {(all: Glance[]) => Glance[]} Sorts sensors by severity, worst first. Sensors without a problem keep their order. */
-export function troubleFirst(all) {
+export function problemsFirst(all) {
   const rank = (/** @type {Glance} */ {level}) => Math.min(WORST_FIRST.indexOf(level), WORST_FIRST.indexOf('within'));
   return [...all].sort((a, b) => rank(a) - rank(b));
 }

@@ -38,10 +38,10 @@ function linkWithCopyButton() {
 }
 
 async function otherDevice() {
-  const local = 'This address works on this machine only. To allow other devices, run peer setup on this host, '
+  const loopbackWarning = 'This address works on this machine only. To allow other devices, run peer setup on this host, '
     + 'and choose the network that they are on.';
   return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.'), linkWithCopyButton(),
-    make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? local : '')];
+    make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? loopbackWarning : '')];
 }
 
 async function steps() {
@@ -71,10 +71,10 @@ function offer(step) {
 }
 
 export function show() {
-  const step = stepFor(navigator, mayChange()), open = recall('home screen') === step ? '' : step;
+  const step = stepFor(navigator, mayChange()), offered = recall('home screen') === step ? '' : step;
   $('home-screen').hidden = step !== 'copy';
   $('other-device').hidden = !mayChange();
-  refill($('home-offer'), open, () => open ? offer(open) : []);
+  refill($('home-offer'), offered, () => offered ? offer(offered) : []);
 }
 
 export function listen() {

@@ -37,10 +37,10 @@ import {count, length} from './units.js';
  */
 
 /** A host is shown as behind if it lags by more readings than this. A smaller lag is just readings in transit. */
-const BEHIND = 10_000;
-const MOST_NAMED = 40, SENSORS_EVERY_MS = 10_000;
+const MAX_NORMAL_LAG = 10_000;
+const MAX_NAMED = 40, SENSORS_EVERY_MS = 10_000;
 /** @type {string[]} */
-const NOBODY = [];
+const NO_HOSTS = [];
 /** @type {Sensor[]} */
 let sensors = [];
 let sensorsDue = 0;
@@ -74,17 +74,17 @@ export async function refreshSensors() {
 /**
  * Returns the sensors that a host reads, or read until it failed. Sensors whose monitoring depends on this host alone come first.
  *
- * @type {(host: string, all: Sensor[], shared: Shared[], living: string[]) => Duty[]}
+ * @type {(host: string, all: Sensor[], shared: Shared[], running: string[]) => Duty[]}
  */
-export function sensorsOf(host, all, shared, living) {
+export function sensorsOf(host, all, shared, running) {
   const sharedById = new Map(shared.map(one => [one.id, one]));
   const withoutRule = new Set(board.unwatched); // A sensor without a rule may have the state 'silent' instead of 'no_rule'.
   return all.flatMap(sensor => {
-    const ways = sensor.probes.filter(probe => probe.role !== 'lost')
-      .map(probe => sharedById.get(probe.id) ?? {hosts: [probe.host], lost: NOBODY});
-    const readers = ways.flatMap(way => way.hosts), former = living.includes(host) ? [] : ways.flatMap(way => way.lost);
+    const sources = sensor.probes.filter(probe => probe.role !== 'lost')
+      .map(probe => sharedById.get(probe.id) ?? {hosts: [probe.host], lost: NO_HOSTS});
+    const readers = sources.flatMap(source => source.hosts), former = running.includes(host) ? [] : sources.flatMap(source => source.lost);
     const isMonitored = sensor.state !== 'no_rule' && !sensor.ids.some(id => withoutRule.has(id));
-    const isOnly = isMonitored && !readers.some(other => other !== host && living.includes(other));
+    const isOnly = isMonitored && !readers.some(other => other !== host && running.includes(other));
     return [...readers, ...former].includes(host) ? [{name: sensor.name, isOnly}] : [];
   }).sort((a, b) => Number(b.isOnly) - Number(a.isOnly));
 }
@@ -94,14 +94,14 @@ const channelsOf = host => board.channels.filter(channel => channel.hosts.includ
   .map(channel => ({name: channel.name, isOnly: channel.hosts.length === 1}));
 
 /** @type {(duties: Duty[]) => Element[]} */
-function listed(duties) {
-  const [only, others] = [true, false].map(isOnly => names(duties.filter(one => one.isOnly === isOnly).map(one => one.name), MOST_NAMED));
+function dutyParagraphs(duties) {
+  const [only, others] = [true, false].map(isOnly => names(duties.filter(one => one.isOnly === isOnly).map(one => one.name), MAX_NAMED));
   if (!only) return [make('p', {}, others || '–')];
   return [make('p', {}, make('mark', {}, 'Only here:'), ' ', only), ...others ? [make('p', {}, 'Also: ', others)] : []];
 }
 
 /** @param {number} size */
-function bytes(size) {
+function sizeText(size) {
   if (size >= 1e12) return (size / 1e12).toFixed(1) + ' TB';
   return size >= 1e9 ? (size / 1e9).toFixed(size < 1e10 ? 1 : 0) + ' GB' : Math.round(size / 1e6) + ' MB';
 }
@@ -119,14 +119,14 @@ export const logEnd = (host, status) => status.view?.quorate ? status.log.delive
 
 /** @type {(row: Row, status: Status) => string} */
 export function detailsOf({delivered, disk_days_left: days, disk_free_bytes: free, version, address}, status) {
-  const lasting = days > 36_500 ? 'over 100 years' : length(days * 86_400);
+  const timeLeft = days > 36_500 ? 'over 100 years' : length(days * 86_400);
   return [delivered !== undefined && `${count(readingsUpTo(delivered, status))} readings`, delivered > 0 && `log ends at #${delivered}`,
-    free >= 0 && `${bytes(free)} free${days === null ? '' : ', enough for ' + lasting}`,
+    free >= 0 && `${sizeText(free)} free${days === null ? '' : ', enough for ' + timeLeft}`,
     version && 'version ' + version.match(/\d\S*/)?.[0], address].filter(text => text).join(' · ');
 }
 
 /** @param {Row} row */
-function retirement({id, isMissing}) {
+function retireButton({id, isMissing}) {
   const undo = ['retire', {host: id, undo: true}];
   if (board.retired.includes(id)) return button('Undo retiring', () => act('Undo retiring ' + id, undo[0], undo[1]), {class: 'link'});
   const retire = () => form({title: `Retire ${id}?`, action: 'Retire', send: () => commit('retire', {host: id}, undo),
@@ -139,20 +139,20 @@ function stateOf(status, host) {
   if (!status.view) return {level: 'plain', state: 'searching for the group'};
   const role = host.id === status.view.leader ? 'leader' : 'member';
   const behind = host.lag ?? status.log.last - (host.last ?? status.log.last);
-  if (behind > BEHIND) return {level: 'warn', state: `${role}, ${count(behind)} readings behind`};
+  if (behind > MAX_NORMAL_LAG) return {level: 'warn', state: `${role}, ${count(behind)} readings behind`};
   return {level: 'good', state: role};
 }
 
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
 function rowsOf(status, hosts) {
-  const isThere = (/** @type {string} */ id) => hosts.some(host => host.id === id);
+  const isRunning = (/** @type {string} */ id) => hosts.some(host => host.id === id);
   // /status lists only hosts that failed since this host started. The alarms also cover hosts that were shut down or failed earlier.
-  const gone = board.alarms.filter(({host}) => host && !isThere(host)).map(({host, since}) => [host, since]);
+  const gone = board.alarms.filter(({host}) => host && !isRunning(host)).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
   return [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),
     ...Object.entries(missing).map(([id, since]) =>
       ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
-    ...board.retired.filter(id => !isThere(id) && !Object.hasOwn(missing, id)).map(id => ({id, level: 'plain', state: 'retired'}))];
+    ...board.retired.filter(id => !isRunning(id) && !Object.hasOwn(missing, id)).map(id => ({id, level: 'plain', state: 'retired'}))];
 }
 
 /** @type {(row: Row, reads: Duty[], sends: Duty[]) => Element} */
@@ -160,15 +160,16 @@ function card(row, reads, sends) {
   const duties = [['Reads', reads], ['Sends to', sends]].filter(([, some]) => some.length || row.level === 'good');
   return make('li', {class: 'card', 'data-host': row.id},
     make('h3', {}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this host') : null, ' ',
-      make('span', {class: 'tag'}), ' ', retirement(row)),
-    make('dl', {}, ...duties.flatMap(([title, some]) => [make('dt', {}, title), make('dd', {}, ...listed(/** @type {Duty[]} */ (some)))])),
+      make('span', {class: 'tag'}), ' ', retireButton(row)),
+    make('dl', {}, ...duties.flatMap(([title, some]) =>
+      [make('dt', {}, title), make('dd', {}, ...dutyParagraphs(/** @type {Duty[]} */ (some)))])),
     make('small'));
 }
 
 /** @type {(status: Status, hosts: Host[]) => void} */
 export function showHosts(status, hosts) {
-  const rows = rowsOf(status, hosts), living = hosts.map(host => host.id);
-  const duties = rows.map(({id}) => [sensorsOf(id, sensors, status.shared_sensors ?? [], living), channelsOf(id)]);
+  const rows = rowsOf(status, hosts), running = hosts.map(host => host.id);
+  const duties = rows.map(({id}) => [sensorsOf(id, sensors, status.shared_sensors ?? [], running), channelsOf(id)]);
   refill($('hosts'), JSON.stringify([rows.map(row => [row.id, plainLinkTo(row.id), row.level]), duties, board.retired]),
     () => rows.map((row, i) => card(row, duties[i][0], duties[i][1])));
   rows.forEach((row, i) => {

@@ -10,25 +10,25 @@ import {capital, moment} from './units.js';
 /** @typedef {{at: string, by: string}} Signed */
 /** @typedef {Signed & {id: string, summary: string, sensors: string[], can_undo: boolean, undone: Signed | null}} Import */
 
-const MOST_LISTED = 200;
+const MAX_LISTED = 200;
 const askImports = polled('imports', 30_000, {imports: /** @type {Import[]} */ ([])});
 
 /** @param {Signed} change */
-const signed = ({at, by}) => `by ${by}, ${moment(Date.parse(at), now())}`;
+const byline = ({at, by}) => `by ${by}, ${moment(Date.parse(at), now())}`;
 /** @param {Import} one */
-const whatOf = one => `${capital(one.summary)}, into ${names(one.sensors.map(nameOf), 4)}`;
+const summaryOf = one => `${capital(one.summary)}, into ${names(one.sensors.map(nameOf), 4)}`;
 
 export async function refresh() {
-  const imports = (await askImports()).imports.slice(0, MOST_LISTED);
-  const notes = imports.map(one => `Imported ${signed(one)}.` + (one.undone ? ` Undone ${signed(one.undone)}.` : ''));
+  const imports = (await askImports()).imports.slice(0, MAX_LISTED);
+  const notes = imports.map(one => `Imported ${byline(one)}.` + (one.undone ? ` Undone ${byline(one.undone)}.` : ''));
   $('imports').parentElement.hidden = !imports.length;
   refill($('imports'), JSON.stringify([imports, notes]), () => imports.map((one, i) =>
-    entry(whatOf(one), notes[i], one.can_undo && !one.undone ? button('Undo', () => undo(one)) : null)));
+    entry(summaryOf(one), notes[i], one.can_undo && !one.undone ? button('Undo', () => undo(one)) : null)));
 }
 
 /** @param {Import} one */
 function undo(one) {
   form({title: 'Undo this import?', action: 'Undo the import', send: () => commit('import/undo', {id: one.id}),
-    about: `${whatOf(one)}. These readings will disappear from charts, downloads and reports. `
+    about: `${summaryOf(one)}. These readings will disappear from charts, downloads and reports. `
       + 'The hosts keep them, and you can import the file again.'});
 }

@@ -3,7 +3,7 @@
 import {commit, field, form} from './dialog.js';
 import {make} from './dom.js';
 
-const MOST_CHARACTERS = 200;
+const MAX_CHARACTERS = 200;
 const WARNING = 'Do not include secrets such as a door code: the ntfy server and all dashboard users can read this text permanently.';
 
 /** @type {(alarm: Alarm) => string} Returns the line shown under an open alarm, worded as in `alarm list`. */
@@ -11,7 +11,7 @@ export const instructionText = ({instruction}) => instruction ? 'What to do: ' +
 
 /** @param {Sensor} sensor */
 export function instruct({name, instruction}) {
-  const input = make('textarea', {name: 'text', rows: 4, maxlength: MOST_CHARACTERS,
+  const input = make('textarea', {name: 'text', rows: 4, maxlength: MAX_CHARACTERS,
     placeholder: 'Move the boxes to Freezer 3 in room 2.16. Then call the service.'}, instruction);
   const target = make('input', {name: 'sensor', required: true, maxlength: 100, autocomplete: 'off', value: name});
   /** @param {{sensor: string, text: string}} values */
@@ -19,6 +19,6 @@ export function instruct({name, instruction}) {
     sensor === name ? ['instruct', {sensor, text: instruction, undo: !instruction}] : null);
   form({title: `What to do when ${name} raises an alarm`, action: 'Save', send,
     about: 'This text appears at the end of each alarm and reminder.',
-    fields: [field(`What to do, in up to ${MOST_CHARACTERS} characters`, input, WARNING + ' Leave the field empty to remove the text.'),
+    fields: [field(`What to do, in up to ${MAX_CHARACTERS} characters`, input, WARNING + ' Leave the field empty to remove the text.'),
       field('Sensor', target, 'Use a pattern such as Freezer* to cover several sensors.')]});
 }

@@ -4,9 +4,9 @@
 
 /** The gap between tiles and the height of a place's heading, in pixels. Both must match app.css. */
 const GAP = 10, HEADING = 36;
-const NARROWEST = 144, WIDEST = 700, HIGHEST = 270;
+const MIN_WIDTH = 144, MAX_WIDTH = 700, MAX_HEIGHT = 270;
 /** The ratio of width to height at which a tile looks largest. */
-const SHAPE = 1.7;
+const ASPECT_RATIO = 1.7;
 /** The minimum tile width for a small chart beside the value, and the minimum height for a large chart below the value. */
 const WIDE = 225, TALL = 145;
 
@@ -43,30 +43,31 @@ function shapeOf(width, height) {
  * @returns {Layout}
  */
 export function layoutFor(places, width, height) {
-  const fewest = Math.max(1, Math.ceil(width / WIDEST)), most = Math.max(fewest, Math.floor((width + GAP) / (NARROWEST + GAP)));
+  const fewest = Math.max(1, Math.ceil(width / MAX_WIDTH)), most = Math.max(fewest, Math.floor((width + GAP) / (MIN_WIDTH + GAP)));
   const choices = Array.from({length: most - fewest + 1}, (_, i) => {
     const columns = fewest + i, {rows, headings} = pack(places, columns);
-    const tileWidth = (width + GAP) / columns - GAP, size = Math.min(tileWidth / SHAPE, HIGHEST);
-    const room = (height - headings * HEADING) / rows - GAP;
-    return {columns, tileWidth, size: Math.min(size, room), height: Math.floor(Math.min(room, tileWidth, HIGHEST))};
+    const tileWidth = (width + GAP) / columns - GAP, size = Math.min(tileWidth / ASPECT_RATIO, MAX_HEIGHT);
+    const rowHeight = (height - headings * HEADING) / rows - GAP;
+    return {columns, tileWidth, size: Math.min(size, rowHeight), height: Math.floor(Math.min(rowHeight, tileWidth, MAX_HEIGHT))};
   });
   const best = choices.reduce((a, b) => b.size > a.size ? b : a);
   return {columns: best.columns, height: best.height, shape: shapeOf(best.tileWidth, best.height)};
 }
 
 /** The usual height of everything above the tiles. It is not measured, because an alarm must not rearrange the tiles. */
-const ABOVE = 225;
+const TOP_AREA_PX = 225;
 
 /** @param {HTMLElement} list the list of places, each of which contains a list of tiles */
 export function arrange(list) {
-  const rooms = /** @type {HTMLElement[]} */ ([...list.children]), places = rooms.map(room => room.lastElementChild.childElementCount);
+  const sections = /** @type {HTMLElement[]} */ ([...list.children]);
+  const places = sections.map(section => section.lastElementChild.childElementCount);
   if (!list.clientWidth) return;
-  const {columns, height, shape} = layoutFor(places, list.clientWidth, innerHeight - ABOVE);
+  const {columns, height, shape} = layoutFor(places, list.clientWidth, innerHeight - TOP_AREA_PX);
   list.dataset.shape = shape;
   list.style.setProperty('--columns', String(columns));
   list.style.setProperty('--height', height + 'px');
-  rooms.forEach((room, i) => {
-    room.style.setProperty('--span', String(Math.min(places[i], columns)));
-    room.style.setProperty('--rows', String(Math.ceil(places[i] / columns)));
+  sections.forEach((section, i) => {
+    section.style.setProperty('--span', String(Math.min(places[i], columns)));
+    section.style.setProperty('--rows', String(Math.ceil(places[i] / columns)));
   });
 }

@@ -4,29 +4,29 @@ import {names} from './dom.js';
 
 /** @typedef {{sensors: Sensor[], limits: Limit[], rules: Rule[]}} Known the group's sensors, limits and rules */
 
-const MOST_NAMED = 6;
+const MAX_NAMED = 6;
 
 /** @type {(sensor: Sensor, limit: Limit) => boolean} */
-const has = (sensor, limit) => sensor.ids.includes(limit.sensor);
+const hasLimit = (sensor, limit) => sensor.ids.includes(limit.sensor);
 
 /** @type {(rules: Rule[], limits: Limit[]) => Rule[]} Returns the rules that set these limits. */
 export const rulesBehind = (rules, limits) => rules.filter(({rule}) => limits.some(limit => limit.rule === rule));
 
 /** @type {(known: Known, rule: Rule, chosen: string) => string} */
-function otherSensors({sensors, limits}, rule, chosen) {
+function sensorsWarning({sensors, limits}, rule, chosen) {
   const own = limits.filter(limit => limit.rule === rule.rule);
-  const watched = sensors.filter(sensor => own.some(limit => has(sensor, limit))).map(sensor => sensor.name);
+  const monitored = sensors.filter(sensor => own.some(limit => hasLimit(sensor, limit))).map(sensor => sensor.name);
   if (chosen === rule.name) {
-    return watched.length > 1 ? `This limit applies to ${names(watched, MOST_NAMED)}. A change affects all of them.` : '';
+    return monitored.length > 1 ? `This limit applies to ${names(monitored, MAX_NAMED)}. A change affects all of them.` : '';
   }
-  const dropped = watched.filter(name => name !== chosen);
-  return dropped.length ? `${names(dropped, MOST_NAMED)} will lose this limit.` : '';
+  const dropped = monitored.filter(name => name !== chosen);
+  return dropped.length ? `${names(dropped, MAX_NAMED)} will lose this limit.` : '';
 }
 
 /** @type {(known: Known, edited: Rule | undefined, chosen: string, quantity: string) => string} */
-function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
+function rulesWarning({sensors, limits, rules}, edited, chosen, quantity) {
   const sensor = sensors.find(one => one.name === chosen);
-  const own = limits.filter(limit => sensor && has(sensor, limit) && limit.quantity === quantity && limit.rule !== edited?.rule);
+  const own = limits.filter(limit => sensor && hasLimit(sensor, limit) && limit.quantity === quantity && limit.rule !== edited?.rule);
   const texts = rulesBehind(rules, own).map(rule => rule.limit_text);
   if (!texts.length) return '';
   const remedy = edited ? '' : ' To widen that limit, use “Change the limit” under ⋯ on its tile.';
@@ -42,7 +42,7 @@ function otherRules({sensors, limits, rules}, edited, chosen, quantity) {
  *   limit)
  */
 export function cautionFor(known, edited, {sensor, quantity}) {
-  return [edited && otherSensors(known, edited, sensor), otherRules(known, edited, sensor, quantity)].filter(text => text).join(' ');
+  return [edited && sensorsWarning(known, edited, sensor), rulesWarning(known, edited, sensor, quantity)].filter(text => text).join(' ');
 }
 
 /** @type {typeof cautionFor} Returns the warning for changing a pattern rule for only one of its sensors. */
@@ -50,5 +50,5 @@ export function cautionForOne(known, pattern, {sensor, quantity}) {
   const effect = `If you tighten the limit, a rule is added for ${sensor}. If you widen the limit, lengthen the delay or change the `
     + `quantity, the rule for ${pattern.name} is split into one rule per existing sensor, `
     + 'so future sensors will no longer be covered.';
-  return `${effect} ${otherRules(known, pattern, sensor, quantity)}`.trim();
+  return `${effect} ${rulesWarning(known, pattern, sensor, quantity)}`.trim();
 }

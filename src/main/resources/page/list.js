@@ -10,12 +10,12 @@ import {changesSent, now} from './server.js';
 import {focusOn} from './state.js';
 import {described, value, valuesOf} from './units.js';
 
-const COLUMNS = ['Sensor', 'Value', 'Limits', 'Min today', 'Max today', 'Battery', 'Age'], EVERY_MS = 60_000;
+const COLUMNS = ['Sensor', 'Value', 'Limits', 'Min today', 'Max today', 'Battery', 'Age'], REFRESH_MS = 60_000;
 /** @type {Map<string, HTMLTableRowElement>} */
 const rows = new Map();
 /** @type {Map<string, {least: number, greatest: number}>} */
 let extremes = new Map();
-let askedFor = '', askedAt = 0;
+let cachedKey = '', fetchedAt = 0;
 
 /** @type {(one: Glance) => string} Returns the cache key of a sensor's extremes, which are valid for one quantity, unit and day. */
 const keyOf = ({sensor, quantity}) => [sensor.id, quantity, described(quantity).unit, midnight(now())].join();
@@ -45,11 +45,11 @@ function row({sensor: {id, name}, isUnwatched}) {
 
 /** @type {(one: Glance, isMock: boolean) => void} */
 function update(one, isMock) {
-  const element = rows.get(one.sensor.id), [name, present, limits, , , battery, age] = element.cells;
+  const element = rows.get(one.sensor.id), [name, current, limits, , , battery, age] = element.cells;
   const shown = newest(one.sensor.id, one.quantity);
   element.className = one.level + (one.isOld ? ' old' : '');
   say(name.lastChild, [one.status, probesText(one.sensor)].filter(text => text).join(' · '));
-  say(present, shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : 'no value');
+  say(current, shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : 'no value');
   if (!one.isUnwatched) say(limits, one.limits);
   say(battery, one.battery);
   battery.classList.toggle('problem', one.battery === 'low');
@@ -73,16 +73,16 @@ function showExtremes(one) {
  * @type {(one: Glance) => boolean}
  */
 function hasNewExtreme(one) {
-  const today = extremes.get(keyOf(one)), present = valuesOf(one.sensor).find(([name]) => name === one.quantity)?.[1];
-  return !one.isOld && (present < today?.least || present > today?.greatest);
+  const today = extremes.get(keyOf(one)), current = valuesOf(one.sensor).find(([name]) => name === one.quantity)?.[1];
+  return !one.isOld && (current < today?.least || current > today?.greatest);
 }
 
 /** @param {Glance[]} all */
 export async function refreshExtremes(all) {
-  const key = all.map(keyOf).sort().join() + changesSent(), isDue = key !== askedFor || performance.now() - askedAt >= EVERY_MS;
-  const some = isDue ? all : all.filter(hasNewExtreme), keys = some.map(keyOf);
-  const found = await mainLines(some.map(one => [one.sensor.id, one.quantity]), {from: midnight(now()), to: midnight(now(), 1)}, 1);
-  if (isDue) [extremes, askedFor, askedAt] = [new Map(), key, performance.now()];
-  some.forEach((one, i) => extremes.set(keys[i], found.get(one.sensor.id)));
-  some.forEach(showExtremes);
+  const key = all.map(keyOf).sort().join() + changesSent(), isDue = key !== cachedKey || performance.now() - fetchedAt >= REFRESH_MS;
+  const stale = isDue ? all : all.filter(hasNewExtreme), keys = stale.map(keyOf);
+  const found = await mainLines(stale.map(one => [one.sensor.id, one.quantity]), {from: midnight(now()), to: midnight(now(), 1)}, 1);
+  if (isDue) [extremes, cachedKey, fetchedAt] = [new Map(), key, performance.now()];
+  stale.forEach((one, i) => extremes.set(keys[i], found.get(one.sensor.id)));
+  stale.forEach(showExtremes);
 }

@@ -12,10 +12,10 @@ import {invitation, qrCode} from './settings.js';
 /** @typedef {{name: string, text: string, topic: string, server: string, advice: string[], link: string, rows: string[]}} Code */
 /** @typedef {{bases: string[], obstacle: string, public_server: boolean}} Group */
 
-const USUAL_DELAY = '30m';
-const LOOK_MS = 1_000;
+const DEFAULT_DELAY = '30m';
+const POLL_MS = 1_000;
 const NO_ANSWER = 'this host did not answer';
-const QUOTA = 'ntfy.sh allows your site 250 messages a day in total, and each recipient’s copy counts as one message. '
+const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and each recipient’s copy counts as one message. '
   + 'If two people are notified immediately, one power failure can use up this quota.';
 
 /** @type {() => Promise<Group>} */
@@ -25,7 +25,7 @@ const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [
 function delayFields(value, group) {
   const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
   const hint = 'This person is notified only if an alarm is still unacknowledged after this delay. Enter “now” for no delay.';
-  return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA)] : []];
+  return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA_NOTE)] : []];
 }
 
 /**
@@ -33,22 +33,22 @@ function delayFields(value, group) {
  * if there are several.
  *
  * @param {Group} group
- * @param {{title: string, about: string, action: string, fields: Element[]}} look
+ * @param {{title: string, about: string, action: string, fields: Element[]}} options
  * @param {(values: Values) => Promise<void>} send
  */
-function askForTopic({bases, obstacle}, look, send) {
-  if (obstacle) return inform(look.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
+function askForTopic({bases, obstacle}, options, send) {
+  if (obstacle) return inform(options.title, async () => [make('p', {}, `That is not possible now, since ${obstacle}.`)]);
   const choice = select('base', [['', 'Choose …'], ...bases.map(base => [base, base])]);
   choice.required = true;
   const question = bases.length > 1 ? [field('Which channel is your own?', choice, 'This person’s ntfy topic is based on yours.')] : [];
-  return form({...look, fields: [...look.fields, ...question], send});
+  return form({...options, fields: [...options.fields, ...question], send});
 }
 
 /** @type {(name: string) => string} */
 const titleOf = name => `Subscription code for ${name}`;
 
-/** @type {(code: Code, ...further: Element[]) => Promise<void>} */
-const showNewCode = (code, ...further) => inform(titleOf(code.name), async () => instructions(code, true), ...further);
+/** @type {(code: Code, ...buttons: Element[]) => Promise<void>} */
+const showNewCode = (code, ...buttons) => inform(titleOf(code.name), async () => instructions(code, true), ...buttons);
 
 /** @param {string} topic */
 function topicToCopy(topic) {
@@ -79,7 +79,7 @@ async function awaitTap(name, tick, isNew) {
       tick.classList.toggle('good', answered !== before);
     });
     if (tick.classList.contains('good')) return say(tick, `✓ ${name} has confirmed the test.`);
-    await new Promise(resolve => { setTimeout(resolve, LOOK_MS); });
+    await new Promise(resolve => { setTimeout(resolve, POLL_MS); });
   } while (tick.closest('dialog[open]'));
 }
 
@@ -113,7 +113,7 @@ export async function add() {
   const input = make('input', {name: 'name', required: true, maxlength: 32, autocomplete: 'off'});
   const about = 'A colleague gets alarms in the ntfy app, but not the message that all hosts are down (“The site is dark”).';
   const group = await askGroup();
-  const fields = [field('The colleague’s name', input), ...delayFields(USUAL_DELAY, group)];
+  const fields = [field('The colleague’s name', input), ...delayFields(DEFAULT_DELAY, group)];
   askForTopic(group, {title: 'Add a person', about, action: 'Add', fields}, async ({name, after, base}) => {
     const code = await tell('people/add', {name, after, base});
     // Links in notifications carry no token, so the new person must open the dashboard link once.

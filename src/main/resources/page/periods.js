@@ -37,12 +37,12 @@ export function periods(today) {
 /**
  * @param {Date} today
  * @param {boolean} isFirstMonth whether the history began this month, which is then preselected instead of last month
- * @param {Choice[]} further additional options for the list
+ * @param {Choice[]} extraChoices additional options for the list
  * @returns {HTMLElement[]} the list, and a row of two date fields that appears for "Custom date range"
  */
-export function periodFields(today, isFirstMonth, further) {
+export function periodFields(today, isFirstMonth, extraChoices) {
   const {Quarter, Year, Month} = periods(today), [chosen] = Month[isFirstMonth ? 0 : 1];
-  const groups = Object.entries({Other: [[DATES, 'Custom date range'], ...further], Year, Quarter, Month});
+  const groups = Object.entries({Other: [[DATES, 'Custom date range'], ...extraChoices], Year, Quarter, Month});
   const list = make('select', {name: 'month'}, ...groups.map(([label, choices]) =>
     make('optgroup', {label}, ...choices.map(([value, words]) => make('option', {value, selected: value === chosen}, words)))));
   const day = plain(today).slice(0, 10);

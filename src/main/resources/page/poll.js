@@ -7,23 +7,23 @@ const RETRY_MS = 10_000;
 /**
  * @template T
  * @param {string} path
- * @param {number} everyMs how long a response is cached; a change made from this tab expires it early
- * @param {T} answer the value to return until the first response arrives
+ * @param {number} maxAgeMs how long a response is cached; a change made from this tab expires it early
+ * @param {T} cached the value to return until the first response arrives
  * @returns {(key?: string) => Promise<T>} a function that returns the latest response, and bypasses the cache when `key` changes
  */
-export function polled(path, everyMs, answer) {
-  let askedFor = '', due = 0;
+export function polled(path, maxAgeMs, cached) {
+  let cachedKey = '', expiresAt = 0;
   return async (key = '') => {
-    const wanted = `${changesSent()} ${key}`;
-    if (wanted === askedFor && performance.now() < due) return answer;
-    askedFor = wanted;
+    const currentKey = `${changesSent()} ${key}`;
+    if (currentKey === cachedKey && performance.now() < expiresAt) return cached;
+    cachedKey = currentKey;
     try {
-      answer = await ask(path);
-      due = performance.now() + everyMs;
+      cached = await ask(path);
+      expiresAt = performance.now() + maxAgeMs;
     } catch (error) { // Keep the cached value. A slow secondary request does not mean that the host is down; /status decides that.
       console.info(`${path}: ${error}`);
-      due = performance.now() + RETRY_MS;
+      expiresAt = performance.now() + RETRY_MS;
     }
-    return answer;
+    return cached;
   };
 }

@@ -4,7 +4,7 @@
 let allLimits = [];
 
 /** @param {Limit[]} latest */
-export const judgeProbesBy = latest => { allLimits = latest; };
+export const setKnownLimits = latest => { allLimits = latest; };
 
 export const knownLimits = () => allLimits;
 
@@ -54,9 +54,9 @@ function worst(values, quantity, limits) {
  * @type {(all: Record<string, number | null>[], limits: Limit[]) => Record<string, number>}
  */
 function worstOfEach(all, limits) {
-  const present = all.flatMap(values => Object.entries(values)).filter(([, value]) => value !== null);
-  const valuesOf = (/** @type {string} */ quantity) => present.filter(([name]) => name === quantity).map(([, value]) => value);
-  return Object.fromEntries(present.map(([quantity]) => [quantity, worst(valuesOf(quantity), quantity, limits)]));
+  const entries = all.flatMap(values => Object.entries(values)).filter(([, value]) => value !== null);
+  const valuesOf = (/** @type {string} */ quantity) => entries.filter(([name]) => name === quantity).map(([, value]) => value);
+  return Object.fromEntries(entries.map(([quantity]) => [quantity, worst(valuesOf(quantity), quantity, limits)]));
 }
 
 /**

@@ -53,8 +53,8 @@ const unitOf = quantity => described(scaleOf(quantity)).unit;
 /** @type {(choices: Choices) => string} Returns the rule's text, or '' while a required quantity or limit is missing. */
 export function textOf({sensor, quantity, isNamed, condition, low, high, delay}) {
   if (!quantity && condition !== 'silent') return '';
-  const mark = unitOf(quantity) === '°F' && isTemperature(scaleOf(quantity)) ? 'F' : '';
-  const test = condition === 'limits' ? limitText(low && low + mark, high && high + mark) : condition;
+  const suffix = unitOf(quantity) === '°F' && isTemperature(scaleOf(quantity)) ? 'F' : '';
+  const test = condition === 'limits' ? limitText(low && low + suffix, high && high + suffix) : condition;
   const named = condition === 'silent' || quantity === TEMPERATURE && !isNamed ? '' : quantity;
   return test && [quoted(sensor), named, test, Number(delay) && 'for ' + durationOf(Number(delay))].filter(word => word).join(' ');
 }
@@ -64,7 +64,7 @@ export function textOf({sensor, quantity, isNamed, condition, low, high, delay})
  *
  * @type {(quantity: string, limit: number | null) => string}
  */
-function fieldOf(quantity, limit) {
+function limitInputValue(quantity, limit) {
   if (!Number.isFinite(limit)) return '';
   const scale = scaleOf(quantity);
   return String(isTemperature(scale) ? Number(converted(scale, limit).toFixed(6)) : limit);
@@ -89,7 +89,7 @@ export function choicesOf(rule) {
 
 /** @type {(rule: Rule, quantity: string) => {low: string, high: string, delay: string}} */
 const limitChoices = (rule, quantity) =>
-  ({low: fieldOf(quantity, rule.low), high: fieldOf(quantity, rule.high), delay: String(rule.for_seconds)});
+  ({low: limitInputValue(quantity, rule.low), high: limitInputValue(quantity, rule.high), delay: String(rule.for_seconds)});
 
 /** @type {(columns: string[], several: string[]) => string[][]} */
 function quantityOptions(columns, several) {
@@ -106,26 +106,27 @@ function fill(list, options, chosen) {
 /**
  * Returns the options of the "Alarm when it" select, and the value to preselect.
  *
- * @type {(quantity: string, words: string[] | null, first: Choices) => [string[][], string]}
+ * @type {(quantity: string, words: string[] | null, initial: Choices) => [string[][], string]}
  */
-export function conditionsFor(quantity, words, first) {
+export function conditionsFor(quantity, words, initial) {
   const own = words ?? STATES.get(quantity), others = [['unchanged', 'does not change'], ['silent', 'is silent']];
-  const [isOne, isZero] = [first.low === '' && first.high === '0', first.low === '1' && first.high === ''];
-  const hasOtherLimits = quantity === first.quantity && (first.low || first.high) && !isOne && !isZero;
-  if (!own || hasOtherLimits) return [[['limits', 'passes a limit'], ...others], first.condition];
+  const [isOne, isZero] = [initial.low === '' && initial.high === '0', initial.low === '1' && initial.high === ''];
+  const hasOtherLimits = quantity === initial.quantity && (initial.low || initial.high) && !isOne && !isZero;
+  if (!own || hasOtherLimits) return [[['limits', 'passes a limit'], ...others], initial.condition];
   const state = isZero ? 'below 1' : 'above 0';
-  return [[['above 0', 'is: ' + own[1]], ['below 1', 'is: ' + own[0]], ...others], first.condition === 'limits' ? state : first.condition];
+  return [[['above 0', 'is: ' + own[1]], ['below 1', 'is: ' + own[0]], ...others],
+    initial.condition === 'limits' ? state : initial.condition];
 }
 
 /**
  * @param {Sensor[]} all
- * @param {Choices} first the form's initial values
+ * @param {Choices} initial the form's initial values
  * @param {HTMLSelectElement} sensor the select that holds the sensor's name or a pattern
  * @param {(choices: Choices) => void} onChoice
  */
-function choiceFields(all, first, sensor, onChoice) {
+function choiceFields(all, initial, sensor, onChoice) {
   const [quantity, condition, delay] = ['quantity', 'condition', 'delay'].map(name => select(name, [], ''));
-  const [low, high] = [['low', first.low], ['high', first.high]]
+  const [low, high] = [['low', initial.low], ['high', initial.high]]
     .map(([name, value]) => make('input', {name, value, type: 'number', step: 'any'}));
   const limits = make('div', {class: 'row'}, field('', low), field('', high)), chosen = () => all.find(one => one.name === sensor.value);
   /** @type {() => Map<string, number>} */
@@ -135,7 +136,7 @@ function choiceFields(all, first, sensor, onChoice) {
   const cleared = make('p', {class: 'caution', role: 'status'}), conversion = make('p', {class: 'about'});
   let unit = '', isAnswered = false;
 
-  function write() {
+  function update() {
     unit = unitOf(column() || (alternativesOf(chosen())[0] ?? TEMPERATURE));
     if (low.value || high.value) say(cleared, '');
     say(low.previousSibling, 'Below' + (unit && ', ' + unit));
@@ -144,21 +145,21 @@ function choiceFields(all, first, sensor, onChoice) {
     const isConvertedOnlyHere = !limits.hidden && degrees() === 'F' && scaleOf(column()) !== column();
     say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. The tile and alarms show °C, not °F.' : '');
     question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
-    onChoice({sensor: sensor.value, quantity: column(), isNamed: first.isNamed || isAnswered, condition: condition.value,
+    onChoice({sensor: sensor.value, quantity: column(), isNamed: initial.isNamed || isAnswered, condition: condition.value,
       low: low.value, high: high.value, delay: delay.value});
   }
   function fillConditions() {
-    fill(condition, ...conditionsFor(quantity.value, wordsOf(chosen()?.id, quantity.value, values().get(quantity.value)), first));
-    write();
+    fill(condition, ...conditionsFor(quantity.value, wordsOf(chosen()?.id, quantity.value, values().get(quantity.value)), initial));
+    update();
   }
   function fillQuantities() {
-    const own = (sensor.name === SCOPE || sensor.value === first.sensor) && first.quantity ? [first.quantity] : [];
+    const own = (sensor.name === SCOPE || sensor.value === initial.sensor) && initial.quantity ? [initial.quantity] : [];
     const several = alternativesOf(chosen());
     isAnswered = false;
     question.replaceChildren(make('legend', {}, 'Which value should be monitored?'),
       make('small', {}, 'Compare with the device’s display.'),
       ...several.map(name => fieldOption(chosen(), name, own.includes(name))));
-    fill(quantity, quantityOptions([...values().keys(), ...own], several), first.quantity);
+    fill(quantity, quantityOptions([...values().keys(), ...own], several), initial.quantity);
     fillConditions();
   }
   question.addEventListener('click', (/** @type {Event} */ {target}) => {
@@ -168,13 +169,13 @@ function choiceFields(all, first, sensor, onChoice) {
       say(cleared, 'This value has a different unit, so enter its limits again.');
     }
     isAnswered = true;
-    write();
+    update();
   });
-  fill(delay, [...new Set([...DELAYS, Number(first.delay)])].sort((a, b) => a - b)
-    .map(seconds => [String(seconds), seconds ? delayText(seconds) : 'none']), first.delay);
+  fill(delay, [...new Set([...DELAYS, Number(initial.delay)])].sort((a, b) => a - b)
+    .map(seconds => [String(seconds), seconds ? delayText(seconds) : 'none']), initial.delay);
   sensor.addEventListener('change', fillQuantities);
   quantity.addEventListener('change', fillConditions);
-  [condition, low, high, delay].forEach(input => input.addEventListener('input', write));
+  [condition, low, high, delay].forEach(input => input.addEventListener('input', update));
   fillQuantities();
   return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
     question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Alarm delay', delay)), cleared, limits, conversion];
@@ -183,17 +184,17 @@ function choiceFields(all, first, sensor, onChoice) {
 /** @type {(seconds: number) => string} Formats a delay without rounding, unlike `length` in units.js. */
 export const delayText = seconds => durationOf(seconds).replace(/\D$/, unit => ({h: ' h', m: ' min', s: ' s'})[unit]);
 
-/** @type {(rule: string, place: Element) => Promise<void>} */
-async function tryRule(rule, place) {
-  say(place, 'Testing …');
+/** @type {(rule: string, output: Element) => Promise<void>} */
+async function tryRule(rule, output) {
+  say(output, 'Testing …');
   const refused = await attempt(async () => {
     /** @type {{text: string, count: number, alarms: {raised: string}[]}} */
     const {text, count, alarms} = await ask('alarms/try', {rule, unit: degrees()});
     const times = names(alarms.map(one => moment(Date.parse(one.raised), now())), 3, count);
-    const often = count === 1 ? 'once' : count + ' times';
-    say(place, `${text} ` + (count ? `It would have raised an alarm ${often}: ${times}.` : 'It would not have raised an alarm.'));
+    const countText = count === 1 ? 'once' : count + ' times';
+    say(output, `${text} ` + (count ? `It would have raised an alarm ${countText}: ${times}.` : 'It would not have raised an alarm.'));
   }).catch(() => 'This host did not answer in time.');
-  if (refused) say(place, refused);
+  if (refused) say(output, refused);
 }
 
 /** @type {(all: Sensor[], chosen: string) => HTMLSelectElement} */
@@ -212,45 +213,45 @@ function scopeList(rule, {name}) {
 
 /**
  * @param {Sensor[]} all
- * @param {Choices | null} first the form's initial values, or null if the rule can only be edited as text
+ * @param {Choices | null} initial the form's initial values, or null if the rule can only be edited as text
  * @param {Rule} [edited] the rule being edited, whose text is kept until the user changes a field
  * @param {HTMLSelectElement} [scope] see `scopeList`
  */
-function ruleFields(all, first, edited, scope) {
+function ruleFields(all, initial, edited, scope) {
   const text = make('input', {name: 'rule', maxlength: 300, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
-  const tried = make('p', {class: 'about', role: 'status'});
+  const testResult = make('p', {class: 'about', role: 'status'});
   const caution = make('p', {class: 'caution', role: 'status'}), known = {sensors: all, limits: knownLimits(), rules: board.rules};
   /** @type {(sensor: string, quantity: string) => void} */
   const warn = (sensor, quantity) =>
     say(caution, (scope && sensor !== edited.name ? cautionForOne : cautionFor)(known, edited, {sensor, quantity}));
   /** @param {Choices} chosen */
-  function follow(chosen) {
+  function applyChoices(chosen) {
     text.value = textOf(chosen);
-    say(tried, '');
+    say(testResult, '');
     warn(chosen.sensor, chosen.condition === 'limits' ? chosen.quantity : '');
   }
-  const choices = first ? choiceFields(all, first, scope ?? sensorList(all, first.sensor), follow) : [];
-  if (!first) {
+  const choices = initial ? choiceFields(all, initial, scope ?? sensorList(all, initial.sensor), applyChoices) : [];
+  if (!initial) {
     warn(scope?.value ?? edited.name, edited.quantity);
     scope?.addEventListener('change', () => warn(scope.value, edited.quantity));
   }
   text.value = edited?.editable ?? text.value;
   const answers = () => [...text.form.querySelectorAll('[name=field]')];
   text.addEventListener('input', () => {
-    say(tried, '');
+    say(testResult, '');
     answers().forEach(answer => { answer.required = false; }); // A typed rule already specifies what it monitors.
   });
   const asText = field('Rule', text, `Example: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const missing = () => answers().some(answer => answer.matches(':invalid')) ? NO_FIELD : NO_LIMIT;
-  const trial = () => text.value ? tryRule(text.value, tried) : say(tried, missing());
+  const runTest = () => text.value ? tryRule(text.value, testResult) : say(testResult, missing());
   const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
-  if (first) folded.append(asText);
-  return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, first ? folded : asText,
-    button('Test against the last 30 days', trial, {class: 'link'}), tried];
+  if (initial) folded.append(asText);
+  return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, initial ? folded : asText,
+    button('Test against the last 30 days', runTest, {class: 'link'}), testResult];
 }
 
 /** @type {(values: {rule: string}) => string} */
-function given({rule}) {
+function requireRule({rule}) {
   if (!rule.trim()) throw new Refusal(NO_LIMIT, 0);
   return rule;
 }
@@ -272,7 +273,7 @@ export async function addRule(id = charted()[0], template, about = '', quantity 
   const all = await sensorsWith(id), sensor = (all.find(one => one.ids.includes(id)) ?? all[0])?.name ?? '', unit = degrees();
   const limits = template ? limitChoices(template, TEMPERATURE) : {low: '', high: '', delay: '600'};
   form({title: 'Add a rule', about, action: 'Add', fields: ruleFields(all, {sensor, quantity, condition: 'limits', ...limits}),
-    send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: given(values), unit})});
+    send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: requireRule(values), unit})});
 }
 
 /**
@@ -296,11 +297,11 @@ export async function chooseField(id) {
     await addRule(id, rule, advice + (rule ? kept : ''), quantity);
     return;
   }
-  const first = {...choicesOf(rule), quantity};
+  const initial = {...choicesOf(rule), quantity};
   form({title: 'Choose the value to monitor for ' + sensor.name, action: 'Save',
     about: advice + 'The sensor’s limit will apply to the value that you choose.',
-    fields: ruleFields(all, first, {...rule, editable: textOf(first) || rule.editable}, scopeList(rule, sensor)),
-    send: (/** @type {{rule: string}} */ values) => commit('alarms/edit', {rule: rule.rule, to: given(values), unit})});
+    fields: ruleFields(all, initial, {...rule, editable: textOf(initial) || rule.editable}, scopeList(rule, sensor)),
+    send: (/** @type {{rule: string}} */ values) => commit('alarms/edit', {rule: rule.rule, to: requireRule(values), unit})});
 }
 
 /** @param {Rule} rule */
@@ -321,7 +322,7 @@ export async function editRule(rule, title = 'Edit the rule', sensor) {
   /** @param {{rule: string}} values */
   async function send(values) {
     if (values.rule === rule.editable) return;
-    const edit = {rule: rule.rule, to: given(values), unit};
+    const edit = {rule: rule.rule, to: requireRule(values), unit};
     if (scope && scope.value !== rule.name) await commit('alarms/edit/sensor', {...edit, sensor: sensor.id});
     else await commit('alarms/edit', edit);
   }

@@ -26,7 +26,7 @@ function probeFact(probe, isShared) {
   return ['Probe ' + probe.id, facts.filter(fact => fact).join(' · ')];
 }
 
-/** @type {(one: Glance, receivers: string) => [string, string][]} */
+/** @type {(glance: Glance, receivers: string) => [string, string][]} */
 export function factsOf({sensor, allLimits}, receivers) {
   const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
   const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
@@ -43,29 +43,30 @@ export function factsOf({sensor, allLimits}, receivers) {
     ['Calibration', calibrationOf(sensor.newestId)]];
 }
 
-/** @param {Glance} one */
+/** @param {Glance} glance */
 function limitButton({sensor, allLimits}) {
   if (allLimits.length) return button('Change the limit', () => changeLimit(sensorOf(sensor.id)), {class: 'link'});
   return button('Set a limit', () => suggestRule(sensor.id), {class: 'link'});
 }
 
 /**
- * @param {Glance | undefined} one the sensor that is open, if it is known
+ * @param {Glance | undefined} glance the sensor that is open, if it is known
  * @param {string} note a remark to show after the reading's age, or the reason why there are no readings
  * @param {string} receivers the hosts of a shared sensor, in words
  */
-export function showSensor(one, note, receivers) {
-  const shown = one && newest(one.sensor.id, one.quantity), facts = one ? factsOf(one, receivers) : [];
-  $('sensor').className = `${one?.level ?? ''}${one?.isOld ? ' old' : ''}`;
-  $('sensor-menu').hidden = !one;
+export function showSensor(glance, note, receivers) {
+  const shown = glance && newest(glance.sensor.id, glance.quantity), facts = glance ? factsOf(glance, receivers) : [];
+  $('sensor').className = `${glance?.level ?? ''}${glance?.isOld ? ' old' : ''}`;
+  $('sensor-menu').hidden = !glance;
   say($('h-sensor'), nameOf(state.sensor));
-  say($('sensor-place'), one?.sensor.place ?? '');
-  say($('sensor-value'), shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
-  say($('sensor-state'), [one?.status, one?.age, one?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
-  showSnooze($('sensor-snooze'), one?.sensor);
+  say($('sensor-place'), glance?.sensor.place ?? '');
+  say($('sensor-value'),
+    shown ? `${shown.text}\u00a0${described(glance.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
+  say($('sensor-state'), [glance?.status, glance?.age, glance?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
+  showSnooze($('sensor-snooze'), glance?.sensor);
   refill($('sensor-facts'), JSON.stringify([facts.map(([title]) => title), facts[0], state.sensor]),
     () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
-      make('dd', {}, text, ...i ? [] : [' ', limitButton(one)]))));
+      make('dd', {}, text, ...i ? [] : [' ', limitButton(glance)]))));
   // Update the texts in place, because rebuilding the rows for each reading would take the focus from the button.
   facts.forEach(([, text], i) => say($('sensor-facts').children[i].lastChild.firstChild, text));
 }

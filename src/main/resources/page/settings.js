@@ -26,7 +26,7 @@ export function follow(settings) {
 }
 
 /** @param {string} degrees 'c', 'f', or '' for the unit of the group */
-function choose(degrees) {
+function chooseUnit(degrees) {
   remember('degrees', degrees);
   change({degrees});
 }
@@ -43,7 +43,7 @@ function edit() {
       if (title.trim() !== before.title) answers.push(await tell('set', {setting: 'title', value: title, undo: !title.trim()}));
       if (unit !== before.unit) {
         answers.push(await tell('set', {setting: 'unit', value: unit}));
-        choose('');
+        chooseUnit('');
       }
       const summary = answers.length > 1 ? 'Saved the title and the unit.\n' : '';
       if (answers.length) done(summary + answers.map(answer => answer.text).join('\n'));
@@ -54,8 +54,8 @@ function edit() {
 export function qrCode(rows) {
   const size = rows.length + 2 * BORDER;
   const canvas = make('canvas', {width: size, height: size, class: 'qr', role: 'img', 'aria-label': 'QR code of the link'});
-  const pen = canvas.getContext('2d');
-  rows.forEach((row, y) => [...row].forEach((module, x) => module === '1' && pen.fillRect(x + BORDER, y + BORDER, 1, 1)));
+  const context = canvas.getContext('2d');
+  rows.forEach((row, y) => [...row].forEach((module, x) => module === '1' && context.fillRect(x + BORDER, y + BORDER, 1, 1)));
   return canvas;
 }
 
@@ -74,5 +74,5 @@ export function listen() {
   $('settings').addEventListener('click', edit);
   $('share').addEventListener('click', () => inform('Share with a colleague', invitation));
   $('degrees').querySelectorAll('button').forEach(one => one.addEventListener('click',
-    () => choose(one.dataset.degrees === group.unit.toLowerCase() ? '' : one.dataset.degrees)));
+    () => chooseUnit(one.dataset.degrees === group.unit.toLowerCase() ? '' : one.dataset.degrees)));
 }

@@ -8,15 +8,15 @@ import {growth, states} from './kinds.js';
 export const SPARK_WIDTH = 48, SPARK_HEIGHT = 20;
 const MARGIN = 2;
 /** The minimum span of the y axis for each unit, so that a thermostat's ripple does not look like a problem. */
-const CALM = new Map([['°C', 6], ['°F', 11]]);
+const MIN_SPAN = new Map([['°C', 6], ['°F', 11]]);
 
-/** @type {(part: number, parts: number) => string} Returns the x coordinate of the middle of a time bucket. */
-const xOf = (part, parts) => ((part + 0.5) * SPARK_WIDTH / parts).toFixed(1);
+/** @type {(bucket: number, buckets: number) => string} Returns the x coordinate of the middle of a time bucket. */
+const xOf = (bucket, buckets) => ((bucket + 0.5) * SPARK_WIDTH / buckets).toFixed(1);
 
-/** @type {(values: number[], leastHeight: number) => (value: number) => string} */
-function scaleFor(values, leastHeight) {
+/** @type {(values: number[], minSpan: number) => (value: number) => string} */
+function scaleFor(values, minSpan) {
   const lowest = Math.min(...values), highest = Math.max(...values);
-  const height = Math.max(highest - lowest, leastHeight) || 1, bottom = (lowest + highest - height) / 2;
+  const height = Math.max(highest - lowest, minSpan) || 1, bottom = (lowest + highest - height) / 2;
   return value => (SPARK_HEIGHT - MARGIN - (SPARK_HEIGHT - 2 * MARGIN) * (value - bottom) / height).toFixed(1);
 }
 
@@ -24,9 +24,9 @@ function scaleFor(values, leastHeight) {
 function runsOf(mean) {
   /** @type {number[][]} */
   const runs = [[]];
-  mean.forEach((value, part) => {
+  mean.forEach((value, bucket) => {
     if (value === null) runs.push([]);
-    else if (Number.isFinite(value)) runs.at(-1).push(part);
+    else if (Number.isFinite(value)) runs.at(-1).push(bucket);
   });
   return runs.filter(run => run.length);
 }
@@ -40,7 +40,7 @@ function runsOf(mean) {
  * @returns {Spark}
  */
 export function gaugeSpark({mean, min, max, least, greatest}, {present, limits, unit}) {
-  const y = scaleFor([least, greatest, present ?? least, ...limits], CALM.get(unit) ?? 0), runs = runsOf(mean);
+  const y = scaleFor([least, greatest, present ?? least, ...limits], MIN_SPAN.get(unit) ?? 0), runs = runsOf(mean);
   const points = (/** @type {number[]} */ run, /** @type {number[]} */ values) => run.map(i => `${xOf(i, mean.length)} ${y(values[i])}`);
   const lines = runs.map(run => `M${points(run, mean).join('L')}h0`); // "h0" makes a single point visible as a dot.
   const endsInGap = mean.lastIndexOf(null) > runs.at(-1).at(-1);
@@ -52,7 +52,7 @@ export function gaugeSpark({mean, min, max, least, greatest}, {present, limits, 
 /** @type {(values: (number | null)[]) => Spark} Draws a vertical bar for each time bucket that has a value. */
 function bars(values) {
   const y = scaleFor([0, Math.max(...values) || 1], 0);
-  const strokes = values.map((value, part) => value === null ? '' : `M${xOf(part, values.length)} ${y(0)}V${y(value)}`);
+  const strokes = values.map((value, bucket) => value === null ? '' : `M${xOf(bucket, values.length)} ${y(0)}V${y(value)}`);
   return {line: strokes.join(''), band: '', limits: ''};
 }
 
@@ -62,5 +62,5 @@ export const stateSpark = line => bars(states(line).map(one => one && Number(one
 /** @type {(line: Line) => Spark} */
 export function counterSpark({mean, min, max}) {
   const at = runsOf(mean).flat(), grown = new Map(growth({at, mean, min: at.map(i => min[i]), max: at.map(i => max[i])}));
-  return bars(Array.from(mean, (_, part) => grown.get(part) ?? null));
+  return bars(Array.from(mean, (_, bucket) => grown.get(bucket) ?? null));
 }

@@ -11,13 +11,13 @@ import {capital, day, moment} from './units.js';
 
 /** @typedef {{at: string, kind: string, text: string, by?: string, topic?: string}} Happening */
 
-const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, NEWEST = 200, MOST_SENSORS = 10_000;
+const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, RECENT_EVENTS = 200, MAX_SENSORS = 10_000;
 /** Matches a UTC time in an event's text, in the current format or in the ISO format of releases before 0.9.0. */
 const UTC_TIME = /\d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d(:\d\d)? UTC|\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
 /** @type {Record<string, string>} Icon names, looked up by an event's kind and then by its topic. */
 const ICONS = {'alarm.cleared': 'check', 'alarm.ack': 'check', 'alarm.snooze': 'snooze', 'check': 'check', 'rule': 'limit',
   'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
-const askNewest = polled('logbook?news&last=' + NEWEST, EVERY_MS, /** @type {LogbookEvent[]} */ ([]));
+const askNewest = polled('logbook?news&last=' + RECENT_EVENTS, EVERY_MS, /** @type {LogbookEvent[]} */ ([]));
 const askAll = polled('logbook?news', EVERY_MS, /** @type {LogbookEvent[] | null} */ (null));
 /** @type {Sensor[]} The sensors that the filter offers. Hidden ones are included, since an audit also covers last year's freezers. */
 let sensors = [];
@@ -32,8 +32,8 @@ const filter = (/** @type {string} */ name) => /** @type {HTMLSelectElement} */ 
  */
 function sentenceOf({time, fields: {summary, outage, text = ''}}) {
   if (outage) return outage;
-  const typed = summary.endsWith(text) ? text : '', own = summary.slice(0, summary.length - typed.length);
-  return own.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
+  const typed = summary.endsWith(text) ? text : '', generated = summary.slice(0, summary.length - typed.length);
+  return generated.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
 }
 
 /**
@@ -43,13 +43,14 @@ function sentenceOf({time, fields: {summary, outage, text = ''}}) {
  */
 export function merged(timeline, news) {
   // Keep only the first 'alarm.raised' of each alarm, because editing a rule writes its open alarms again.
-  const fresh = news.filter(one => one.kind !== 'alarm.raised' || one === news.find(({kind, key}) => kind === one.kind && key === one.key));
+  const kept = news.filter(one => one.kind !== 'alarm.raised' || one === news.find(({kind, key}) => kind === one.kind && key === one.key));
   // The alarms of a network outage all end with the same sentence about the outage, so their 'alarm.raised' events are omitted.
-  const cutOff = new Set(news.filter(one => one.fields.outage).map(one => one.key));
-  const told = fresh.filter(one => one.kind !== 'alarm.raised' || !cutOff.has(one.key))
+  const outageKeys = new Set(news.filter(one => one.fields.outage).map(one => one.key));
+  const rows = kept.filter(one => one.kind !== 'alarm.raised' || !outageKeys.has(one.key))
     .map(one => ({at: one.time, kind: one.kind, by: one.author, text: sentenceOf(one), topic: topicOf(one.kind)}));
-  const once = told.filter((one, i) => one.text !== told[i - 1]?.text || Date.parse(one.at) - Date.parse(told[i - 1].at) > SAME_CHANGE_MS);
-  return [...timeline.map(one => ({...one, topic: 'hosts'})), ...once].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).reverse();
+  const unique = rows.filter((one, i) => one.text !== rows[i - 1]?.text
+    || Date.parse(one.at) - Date.parse(rows[i - 1].at) > SAME_CHANGE_MS);
+  return [...timeline.map(one => ({...one, topic: 'hosts'})), ...unique].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).reverse();
 }
 
 /**
@@ -77,9 +78,9 @@ function byDay(all) {
   return all.flatMap((one, i) => days[i] === days[i - 1] ? [row(one)] : [make('li', {class: 'day'}, make('h3', {}, days[i])), row(one)]);
 }
 
-async function offerSensors() {
+async function refreshSensorFilter() {
   if (performance.now() < sensorsDue) return;
-  sensors = (await askSensors({limit: MOST_SENSORS, hidden: ''})).sensors;
+  sensors = (await askSensors({limit: MAX_SENSORS, hidden: ''})).sensors;
   sensors.sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
   sensorsDue = performance.now() + EVERY_MS;
   const chosen = filter('sensor').value, options = [['', 'All sensors'], ...sensors.map(({id, name}) => [id, name])];
@@ -92,13 +93,13 @@ async function offerSensors() {
  */
 export async function showStory(timeline, key) {
   const isOpen = state.view === 'logbook';
-  if (isOpen) await attempt(offerSensors);
+  if (isOpen) await attempt(refreshSensorFilter);
   const topic = filter('topic').value, sensor = sensors.find(one => one.id === filter('sensor').value);
   // A filter must search the whole logbook, or older events would seem not to have happened.
   const whole = isOpen && (wantsOlder || sensor || topic !== 'usual') ? await askAll(key) : null;
   const news = whole ?? await askNewest(key), all = filtered(timeline, news, {topic, sensor, names: sensors.map(one => one.name)});
   refill($('story'), JSON.stringify([all, midnight(now())]), () => byDay(all));
-  $('story-older').hidden = whole !== null || news.length < NEWEST;
+  $('story-older').hidden = whole !== null || news.length < RECENT_EVENTS;
   $('story-empty').hidden = all.length > 0 || !$('story-older').hidden;
 }
 

@@ -33,14 +33,15 @@ export function showIfNew({box, name, suggest, via}, one) {
   suggest.hidden = true;
   if (offer) return;
   const notMine = () => act('Not mine', 'hide', {pattern: id, stop_recording: true}, ['hide', {pattern: id, undo: true}]);
-  via.after(make('p', {class: 'offer'}, button('Name it …', () => adopt(id, model), {class: 'main'}), button('Not mine', notMine)));
+  via.after(make('p', {class: 'offer'},
+    button('Name it …', () => openNameDialog(id, model), {class: 'main'}), button('Not mine', notMine)));
 }
 
 /** @type {(sensor: Sensor) => string} Returns the model and the end of the address, which distinguishes devices of one model. */
 export const label = ({id, model}) => `${model} ${id.slice(-4).toUpperCase()}`;
 
 /** @type {(id: string, model: string) => void} */
-function adopt(id, model) {
+function openNameDialog(id, model) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const number = (/** @type {string} */ name) => make('input', {name, type: 'number', step: 'any'});
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});

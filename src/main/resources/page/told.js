@@ -7,7 +7,7 @@ import {moment} from './units.js';
 
 const UNLESS = ' unless somebody acknowledges';
 
-/** @type {(told: Told, now: number, channels: string[]) => string} */
+/** @type {(delivery: Told, now: number, channels: string[]) => string} */
 function sentence({state, at}, now, channels) {
   const who = names(channels), time = Date.parse(at ?? '');
   if (state === 'sent') return `Sent to ${who} at ${moment(time, now)}.`;
@@ -19,9 +19,9 @@ function sentence({state, at}, now, channels) {
 
 /** @type {(all: Told[], now: number) => string} Describes an alarm's notifications. Channels with the same status text share a sentence. */
 export function toldText(all, now) {
-  const form = (/** @type {Told} */ told) => sentence(told, now, ['']);
-  const text = [...new Set(all.map(form))].map(each => all.filter(told => form(told) === each))
-    .map(same => sentence(same[0], now, same.map(told => told.channel))).join(' ');
+  const templateOf = (/** @type {Told} */ delivery) => sentence(delivery, now, ['']);
+  const text = [...new Set(all.map(templateOf))].map(template => all.filter(delivery => templateOf(delivery) === template))
+    .map(same => sentence(same[0], now, same.map(delivery => delivery.channel))).join(' ');
   // Keep only the first "unless somebody acknowledges".
-  return text.replaceAll(UNLESS, (words, place) => place === text.indexOf(UNLESS) ? words : '');
+  return text.replaceAll(UNLESS, (words, offset) => offset === text.indexOf(UNLESS) ? words : '');
 }

@@ -7,7 +7,7 @@ export function topicOf(kind) {
 }
 
 /** @param {string} text */
-const literal = text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const escapeRegExp = text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** @type {(pattern: string, name: string) => boolean} Returns whether the name matches the pattern, in which * stands for any text. */
 export function matches(pattern, name) {
@@ -39,13 +39,14 @@ function subjectOf(rule) {
  * @param {string[]} allNames the names of all sensors, so that “Freezer 2” in a text is not mistaken for “Freezer”
  */
 export function eventsOf({ids, name}, events, allNames) {
-  const longer = allNames.filter(other => other !== name && other.includes(name));
-  const withoutOthers = (text = '') => longer.reduce((rest, other) => rest.replaceAll(other, ''), text);
-  const isMeant = (/** @type {string} */ subject) => Boolean(subject) && [name, ...ids].some(own => matches(subject, own));
-  const ofAlarms = events.filter(one => one.fields.alarm && isMeant(one.fields.sensor)), alarms = new Set(ofAlarms.map(one => one.key));
-  const named = new RegExp(`(^|[\\s"“(])${literal(name)}[.,:;"”)]*(\\s|$)`);
+  const longerNames = allNames.filter(other => other !== name && other.includes(name));
+  const withoutOthers = (text = '') => longerNames.reduce((rest, other) => rest.replaceAll(other, ''), text);
+  const isThisSensor = (/** @type {string} */ subject) => Boolean(subject) && [name, ...ids].some(own => matches(subject, own));
+  const alarmEvents = events.filter(one => one.fields.alarm && isThisSensor(one.fields.sensor));
+  const alarms = new Set(alarmEvents.map(one => one.key));
+  const namePattern = new RegExp(`(^|[\\s"“(])${escapeRegExp(name)}[.,:;"”)]*(\\s|$)`);
   return events.filter(({kind, key, fields}) => {
     const subjects = [kind === 'rule' ? subjectOf(key) : key, fields.sensor, fields.bearer];
-    return subjects.some(isMeant) || alarms.has(key) || alarms.has(fields.alarm) || named.test(withoutOthers(fields.summary));
+    return subjects.some(isThisSensor) || alarms.has(key) || alarms.has(fields.alarm) || namePattern.test(withoutOthers(fields.summary));
   });
 }

@@ -2,21 +2,21 @@
 
 import {board} from './alarms.js';
 import {$, make, refill, say} from './dom.js';
-import {isRinging, troubleFirst} from './glance.js';
+import {isRinging, problemsFirst} from './glance.js';
 import {newest} from './sensors.js';
 import {offerSound} from './sound.js';
 import {count, described} from './units.js';
 
 /** With more cells than this, the text is too small to read from a distance. */
-const MOST_CELLS = 120;
+const MAX_CELLS = 120;
 /** The ratio of width to height at which a cell's text fills the cell. app.css sizes the text for this ratio. */
-const SHAPE = 2;
+const ASPECT_RATIO = 2;
 /** A value older than this is shown with its age, because a slow sensor stays green between its readings. */
 const JUST_NOW_S = 100;
 
 /** @type {(cells: number, width: number, height: number) => number} Returns the column count that gives the largest text. */
 export function columnsFor(cells, width, height) {
-  const sizes = Array.from({length: cells}, (_, i) => Math.min(width / (i + 1) / SHAPE, height / Math.ceil(cells / (i + 1))));
+  const sizes = Array.from({length: cells}, (_, i) => Math.min(width / (i + 1) / ASPECT_RATIO, height / Math.ceil(cells / (i + 1))));
   return Math.max(1, sizes.indexOf(Math.max(...sizes)) + 1);
 }
 
@@ -33,17 +33,17 @@ function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMo
 
 /**
  * @param {Glance[]} all
- * @param {{id: string}[]} never the sensors that have never reported a value
+ * @param {{id: string}[]} valueless the sensors that have never reported a value
  * @param {Set<string>} mock
  * @param {number} total the number of sensors that have reported a value
  */
-export function showWall(all, never, mock, total) {
-  const cells = troubleFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));
+export function showWall(all, valueless, mock, total) {
+  const cells = problemsFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));
   cells.splice(all.filter(one => one.status && one.level !== 'maintenance').length, 0,
-    ...never.map(({id}) => ({id, look: 'quiet', name: id, text: '–', unit: '', note: 'no reading yet'})));
-  if (total + never.length > MOST_CELLS) {
-    const text = count(total + never.length - MOST_CELLS + 1);
-    cells.splice(MOST_CELLS - 1, Infinity, {id: '', look: 'unjudged', name: 'Not shown', text, unit: 'more', note: ''});
+    ...valueless.map(({id}) => ({id, look: 'quiet', name: id, text: '–', unit: '', note: 'no reading yet'})));
+  if (total + valueless.length > MAX_CELLS) {
+    const text = count(total + valueless.length - MAX_CELLS + 1);
+    cells.splice(MAX_CELLS - 1, Infinity, {id: '', look: 'unjudged', name: 'Not shown', text, unit: 'more', note: ''});
   }
   refill($('wall'), String(cells.length),
     () => cells.map(() => make('li', {}, make('h2'), make('p', {}, make('b'), ' ', make('span')), make('small'))));

@@ -24,9 +24,9 @@ MAKERS = ("Govee", "INKBIRD", "Xiaomi", "BTHome", "Ruuvitag", "SensorPush", "The
 COLUMNS = {("temperature", "°C"): "temperature_c", ("humidity", "%"): "humidity_pct", ("battery", "%"): "battery_pct",
            ("voltage", "mV"): "battery_mv"}
 ADAPTER = "org.bluez.Adapter1"
-MOST_DEVICES = 2000
-LOOK_S = 5
-ANSWER_S = 30
+MAX_DEVICES = 2000
+POLL_S = 5
+TIMEOUT_S = 30
 SILENCE_S = 300
 
 
@@ -44,8 +44,8 @@ class Quirk:
     column: str = ""
 
     def matches(self, name: str, model: str, values: dict[str, float]) -> bool:
-        is_that_device = re.match(self.name, name) is not None and model.startswith(self.model)
-        return is_that_device and self.values.items() <= values.items()
+        device_matches = re.match(self.name, name) is not None and model.startswith(self.model)
+        return device_matches and self.values.items() <= values.items()
 
 
 QUIRKS = (
@@ -75,22 +75,22 @@ class Device:
     values: dict[str, tuple[float, float]] = field(default_factory=dict)
     printed_minute: int | None = None
     # The reasons for dropping data that have already been logged.
-    mentioned: set[str] = field(default_factory=set)
+    logged_reasons: set[str] = field(default_factory=set)
 
     def has_recent_row(self, minute: int) -> bool:
         return self.printed_minute in (minute, minute - 1)
 
-    def mention(self, what: str, reason: str) -> None:
-        if reason not in self.mentioned:
-            self.mentioned.add(reason)
-            say(f"left out {what}: {reason}")
+    def log_dropped(self, what: str, reason: str) -> None:
+        if reason not in self.logged_reasons:
+            self.logged_reasons.add(reason)
+            log(f"left out {what}: {reason}")
 
 
-def say(line: str) -> None:
+def log(line: str) -> None:
     print(line, file=sys.stderr, flush=True)
 
 
-def numbers(update: Any) -> dict[str, float]:
+def column_values(update: Any) -> dict[str, float]:
     """Returns a decoder's numeric values by column. Ignores the values of a second device at the same address."""
     found = {}
     for key, value in update.entity_values.items():
@@ -110,7 +110,7 @@ def decode(decoders: dict[str, Any], packet: Any) -> tuple[str, dict[str, float]
             if not parser.supported(packet):
                 continue
             update = parser.update(packet)
-            values = numbers(update)
+            values = column_values(update)
             kind = re.sub(r"[^\w ./-]", "", str(next(iter(update.devices.values())).model))[:40]
         except Exception:  # Any device in range can send a malformed packet, which must not stop the script.
             values, kind = {}, "with a damaged packet"
@@ -130,21 +130,21 @@ class Receiver:
         self.wanted = wanted
         self.cached = cached
         self.devices: dict[str, Device] = {}
-        self.heard_at = time.monotonic()
+        self.last_packet_at = time.monotonic()
         self.is_silent = False
 
     def note_silence(self) -> None:
         """Logs each period of silence only once, so that a host with no device in range does not fill its log."""
         if not self.is_silent:
-            say(f"listening, but no packet has come for {SILENCE_S // 60} minutes: the adapter may hang, so it is switched off and on"
+            log(f"listening, but no packet has come for {SILENCE_S // 60} minutes: the adapter may hang, so it is switched off and on"
                 " at that interval until one comes")
         self.is_silent = True
 
     def hear(self, sender: Any, data: Any) -> None:
         """Handles a Bleak callback, which may only be a change in signal strength. A payload is new only if Bleak replaced its object."""
-        self.heard_at = time.monotonic()
+        self.last_packet_at = time.monotonic()
         if self.is_silent:
-            say("listening, and packets come again")
+            log("listening, and packets come again")
             self.is_silent = False
         if self.wanted and sender.address not in self.wanted:
             return
@@ -152,14 +152,14 @@ class Receiver:
         payloads = (properties.get("ManufacturerData"), properties.get("ServiceData"))
         device = self.devices.pop(sender.address, None) or Device(payloads if sender.address in self.cached else (None, None))
         self.devices[sender.address] = device
-        if len(self.devices) > MOST_DEVICES:  # Evict the least recently seen address, since phones keep changing theirs.
+        if len(self.devices) > MAX_DEVICES:  # Evict the least recently seen address, since phones keep changing theirs.
             del self.devices[next(iter(self.devices))]
         fresh = data._replace(manufacturer_data={} if payloads[0] is device.payloads[0] else data.manufacturer_data,
                               service_data={} if payloads[1] is device.payloads[1] else data.service_data)
         device.payloads = payloads
         try:
             if fresh.manufacturer_data or fresh.service_data:
-                self.record(device, self.wrap(sender, fresh, "local", self.heard_at, False))
+                self.record(device, self.wrap(sender, fresh, "local", self.last_packet_at, False))
         except Exception as error:  # Bleak would swallow the exception, and this host would silently stop recording.
             sys.exit(f"the Bluetooth libraries fail with {error!r}: use those of Debian 13")
 
@@ -170,7 +170,7 @@ class Receiver:
             return
         for quirk in QUIRKS:
             if quirk.matches(packet.name, model, values):
-                device.mention(f"{quirk.column or 'a packet'} of {sensor} ({model})", quirk.reason)
+                device.log_dropped(f"{quirk.column or 'a packet'} of {sensor} ({model})", quirk.reason)
                 if not quirk.column:
                     return
                 del values[quirk.column]
@@ -178,14 +178,14 @@ class Receiver:
         minute = int(time.time() // 60)
         if "temperature_c" in values and minute != device.printed_minute:
             if device.printed_minute is None:
-                say(f"found {sensor}: {model}")
+                log(f"found {sensor}: {model}")
             recent = {column: value for column, (heard, value) in device.values.items() if packet.time - heard < 60}
             print(json.dumps({"sensor_id": sensor, **recent, "rssi": packet.rssi}), flush=True)
             device.printed_minute = minute
             device.values.clear()
         elif not device.has_recent_row(minute):  # Battery-only packets are normal between readings, so they are not logged.
-            device.mention(f"a packet of {sensor} ({model})",
-                           "it has no temperature within the decoder's range, is encrypted, or is of a model that is not recorded")
+            device.log_dropped(f"a packet of {sensor} ({model})",
+                               "it has no temperature within the decoder's range, is encrypted, or is of a model that is not recorded")
 
 
 async def call(bus: Any, service: str, path: str, method: str, signature: str = "", *body: object) -> Any:
@@ -194,7 +194,7 @@ async def call(bus: Any, service: str, path: str, method: str, signature: str = 
     interface, member = method.split(".")
     message = Message(service, path, "org.freedesktop.DBus." + interface, member, signature=signature, body=list(body),
                       flags=MessageFlag.NO_AUTOSTART)
-    reply = await asyncio.wait_for(bus.call(message), ANSWER_S)
+    reply = await asyncio.wait_for(bus.call(message), TIMEOUT_S)
     if str(reply.error_name).endswith(("ServiceUnknown", "NameHasNoOwner")):
         sys.exit("bluetoothd has stopped: sudo systemctl enable --now bluetooth")
     if reply.error_name:
@@ -206,7 +206,7 @@ async def listen(decoders: dict[str, Any], argument: str, greeting: str) -> None
     from bleak import BleakScanner  # These libraries are installed with any decoder, so main checks for a decoder first.
     from dbus_fast import BusType, Variant
     from dbus_fast.aio import MessageBus
-    bus = await asyncio.wait_for(MessageBus(bus_type=BusType.SYSTEM).connect(), ANSWER_S)
+    bus = await asyncio.wait_for(MessageBus(bus_type=BusType.SYSTEM).connect(), TIMEOUT_S)
     reply = await call(bus, "org.bluez", "/", "ObjectManager.GetManagedObjects")
     if argument == "--check":
         return
@@ -222,19 +222,19 @@ async def listen(decoders: dict[str, Any], argument: str, greeting: str) -> None
     scanner = BleakScanner(receiver.hear, adapter=path.split("/")[-1], bluez={"filters": {"DuplicateData": True}})
     while True:
         await call(bus, daemon, path, "Properties.Set", "ssv", ADAPTER, "Powered", Variant("b", True))
-        await asyncio.wait_for(scanner.start(), ANSWER_S)
+        await asyncio.wait_for(scanner.start(), TIMEOUT_S)
         if greeting:
-            say(greeting)
-        greeting, receiver.heard_at = "", time.monotonic()
-        while time.monotonic() - receiver.heard_at < SILENCE_S:
-            await asyncio.sleep(LOOK_S)
+            log(greeting)
+        greeting, receiver.last_packet_at = "", time.monotonic()
+        while time.monotonic() - receiver.last_packet_at < SILENCE_S:
+            await asyncio.sleep(POLL_S)
             # Bleak notices neither a restart of bluetoothd nor rfkill.
             if not (await call(bus, daemon, path, "Properties.Get", "ss", ADAPTER, "Discovering")).body[0].value:
                 sys.exit("the Bluetooth adapter has stopped listening, and is started again")
         # Power-cycle the adapter, because it can hang while still reporting that it is scanning.
         receiver.note_silence()
         await call(bus, daemon, path, "Properties.Set", "ssv", ADAPTER, "Powered", Variant("b", False))
-        await asyncio.wait_for(scanner.stop(), ANSWER_S)
+        await asyncio.wait_for(scanner.stop(), TIMEOUT_S)
 
 
 def main(argument: str = "") -> None:
