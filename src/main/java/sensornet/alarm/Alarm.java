@@ -12,20 +12,20 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * One alarm at one moment of its life, as the logbook keeps it.
+ * A snapshot of an alarm, as stored in the logbook.
  *
- * @param id follows from what began it, so every member that raises it finds the same one
- * @param since when the trouble began, in milliseconds since 1970
- * @param lastedMs how long it had lasted at that moment; no difference between the clocks of hosts spoils it
- * @param text the sentence for people
- * @param wording the same sentence with its past tense; null if only the text is known
+ * @param id derived from the alarm's cause, so that every member computes the same id
+ * @param since when the problem began, in milliseconds since 1970
+ * @param lastedMs how long the problem had lasted at the time of the snapshot; unaffected by clock differences between hosts
+ * @param text the sentence that users see
+ * @param wording the same sentence together with its past-tense form, or null if only the text is known
  */
 public record Alarm(String id, Source source, long since, long lastedMs, Evidence evidence, String text, @Internal Wording wording) {
 
-    /** One rule gives one sensor at most one alarm and one all-clear in this time. */
+    /** The flapping window, in which a rule normally sends at most one alarm and one all-clear per sensor. */
     static final long FLAPPING_MS = 10 * Spans.MINUTE;
 
-    /** What is wrong. The first four come from rules, the others are built in. */
+    /** The kind of problem. The first four kinds come from rules, and the others are built in. */
     public enum Kind {
         LIMIT, UNCHANGED, SILENT, MISSING, QUIET, HOST, DISK, QUORUM, IDLE;
 
@@ -39,11 +39,11 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
     }
 
     /**
-     * What an alarm is about. Each text is empty where it does not apply.
+     * What an alarm is about. Strings that do not apply are empty.
      *
-     * @param rule for a built-in alarm, a description in the style of a rule
-     * @param sensor an id
-     * @param channel the only channel that is told
+     * @param rule the rule's text or, for a built-in alarm, a description in the style of a rule
+     * @param sensor the sensor's id, not its name
+     * @param channel restricts which channels are notified
      */
     public record Source(Kind kind, String rule, String sensor, String quantity, String host, String channel) {
         static Source builtIn(Kind kind, String rule, String host) {
@@ -54,22 +54,22 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
             return kind == Kind.LIMIT && ColumnMeaning.of(quantity).isHousekeeping();
         }
 
-        /** Whether it is about one sensor that has stopped. */
+        /** Returns whether the alarm is about a single sensor that has stopped reporting. */
         boolean isSilence() {
             return (kind == Kind.QUIET || kind == Kind.SILENT) && !sensor.isEmpty();
         }
     }
 
-    /** A reading's place: by the sensor's own clock, and by number among those of one time. */
+    /** A reading's position in its series: its time on the sensor's clock, with its sequence number to break ties. */
     public record Mark(long time, long sequence) {
         static final Comparator<Mark> ORDER = Comparator.comparingLong(Mark::time).thenComparingLong(Mark::sequence);
     }
 
     /**
-     * The readings behind a decision.
+     * The readings on which an alarm is based.
      *
-     * @param value the newest; NaN if there is none
-     * @param worst NaN if there is none
+     * @param value the newest value, or NaN if there is none
+     * @param worst the worst value, or NaN if there is none
      * @param from the time of the first bad reading, on the sensor's clock
      */
     public record Evidence(double value, double worst, long from, Mark newest) {
@@ -117,7 +117,7 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
         return fields;
     }
 
-    /** Empty for an event that this release cannot read, which is then left alone. */
+    /** Parses the alarm in an event. Returns empty if the event has no alarm type that this release knows. */
     static Optional<Alarm> of(LogbookEvent event) {
         Evidence evidence = new Evidence(number(event, "value"), number(event, "worst"), whole(event, "from"),
                 new Mark(whole(event, "time"), whole(event, "sequence")));
@@ -128,12 +128,12 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
                 event.field(Edit.SUMMARY), Wording.storedIn(event)));
     }
 
-    /** 0 if the field is no whole number. Fifteen digits leave room for sums. */
+    /** Returns the field as an integer, or 0 if it is invalid. At most 15 digits are accepted, so that sums cannot overflow. */
     static long whole(LogbookEvent event, String field) {
         return event.field(field).matches("-?\\d{1,15}") ? Long.parseLong(event.field(field)) : 0;
     }
 
-    /** NaN if the field is no finite number. */
+    /** Returns the field as a number, or NaN if it is not a finite number. */
     static double number(LogbookEvent event, String field) {
         try {
             double number = Double.parseDouble(event.field(field));

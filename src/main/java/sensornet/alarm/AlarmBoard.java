@@ -8,16 +8,16 @@ import sensornet.base.Internal;
 import sensornet.internal.health.Maintenance;
 
 /**
- * Rules and alarms at one moment, for people. Times are milliseconds since 1970. Those of timers, such as the end of a snooze, are on this
- * host's clock, even if another host started them.
+ * A snapshot of the rules and alarms, for display. Times are in milliseconds since 1970. Deadlines, such as the end of a snooze, are on
+ * this host's wall clock, even if another host set them.
  *
- * @param rules in the order in which {@code alarm list} numbers them
- * @param alarms those that have not cleared, the worst first
- * @param troubles why alarms may be missed, one line each
- * @param unwatched one id of each visible sensor that no rule watches
- * @param withinLimits how many sensors have limits, are alive and keep them
- * @param silenceLimits by id, after how long each watched sensor rings if it falls silent; the shortest, if its quantities differ
- * @param names by id, of the recorded sensors that have one
+ * @param rules the rules, in the order in which {@code alarm list} numbers them
+ * @param alarms the open alarms, most urgent first
+ * @param troubles the reasons why alarms may be missed, one line each
+ * @param unwatched one id of each visible sensor that no rule monitors
+ * @param withinLimits the number of sensors that have limits, are reporting, and are within those limits
+ * @param silenceLimits for each monitored id, the milliseconds of silence that raise an alarm; the shortest, if its quantities differ
+ * @param names the name of each recorded id that has been named
  */
 public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> snoozes, List<QuietSensor> quiet, Set<String> retired,
         List<String> troubles, List<String> unwatched, int withinLimits, Map<String, Long> silenceLimits, Map<String, String> names) {
@@ -31,46 +31,52 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
         this(rules, alarms, snoozes, quiet, retired, troubles, List.of(), 0);
     }
 
-    /** A sensor is in maintenance while it has a snooze that ends with a recovery. Returns that window, or an empty list. */
+    /** Returns the sensor's maintenance window (a snooze that ends when the sensor recovers), or an empty list if it has none. */
     List<Maintenance> maintenanceOf(String name) {
         return snoozes.stream().filter(snooze -> snooze.untilRecovered() && snooze.name().equals(name))
                 .max(Comparator.comparingLong(Snooze::until))
                 .map(snooze -> new Maintenance(name, snooze.comment(), snooze.author(), snooze.until())).stream().toList();
     }
 
-    /** Returns whether maintenance explains the alarm. No defrost explains a weak battery or signal. */
+    /** Returns whether a maintenance window explains the alarm. Maintenance never explains a weak battery or signal. */
     @Internal
     public boolean isMaintenance(Open open) {
         return open.isSnoozed() && !open.alarm().source().isBatteryOrSignal() && !maintenanceOf(open.name()).isEmpty();
     }
 
     /**
-     * @param sensors how many sensors it watches now; -1 for a rule about hosts
-     * @param name what its sensor is called now; for a pattern or a host, the rule's own word
+     * A rule as it appears in the list of rules.
+     *
+     * @param sensors the number of sensors that the rule currently monitors, or -1 for a rule about hosts
+     * @param name the current name of the rule's sensor, or the pattern or host as written in the rule
      */
     public record Listed(Rule rule, String author, long added, int sensors, String name) {
     }
 
     /**
-     * @param alarm with the newest value and sentence
-     * @param name of its sensor; empty without one
-     * @param acknowledgement null if there is none
-     * @param heldUntil 0, or when its next message may go out: it is snoozed, or its sensor is flapping
+     * An open alarm and how it is being handled.
+     *
+     * @param alarm the alarm, updated with the newest value and text
+     * @param name the sensor's name, or empty if the alarm is not about a sensor
+     * @param acknowledgement null if the alarm is unacknowledged
+     * @param heldUntil the time until which a snooze or flapping holds back the alarm's next message, or 0 if nothing does
      */
     public record Open(Alarm alarm, String name, Acknowledgement acknowledgement, boolean isSnoozed, long heldUntil) {
     }
 
-    /** Somebody has taken an alarm on. */
+    /** Records who is taking care of an alarm. */
     public record Acknowledgement(String author, long time, String comment) {
     }
 
     /**
-     * @param subject a sensor's id, a host or a pattern
-     * @param name what people call it
-     * @param comment why, or empty
-     * @param untilRecovered it ends early when its sensor has been beyond a limit and has recovered
-     * @param wasBeyondLimit only that recovery is missing
-     * @param isSensorOnly it does not apply to a host that its subject matches
+     * An active snooze.
+     *
+     * @param subject a sensor's id, a host, a pattern or an alarm's id
+     * @param name the subject's display name
+     * @param comment the reason for the snooze, or empty
+     * @param untilRecovered whether the snooze ends early once its sensor has been beyond a limit and has recovered
+     * @param wasBeyondLimit whether the sensor has already been beyond a limit, so that its recovery will end the snooze
+     * @param isSensorOnly whether the snooze ignores hosts that match its subject
      */
     public record Snooze(String subject, long until, String author, String name, @Internal String comment, @Internal boolean untilRecovered,
             @Internal boolean wasBeyondLimit, @Internal boolean isSensorOnly) {
@@ -90,7 +96,7 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
     }
 
     /**
-     * A watched sensor that has missed three readings, whether or not that is an alarm yet.
+     * A monitored sensor that has missed three readings, whether or not it has raised an alarm yet.
      *
      * @param hasOtherProbe whether another probe of the sensor still reports
      */

@@ -9,10 +9,10 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LostEvents;
 
 /**
- * The logbook's present entries about rules, alarms and hosts, parsed and sorted into tables.
+ * The logbook's current entries about rules, alarms and hosts, parsed and sorted into tables.
  *
- * <p>Two hosts may write at once: one sends a reminder while a person acknowledges on the other. So that neither overwrites the other, an
- * alarm, its reminder and its acknowledgement are entries in different tables.
+ * <p>Two hosts may write at once: one sends a reminder while a user acknowledges the alarm on the other. An alarm, its reminder and its
+ * acknowledgement are therefore in separate tables, so that neither write overwrites the other.
  */
 final class AlarmBook {
     static final String RULE = "rule";
@@ -21,57 +21,63 @@ final class AlarmBook {
     static final String REMINDER = "alarm.reminder";
     static final String ACK = "alarm.ack";
     static final String SNOOZE = "alarm.snooze";
-    /** This field of a snooze keeps it from matching a host. Setup gives a host's first probe the id of the host. */
+    /** The field that keeps a snooze from matching a host. It is needed because setup gives a host's first probe the host's id. */
     static final String SENSOR_ONLY = "sensor-only";
     /** This field of an acknowledgement says whether its alarm was snoozed. Releases before 0.10.0 do not write it. */
     static final String WHILE_SNOOZED = "while-snoozed";
     static final String HELD = "alarm.held";
     static final String GONE = "host.gone";
     static final String RETIRED = "retire";
-    /** Each host says under its id which channels it has. */
+    /** The kind of entry in which each host lists its notification channels, keyed by host id. */
     static final String CHANNELS = "channels";
-    /** A host that has started without its data notes each command channel that it no longer has. */
+    /** The kind of entry for a command channel that a host no longer has after starting without its data. */
     static final String LOST_CHANNEL = "notify.lost";
 
-    /** By their text. */
+    /** The alarm rules, keyed by their text. */
     final LogbookTable<Rule> rules = new LogbookTable<>(RULE, AlarmBook::rule);
     /** The open alarms, by id. */
     final LogbookTable<Alarm> raised = new LogbookTable<>(RAISED, Alarm::of);
-    /** The alarms that have cleared lately, by id: they hold back a flapping sensor's next messages. */
+    /** The recently cleared alarms, by id. They are kept in order to hold back a flapping sensor's next messages. */
     final LogbookTable<Alarm> cleared = new LogbookTable<>(CLEARED, Alarm::of);
     /**
-     * The ids of ended alarms whose cause may be found again, when a name or a hiding is undone. With the same id, the new alarm's message
-     * would count as sent.
+     * The ids of ended alarms whose cause may be detected again, for example when a rename is undone or a sensor is unhidden. These ids
+     * must not be reused, or the new alarm's message would count as already sent.
      */
     final LogbookTable<String> spent = new LogbookTable<>("alarm.spent", e -> Optional.of(e.key()));
-    /** The number of the last reminder, by alarm. */
+    /** The number of each alarm's last reminder, by alarm id. */
     final LogbookTable<Long> reminders = new LogbookTable<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
-    /** The alarm as the person saw it, by its id. */
+    /** The acknowledgements, by alarm id. Each holds the alarm as the user saw it. */
     final LogbookTable<Alarm> acks = new LogbookTable<>(ACK, Alarm::of);
-    /** The last daily line about an acknowledged alarm, by its id. It is no {@link Notice}, for programs must not get it. */
+    /**
+     * The text of the last daily reminder that an acknowledged alarm is still open, by alarm id. It is not a {@link Notice}, because it
+     * must reach only people, not programs.
+     */
     final LogbookTable<String> lasting = new LogbookTable<>("alarm.lasting", e -> Optional.of(e.field("text")));
-    /** By the id of a watched sensor. */
+    /** The stored metadata of each monitored sensor, by sensor id. */
     final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
-    /** By host. */
+    /** Each host's latest recorded startup, by host id. */
     final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
     /** The outages whose message a host is holding back, by that host and the alarm's id. */
     final LogbookTable<Outage> outages = new LogbookTable<>("alarm.outage", Outage::of);
-    /** One for each time that a sensor has lately got a {@link RestartWait}. */
+    /** One entry for each recent occasion on which a sensor was granted a {@link RestartWait}. */
     final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
-    /** The length, by the text of a selector or the id of an alarm. */
+    /** The length of each snooze in milliseconds, keyed by a selector's text or an alarm's id. */
     final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
     /** The alarms that a {@link Defrost} has held back. */
     final LogbookTable<Alarm> held = new LogbookTable<>(HELD, Alarm::of);
-    /** The hosts that run with {@code --keep-data}, and so are meant to stay. */
+    /** The hosts that run with {@code --keep-data}, and are therefore expected to stay in the group. */
     final LogbookTable<String> permanent = hosts("host.permanent");
-    /** For how long the host had been gone when this was written. */
+    /** The absent hosts, each with the milliseconds for which it had already been gone when its entry was written. */
     final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
-    /** By host: for how long it had recorded without a break when it learned that others had missed it. See {@link PartitionRecovery}. */
+    /**
+     * How long each host had been recording without a break, in milliseconds, when it learned that it was reported as missing. See
+     * {@link PartitionRecovery}.
+     */
     final LogbookTable<Long> recorded = new LogbookTable<>("host.recorded", e -> Optional.of(Alarm.whole(e, "for")));
     final LogbookTable<String> retired = hosts(RETIRED);
-    /** The warning, by host. */
+    /** The text of each host's disk space warning, by host id. */
     final LogbookTable<String> disks = new LogbookTable<>("host.disk", e -> Optional.of(e.field("warning")));
-    /** The host, for each loss of events that nobody has acknowledged. */
+    /** The unacknowledged losses of logbook events. Each value is the host that lost the events. */
     final LogbookTable<String> losses = new LogbookTable<>(LostEvents.KIND, e -> Optional.of(e.host()));
 
     private static LogbookTable<String> hosts(String kind) {
@@ -83,7 +89,7 @@ final class AlarmBook {
             return Optional.of(RuleParser.parse(event.key())).filter(rule -> rule.text().equals(event.key()))
                     .map(rule -> rule.withBearer(event.field("bearer")));
         } catch (RuleException e) {
-            return Optional.empty(); // of a later release
+            return Optional.empty(); // A later release may have written a rule that this one cannot parse.
         }
     }
 
@@ -98,7 +104,7 @@ final class AlarmBook {
         return rulesInOrder().map(LogbookEntry::value).toList();
     }
 
-    /** As they are numbered. An edited rule keeps its place. */
+    /** Returns the rules in the order in which {@code alarm list} numbers them. An edited rule keeps its position. */
     Stream<LogbookEntry<Rule>> rulesInOrder() {
         return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::place));
     }
@@ -111,44 +117,47 @@ final class AlarmBook {
         return metadata.has(id) && metadata.get(id).value().pairing().isDiscarded(names.isName(names.name(id)));
     }
 
-    /** An expired snooze stays in the logbook until the watcher removes it. */
+    /** Returns the snoozes that have not expired. An expired snooze stays in the logbook until the watcher removes it. */
     List<LogbookEntry<Long>> runningSnoozes(Now now) {
         return snoozes.all().stream().filter(snooze -> snooze.at(now) + snooze.value() > now.steady()).toList();
     }
 
-    /** Those of that alarm itself, and of its sensor or host. */
+    /** Returns the snoozes of the alarm itself and of its sensor or host, including expired ones that are not yet removed. */
     Stream<LogbookEntry<Long>> snoozes(Alarm alarm, SensorNames names) {
         return snoozes.all().stream()
                 .filter(snooze -> snooze.event().key().equals(alarm.id()) || covers(snooze.event(), alarm.source(), names));
     }
 
-    /** The event of an open alarm's newest message. Its field {@code value} is what people know; release 0.4.0 gave a reminder none. */
+    /**
+     * Returns the entry of an open alarm's last reminder, or the alarm's own entry if it has no reminder. The entry's {@code value} field
+     * is the value that users were notified of. Reminders written by release 0.4.0 lack that field.
+     */
     LogbookEntry<?> lastMessage(LogbookEntry<Alarm> open) {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
     }
 
-    /** An open alarm as people know it at least. The reminders of earlier releases do not say that. */
+    /** Returns an open alarm as last reported to users. Falls back to the original, since reminders of older releases store no alarm. */
     LogbookEntry<Alarm> lastTold(LogbookEntry<Alarm> open) {
         LogbookEntry<?> last = lastMessage(open);
         return Alarm.of(last.event()).map(told -> new LogbookEntry<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
     }
 
-    /** Empty for a built-in alarm, and for one whose rule is gone. */
+    /** Returns the rule behind an alarm, or empty if the alarm is built in or its rule has been removed. */
     Optional<Rule> ruleOf(Alarm.Source source) {
         return Optional.ofNullable(rules.get(source.rule())).filter(rule -> source.kind().hasRule()).map(LogbookEntry::value);
     }
 
-    /** In steady time. */
+    /** Returns the steady time at which the rule was added. */
     long addedAt(Rule rule, Now now) {
         return rules.get(rule.text()).at(now);
     }
 
-    /** Differs when the same rule is added again, or in another group. */
+    /** Returns the id of the event that added the rule. The id differs if the same rule is added again, or in another group. */
     String identity(Rule rule) {
         return rules.get(rule.text()).event().id().toString();
     }
 
-    /** The steady time at which the last snooze for that sensor or host ends; it may have passed. */
+    /** Returns the steady time, possibly past, at which the last snooze of the sensor or host ends, or {@link Now#LONG_AGO} if none. */
     long snoozedUntil(Alarm.Source source, SensorNames names, Now now) {
         return snoozes.all().stream().filter(snooze -> covers(snooze.event(), source, names))
                 .mapToLong(snooze -> snooze.at(now) + snooze.value()).max().orElse(Now.LONG_AGO);
@@ -162,12 +171,12 @@ final class AlarmBook {
         return concerns(new Selector(snooze.key()), source, names);
     }
 
-    /** A defrost is sensor-only without the field, so this also holds for the defrosts that release 0.9.0 stored. */
+    /** Returns whether the snooze ignores hosts. Every defrost does, even without the field, which release 0.9.0 did not store. */
     static boolean isSensorOnly(LogbookEvent snooze) {
         return snooze.field(SENSOR_ONLY).equals("true") || snooze.field(Defrost.UNTIL_RECOVERED).equals("true");
     }
 
-    /** An alarm about the whole group answers to the word {@code group}. */
+    /** Returns whether the selector matches the alarm's sensor or host. The word {@code group} matches alarms about the whole group. */
     static boolean concerns(Selector selector, Alarm.Source source, SensorNames names) {
         if (source.sensor().isEmpty()) {
             return selector.matches(source.host().isEmpty() ? "group" : source.host());
@@ -175,7 +184,7 @@ final class AlarmBook {
         return selector.matches(names.name(source.sensor())) || names.ids(source.sensor()).stream().anyMatch(selector::matches);
     }
 
-    /** The word by which people name it. */
+    /** Returns the name by which users refer to an alarm: its sensor's name, its host, or {@code group}. */
     static String subject(Alarm.Source source, SensorNames names) {
         if (!source.sensor().isEmpty()) {
             return names.name(source.sensor());
@@ -183,7 +192,7 @@ final class AlarmBook {
         return source.host().isEmpty() ? "group" : source.host();
     }
 
-    /** What a snooze is for, in words. */
+    /** Describes what a snooze applies to, such as "freezer" or "one alarm of freezer". */
     static String snoozed(LogbookEvent snooze, SensorNames names) {
         return Alarm.of(snooze).map(alarm -> "one alarm of " + subject(alarm.source(), names)).orElseGet(() -> names.name(snooze.key()));
     }

@@ -16,8 +16,8 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 
 /**
- * Checks what people ask for, such as a new rule or an acknowledgement, and turns it into edits of the logbook. A caller holds the same
- * lock as for its {@link AlarmWatcher}.
+ * Validates user requests, such as a new rule or an acknowledgement, and turns them into logbook edits. Callers must hold the lock that
+ * guards the {@link AlarmWatcher}.
  */
 public final class AlarmDesk {
     public static final int MAX_RULES = 500;
@@ -27,8 +27,8 @@ public final class AlarmDesk {
     /**
      * A request that was accepted.
      *
-     * @param edits none if everything is as asked already
-     * @param text the answer for people
+     * @param edits the logbook edits to apply; empty if nothing needs to change
+     * @param text the response to the user
      * @param silenced the sensors that the text names as snoozed or retired, which therefore need no warning
      */
     public record Accepted(List<Edit> edits, String text, @Internal Set<String> silenced) {
@@ -51,16 +51,16 @@ public final class AlarmDesk {
         this.names = watcher.lookback.names();
     }
 
-    /** Refuses a rule that could never ring, or never be heard. */
+    /** Adds a rule. Rejects a rule that could never raise an alarm, or whose alarms could never be delivered. */
     public Accepted add(String text, Now now) throws RuleException {
         return put(null, text, null, now);
     }
 
     /**
-     * Adds a rule, or puts it in the place of another.
+     * Adds a rule, or replaces an existing one.
      *
-     * @param which as for {@link #remove}; null to add
-     * @param seen the scale of the page on which it was typed, for temperatures without a unit; null for a command
+     * @param which the rule to replace, as for {@link #remove}, or null to add a rule
+     * @param seen the scale that the user's dashboard showed, which applies to temperatures without a unit; null for a command
      */
     public Accepted put(String which, String text, TemperatureScale seen, Now now) throws RuleException {
         return new RuleChanges(watcher, now).put(which, text, seen);
@@ -78,8 +78,8 @@ public final class AlarmDesk {
     }
 
     /**
-     * Covers what the newest message of each alarm said. If no such alarm is open, its id or a comment acknowledges the last one
-     * that has ended unseen.
+     * Acknowledges the matching open alarms, at the values in their newest messages. If none is open, acknowledges the last matching alarm
+     * that ended unacknowledged, provided that the request has a comment or gives the alarm's id.
      *
      * @param subject a sensor, a host, a pattern, {@code group}, or the id of an alarm
      */
@@ -87,7 +87,7 @@ public final class AlarmDesk {
         return acknowledge(subject, typedComment, Double.NaN, now);
     }
 
-    /** The same for a person who has seen that value, on the page or in an older message; NaN if that is not known. */
+    /** Acknowledges alarms at the value that the user saw on the dashboard or in a message. {@code shown} is NaN if that is unknown. */
     public Accepted acknowledge(String subject, String typedComment, double shown, Now now) throws RuleException {
         String comment = comment(typedComment);
         Selector selector = selector(subject);
@@ -106,7 +106,8 @@ public final class AlarmDesk {
         for (Alarm alarm : chosen) {
             String answer = "Acknowledged: " + alarm.text();
             boolean isSnoozed = book.snoozes(alarm, names).findAny().isPresent();
-            if (!comment.isEmpty() || !book.acks.has(alarm.id()) || isSnoozed) { // the first comment stays
+            // Skip a repeated acknowledgement that adds nothing, because it would erase the first comment.
+            if (!comment.isEmpty() || !book.acks.has(alarm.id()) || isSnoozed) {
                 Map<String, String> fields = alarm.fields();
                 fields.putAll(Map.of("comment", comment, "text", alarm.text()));
                 fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
@@ -115,7 +116,8 @@ public final class AlarmDesk {
                 edits.add(book.acks.put(alarm.id(), fields));
             }
             if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
-                LogbookEntry<Alarm> told = book.raised.get(alarm.id()); // a later loss still has to ring
+                // Forget only the losses that this alarm reported, so that a later loss still raises an alarm.
+                LogbookEntry<Alarm> told = book.raised.get(alarm.id());
                 book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
             }
@@ -129,7 +131,7 @@ public final class AlarmDesk {
                 : "\nWarning: if the problem remains when the snooze ends, the alarm needs a new acknowledgement.";
     }
 
-    /** An alarm that is named by its id may be acknowledged again. */
+    /** Returns the last matching alarm that ended unacknowledged. An alarm named by its id is returned even if it is acknowledged. */
     private Optional<Alarm> lastEndedUnseen(String subject, Predicate<Alarm> isMeant) {
         Predicate<AlarmRecords.PastAlarm> isUnseen = past -> past.ending() != null
                 && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject));
@@ -146,7 +148,7 @@ public final class AlarmDesk {
         return new RuleException("no alarm is open for " + selector + ": " + advice);
     }
 
-    /** Puts the value that the person saw into the fields of an acknowledgement. Returns what the answer has to add. */
+    /** Adds the value that the user saw to the acknowledgement's fields. Returns a warning if the value is much worse by now, or "". */
     private String cover(Alarm present, double shown, Map<String, String> fields) {
         LogbookEntry<Alarm> open = book.raised.get(present.id());
         LogbookEntry<Rule> rule = book.rules.get(present.source().rule());
@@ -163,26 +165,28 @@ public final class AlarmDesk {
     }
 
     /**
-     * @param subject as for {@link #acknowledge}; an id snoozes only that alarm
-     * @param length such as {@code 2h}; 0 ends the snooze
+     * Snoozes the alarms of a subject.
+     *
+     * @param subject as for {@link #acknowledge}; an alarm's id snoozes only that alarm
+     * @param length a duration such as {@code 2h}; 0 ends the snooze
      */
     public Accepted snooze(String subject, String length, Now now) throws RuleException {
         return snooze(subject, length, "", now);
     }
 
-    /** The same with a reason, which the report quotes. */
+    /** Snoozes the alarms of a subject, and stores a reason that reports quote. */
     @Internal
     public Accepted snooze(String subject, String length, String typedComment, Now now) throws RuleException {
         return new SnoozeChanges(watcher, now).snooze(subject, false, Spans.parse(length), comment(typedComment));
     }
 
-    /** Unlike {@link #snooze}, it never covers a host that has the same id. */
+    /** Snoozes a sensor. Unlike {@link #snooze}, this never affects a host that has the same id. */
     @Internal
     public Accepted snoozeSensor(String sensor, String length, String typedComment, Now now) throws RuleException {
         return new SnoozeChanges(watcher, now).snooze(sensor, true, Spans.parse(length), comment(typedComment));
     }
 
-    /** A snooze of each sensor that is meant, which ends early when the work on that sensor seems to be over. */
+    /** Starts a maintenance window for each matching sensor: a snooze that ends early once the sensor has recovered from the work. */
     @Internal
     public Accepted defrost(String sensors, String length, String typedComment, Now now) throws RuleException {
         return new SnoozeChanges(watcher, now).defrost(sensors, Spans.parse(length), comment(typedComment));
@@ -196,11 +200,11 @@ public final class AlarmDesk {
         return comment;
     }
 
-    /** A retired host may come and go without being missed. A word that means no host may mean a sensor. */
+    /** Retires the matching hosts, so that their absence raises no alarm. The name may also be that of a lost channel or a sensor. */
     public Accepted retire(String host, boolean undo, Now now) throws RuleException {
         watcher.refresh(now);
         Selector selector = selector(host);
-        // A missed channel comes first, so that the remedy of its finding never retires a host or sensor of the same name.
+        // Lost channels take precedence, so that the command suggested for one never retires a host or sensor of the same name.
         List<Edit> forgotten = forgetLostChannel(selector.text());
         if (!undo && !forgotten.isEmpty()) {
             return new Accepted(forgotten, "Channel " + selector.text() + " is no longer reported as missing.");
@@ -217,14 +221,14 @@ public final class AlarmDesk {
                     : book.retired.put(id, Map.of(Edit.SUMMARY, "Retired host " + id,
                             "running", Boolean.toString(watcher.presence.isMember(id)))));
             if (!undo && !watcher.presence.isMember(id) && watcher.logbook.get(AlarmBook.CHANNELS, id).isPresent()) {
-                edits.add(Edit.remove(AlarmBook.CHANNELS, id)); // no message waits for its channels any more
+                edits.add(Edit.remove(AlarmBook.CHANNELS, id)); // Messages must no longer wait for this host's channels.
             }
         }
         return new Accepted(edits, undo ? "No longer retired: " + Sentences.some(hosts)
                 : "Retired " + Sentences.some(hosts) + ". A retired host raises no alarm when it is missing.");
     }
 
-    /** Unlike {@link #retire}, it never takes a host or a channel of the same name. */
+    /** Retires a sensor, or undoes that. Unlike {@link #retire}, this never affects a host or a channel of the same name. */
     @Internal
     public Accepted retireSensor(String idOrName, boolean undo, Now now) throws RuleException {
         watcher.refresh(now);
@@ -251,7 +255,7 @@ public final class AlarmDesk {
                 .map(lost -> Edit.remove(lost.kind(), lost.key(), Map.of(Edit.SUMMARY, "Retired channel " + channel))).toList();
     }
 
-    /** An id of that sensor. A slip in a pattern would leave many freezers unwatched, so none is taken. */
+    /** Returns an id of the sensor to retire. Patterns are rejected, because a typo in one could leave many sensors unmonitored. */
     private String toRetire(Selector selector, String kindOfHost, Set<String> hosts) throws RuleException {
         Map<String, String> ids = idsByIdAndName();
         if (ids.containsKey(selector.text())) {
@@ -265,7 +269,7 @@ public final class AlarmDesk {
         throw RuleSubjects.unknown(isSensor ? kindOfHost + " or sensor" : kindOfHost, selector, all);
     }
 
-    /** The quotes that a name needs in a rule do no harm here. */
+    /** Parses a name or pattern that the user typed. Surrounding quotes, which some names need in a rule, are optional. */
     static Selector selector(String text) throws RuleException {
         if (text.isBlank() || text.length() > RuleParser.MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
             throw new RuleException("a sensor or host name must have 1 to " + RuleParser.MAX_LENGTH + " characters on one line");

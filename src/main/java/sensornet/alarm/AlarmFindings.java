@@ -20,15 +20,15 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * Makes findings of the open alarms, and of rules that protect less than they seem to, such as a limit that has lost its minus. Every
+ * Creates findings for the open alarms, and for rules that protect less than they seem to, such as a limit that lacks its minus sign. Every
  * member computes the same list.
  */
 record AlarmFindings(WatchList watched, HostPresence presence, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
-    /** Anything warmer may be a garage in winter, with a limit for the summer. */
+    /** The highest temperature that is assumed to be a freezer's. A warmer sensor may be in a garage in winter, with a summer limit. */
     private static final double FREEZER_CELSIUS = -10;
 
-    /** @param isThermometer of an id */
+    /** @param isThermometer tests whether a sensor id belongs to a thermometer */
     List<Finding> all(Predicate<String> isThermometer) {
         List<Finding> found = new ArrayList<>();
         board.alarms().forEach(open -> found.add(alarm(open)));
@@ -50,7 +50,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
             longSilenceLimit(sensor).ifPresent(found::add);
         });
         board.retired().stream().filter(this::isInService).forEach(host -> found.add(retiredInService(host)));
-        // After the faults that nobody has chosen, since a view may show only the first few.
+        // Snoozes are deliberate, so they come after the unintended problems: a display may show only the first few findings.
         board.snoozes().forEach(snooze -> found.add(snoozed(snooze)));
         List<String> unwatched = board.unwatched().stream().map(result.names::name)
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();
@@ -114,7 +114,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
                 .explainedBy(windows.size() == quiet.size() ? windows : List.of()));
     }
 
-    /** Learning keeps the phone quiet, at a price that the owner has to know. */
+    /** Returns advice if the sensor's learned silence limit is long. Such a limit avoids false alarms, but also delays real ones. */
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
         Stream<WatchedSeries> learning = sensor.series().stream()
                 .filter(series -> series.newest() != null && !series.rules().onValues().isEmpty())
@@ -125,14 +125,14 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
 
     private static Finding adviceOnPauses(String sensor, SilenceLimit limit) {
         String wait = Spans.words(DurationText.rounded(limit.millis()));
-        long hours = limit.usualMs() * 5 / 4 / Spans.HOUR + 1; // a rule that its usual interval keeps
+        long hours = limit.usualMs() * 5 / 4 / Spans.HOUR + 1; // Suggest a limit safely above the sensor's usual interval.
         return Finding.advice("silence_limit_long", sensor,
                 sensor + " has long pauses between readings, so it raises an alarm only after " + wait + " of silence",
                 "make it report more often, or set its silence limit with peer alarm add '"
                         + new Selector(sensor) + " silent for " + hours + "h'");
     }
 
-    /** An acknowledgement ends the reminders, and not the thaw. */
+    /** Returns the finding for an open alarm. An acknowledged alarm keeps its severity, because its cause is not fixed yet. */
     private Finding alarm(AlarmBoard.Open open) {
         String subject = AlarmBook.subject(open.alarm().source(), result.names);
         String handling = open.isSnoozed() ? " (snoozed)" : "";
@@ -147,8 +147,9 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     }
 
     /**
-     * All limits of a column count together. One that is far away may be meant, as a frost limit in summer is, and so is only advice.
-     * But a frozen sensor whose upper limit lets it thaw has most likely lost a minus.
+     * Returns a finding if the column's limits, taken together, are unlikely ever to raise an alarm. A distant limit may be intended, like
+     * a frost limit in summer, so it is only advice. A probable typo is more severe, such as a freezer's upper limit without its minus
+     * sign.
      */
     private Optional<Finding> farLimit(String name, WatchedSeries series) {
         List<Rule> rules = series.rules().onValues().stream().filter(rule -> rule.condition() instanceof Condition.Limits).toList();

@@ -3,11 +3,11 @@ package sensornet.alarm;
 import java.util.Objects;
 
 /**
- * One rule together with one sensor or host. Each key has one alarm at a time.
+ * Identifies one rule applied to one sensor or host. Each key has at most one alarm at a time.
  *
- * @param rule for a built-in alarm, the silent quantity or nothing
- * @param sensor its name, so that an alarm goes on under a new id
- * @param host or, for the silence of one probe of a pair, that probe
+ * @param rule the rule's text; for a built-in alarm, the silent quantity or an empty string
+ * @param sensor the sensor's name, so that an alarm continues when the sensor gets a new id
+ * @param host the host or, if one probe of a pair is silent, that probe
  */
 record AlarmKey(Alarm.Kind kind, String rule, String sensor, String host) {
     static AlarmKey of(Alarm.Source source, SensorNames names) {
@@ -15,7 +15,7 @@ record AlarmKey(Alarm.Kind kind, String rule, String sensor, String host) {
                 source.sensor().isEmpty() ? "" : names.name(source.sensor()), source.host());
     }
 
-    /** Written out, because Java generates that of a record at its first use, while the first alarm waits. */
+    /** Implemented explicitly, because Java generates a record's default method on first use, which would delay the first alarm. */
     @Override
     public int hashCode() {
         return Objects.hash(kind, rule, sensor, host);

@@ -7,16 +7,16 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A small index entry for one event in the life of an alarm. A report uses it to choose the events that it has to read in full. Ten years
- * have some ten thousand events, so it has no nested objects, and equal texts are kept once.
+ * A compact index entry for one logbook event of an alarm. Reports use it to choose the events to read in full. Ten years produce on the
+ * order of ten thousand events, so the entry flattens the alarm's evidence and interns its strings.
  *
- * @param kind of the event, as are {@code isPut} and {@code timeMs}
- * @param source null for a snooze that is not about one alarm, or is removed
- * @param to the time of the newest reading, on the sensor's clock as {@code from} is
+ * @param kind the kind of the logbook event; {@code isPut} and {@code timeMs} also describe the event
+ * @param source null for the removal of a snooze, and for a snooze that is not about a single alarm
+ * @param to the time of the newest reading; both this and {@code from} are on the sensor's clock
  */
 record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.Source source, long since, long lastedMs, long from, long to,
         double worst) {
-    /** One for all questions about past alarms, so that each finds it made. */
+    /** The index that all queries for past alarms share, so that it is built only once. */
     static final Past.Index<AlarmOutline> INDEX = new Past.Index<>(
             Set.of(AlarmBook.RAISED, AlarmBook.ACK, AlarmBook.CLEARED, AlarmBook.SNOOZE),
             event -> Alarm.of(event).map(alarm -> of(alarm, event)).or(() -> Optional.of(event)
@@ -35,7 +35,7 @@ record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.So
         return new AlarmOutline(AlarmBook.SNOOZE, event.action() == Edit.Action.PUT, event.timeMs(), "", null, 0, 0, 0, 0, Double.NaN);
     }
 
-    /** With its id, its source and its times, but without text and values. */
+    /** Returns a partial alarm that has the id, source and times, but no text or values. */
     Alarm alarm() {
         return new Alarm(id, source, since, lastedMs, new Alarm.Evidence(Double.NaN, Double.NaN, from, new Alarm.Mark(to, 0)), "");
     }

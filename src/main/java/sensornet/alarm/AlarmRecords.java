@@ -14,17 +14,17 @@ import sensornet.internal.past.Past.Entry;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** Reads the history of rules and alarms from a logbook, for reports and lists. {@link AlarmBook} has only the present. Any thread. */
+/** Reads rules and past alarms from a logbook, for reports and lists. {@link AlarmBook} holds only the current state. Thread-safe. */
 public final class AlarmRecords {
     private static final Comparator<PastAlarm> OLDEST_FIRST = Comparator.comparingLong(past -> past.alarm().since());
 
     /**
      * One alarm from its beginning to its end. Times are milliseconds since 1970.
      *
-     * @param alarm as it was raised
-     * @param raised 0 if its message was held back until it was over
-     * @param ending as it cleared, with the worst value, and its whole length in {@code lastedMs}; null while it is open
-     * @param outage the sentence about the outage of the network that caused it, or empty. An outline has none
+     * @param alarm the alarm as it was raised
+     * @param raised when the alarm was raised, or 0 if its message was held back until the problem was over
+     * @param ending the alarm as it cleared, with its worst value and its total duration in {@code lastedMs}; null while it is open
+     * @param outage a description of the network outage that caused the alarm, or empty; always empty in an outline
      */
     public record PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending,
             @Internal String outage) {
@@ -40,7 +40,7 @@ public final class AlarmRecords {
     private AlarmRecords() {
     }
 
-    /** The rules in force, in the order in which they were added. */
+    /** Returns the current rules, in the order in which they were added. */
     public static List<Rule> rules(Logbook logbook) {
         return rules(logbook.all(AlarmBook.RULE));
     }
@@ -49,13 +49,13 @@ public final class AlarmRecords {
         return events.stream().map(AlarmBook::rule).flatMap(Optional::stream).toList();
     }
 
-    /** Those of the rules whose condition is {@link Condition.Limits} for that sensor id and quantity. */
+    /** Returns the rules that set {@link Condition.Limits} on the given sensor id and quantity. */
     public static List<Rule> limits(List<Rule> rules, String sensor, String quantity, SensorNames names) {
         return rules.stream().filter(rule -> rule.condition() instanceof Condition.Limits && rule.quantity().equals(quantity)
                 && names.selects(rule.subject(), sensor)).toList();
     }
 
-    /** Returns those of a probe's columns on which one of the rules sets a limit. */
+    /** Returns the probe's columns on which at least one rule sets a limit. */
     @Internal
     public static List<String> limitedColumns(List<Rule> rules, String id, Collection<String> columns, SensorNames names) {
         return rules.stream().filter(rule -> rule.kind() == Alarm.Kind.LIMIT && names.selects(rule.subject(), id))
@@ -63,7 +63,7 @@ public final class AlarmRecords {
                 .filter(columns::contains).distinct().toList();
     }
 
-    /** The rule that an event puts or removes; empty if this release cannot read it. */
+    /** Returns the rule that the event adds or removes, or empty if this release cannot parse it. */
     public static Optional<Rule> rule(LogbookEvent event) {
         return AlarmBook.rule(event);
     }
@@ -73,9 +73,9 @@ public final class AlarmRecords {
     }
 
     /**
-     * Reads the logbook's file for the last alarms that are wanted, the oldest first.
+     * Reads the most recent matching alarms from the logbook file, and returns them oldest first.
      *
-     * @throws java.io.UncheckedIOException the file cannot be read
+     * @throws java.io.UncheckedIOException if the file cannot be read
      */
     public static List<PastAlarm> history(Logbook logbook, Predicate<Alarm> wanted, int most) {
         return Past.ask(logbook, past -> last(past, entry -> wanted.test(read(entry)), most).stream().map(AlarmRecords::whole)
@@ -83,8 +83,8 @@ public final class AlarmRecords {
     }
 
     /**
-     * As {@link #history}, but it chooses by outlines, and reads only the alarms that are needed. The others are returned as
-     * outlines. An outline has the id, the source, the times and the number of acknowledgements, but no text and no value.
+     * Like {@link #history}, but selects alarms from the index, and reads in full only those that {@code needed} accepts. The others are
+     * returned as outlines, which have the id, source, times and number of acknowledgements, but no text or values.
      */
     public static List<PastAlarm> outlines(Logbook logbook, Predicate<Alarm> wanted, int most, Predicate<PastAlarm> needed) {
         return Past.ask(logbook, past -> last(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(life -> {
@@ -93,7 +93,7 @@ public final class AlarmRecords {
         }).sorted(OLDEST_FIRST).toList());
     }
 
-    /** The events of each of the last alarms. */
+    /** Returns the events of the most recent matching alarms, as one list per alarm. */
     private static Collection<List<Entry<AlarmOutline>>> last(Past past, Predicate<Entry<AlarmOutline>> wanted, int most) {
         Map<String, List<Entry<AlarmOutline>>> all = new LinkedHashMap<>();
         past.each(AlarmOutline.INDEX, entry -> {
@@ -107,21 +107,21 @@ public final class AlarmRecords {
         return all.values();
     }
 
-    /** Of these alarms, one for each outage of the network. */
+    /** Picks one ended alarm to represent each network outage. */
     @Internal
     public static List<PastAlarm> outages(List<PastAlarm> all) {
         return NetworkOutage.oneOfEach(all.stream().filter(past -> past.ending() != null).toList(),
                 past -> new NetworkOutage(past.alarm().since(), past.alarm().since() + past.ending().lastedMs(), past.outage()));
     }
 
-    /** Whether the logbook has that alarm as raised and not ended. */
+    /** Returns whether the alarm with this id has been raised and has not ended. */
     @Internal
     public static boolean isOpen(Logbook logbook, String alarm) {
         return logbook.get(AlarmBook.RAISED, alarm).isPresent();
     }
 
     private static Alarm read(Entry<AlarmOutline> entry) {
-        return Alarm.of(entry.event()).orElseThrow(); // or it would have no outline
+        return Alarm.of(entry.event()).orElseThrow(); // An alarm's event is indexed only if it can be parsed.
     }
 
     private static PastAlarm whole(List<Entry<AlarmOutline>> life) {
@@ -144,9 +144,9 @@ public final class AlarmRecords {
     }
 
     /**
-     * Both sides of a cut may have written the same: the first counts.
+     * Applies one event to an alarm's history. If both sides of a network partition raised or cleared the alarm, the first event counts.
      *
-     * @param before null for the first event of an alarm
+     * @param before the history so far, or null for the alarm's first event
      */
     private static PastAlarm with(PastAlarm before, Alarm alarm, AlarmOutline event, String author, String comment) {
         PastAlarm known = before != null ? before : new PastAlarm(alarm, 0, List.of(), null);

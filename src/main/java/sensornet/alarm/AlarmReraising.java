@@ -7,17 +7,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Replaces an open alarm about values with a new one, which rings again, when people know something that is no longer true. That is so if
- * the value has got much worse or has passed the other limit. After an acknowledgement it is also so if the value has recovered and gone
- * bad again, or if a second probe has gone bad.
+ * Replaces an open value alarm with a new one, so that users are notified again when their information is out of date. This happens if the
+ * value has become much worse or has crossed the opposite limit. After an acknowledgement, it also happens if the value has recovered and
+ * gone bad again, or if a second probe has gone bad.
  *
- * @param all the probes of its sensor that are bad now
- * @param worst the one of them that speaks for the sensor
+ * @param all the sensor's probes that currently break the rule
+ * @param worst the probe among them that represents the sensor
  */
 record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
     void review() {
         if (!result.isSnoozed(open.value())) {
-            // The first that has news renews the alarm. With a milder value, the worst would ring again a moment later.
+            // Try the worst probe first. If a milder one renewed the alarm, the worst would renew it again a moment later.
             all.stream().sorted(Comparator.comparing(probe -> probe != worst))
                     .filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
         }
@@ -38,7 +38,7 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
             result.renew(probe.alarm(since, result), "it has passed the other limit", 0);
         } else if (hasRelapsed(probe.judge(), ack) && hadOthersRecovered(probe)) {
             result.renew(probe.alarm(excursion.since(), result), "it had recovered, and is bad again", 0);
-            // No all-clear gives the worst value of the old alarm, so the check of late rows has to look for an untold peak.
+            // The old alarm gets no all-clear to report its worst value, so LateCheck must search that span for an unreported peak.
             probe.series().spans.add(before.newest().time(), probe.judge().beforeRelapse().time(), result.now.steady(), 0);
         } else if (ack != null && joinsAnother(probe, ack)) {
             result.renew(worst.alarm(result.since(open), result), "another of its probes is bad too", 0);
@@ -55,7 +55,10 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
         result.renew(next.withText(next.sentence().then(course.remark(result.scale))), "it has got worse", 2 * Worsening.steps(open));
     }
 
-    /** When a fridge that was too warm rings for being too cold, or the other way round; {@link Now#NEVER} if that is not the case. */
+    /**
+     * Returns the steady time at which to raise a new alarm because the value has crossed the opposite limit, as when a fridge that was too
+     * warm becomes too cold. Returns {@link Now#NEVER} if that has not happened.
+     */
     private long otherLimitRingsAt(Rule rule, double seen, boolean isAcknowledged) {
         if (!hasChangedSides(rule, seen)) {
             return Now.NEVER;
@@ -73,12 +76,12 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
         return wasTooHigh ? all.stream().noneMatch(isTooHigh) : all.stream().allMatch(isTooHigh);
     }
 
-    /** Whether it has recovered since that acknowledgement, which may be null, and has then been bad again. */
+    /** Returns whether the series has recovered and gone bad again since the acknowledgement. Returns false if {@code ack} is null. */
     static boolean hasRelapsed(Judge judge, LogbookEntry<Alarm> ack) {
         return ack != null && judge.beforeRelapse() != null && ack.compare(judge.beforeRelapse(), ack.value().evidence().newest()) > 0;
     }
 
-    /** Whether the rest of its pair was good too, before this probe went bad. Otherwise it is still the same thaw. */
+    /** Returns whether the paired probes had also recovered before this one went bad again. If not, the same excursion continues. */
     private boolean hadOthersRecovered(Breach probe) {
         long lastGood = probe.judge().beforeRelapse().heard();
         Stream<WatchedSeries> partners = probe.series().owner.sensor().allSeries().filter(other -> other.owner != probe.series().owner)
@@ -93,12 +96,12 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
         return since > result.book.lastMessage(open).at(result.now) && (overlaps || hasRelapsed(probe.judge(), ack));
     }
 
-    /** Late rows can show one from before the message. */
+    /** Returns whether the excursion has a much worse peak than users have seen. Rows that arrive late can reveal such a peak. */
     private static boolean hasUntoldPeak(LogbookEntry<Alarm> seen, Breach probe) {
         return !probe.excursion().isIntermittent() && probe.rule().isWorseBy(1, probe.excursion().worst(), seen.value().evidence().worst());
     }
 
-    /** So a restart or a takeover loses nothing. */
+    /** Replays the stored readings that follow what users last saw, so that a restart or takeover does not miss a worsening. */
     private Worsening fromRecord(LogbookEntry<Alarm> seen, Breach probe) {
         WatchedSeries series = probe.series();
         Worsening course = new Worsening(seen, probe.rule(), Worsening.steps(open));

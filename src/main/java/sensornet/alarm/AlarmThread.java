@@ -17,14 +17,14 @@ import sensornet.feed.RecordFeed;
 import sensornet.logbook.LogbookFullException;
 
 /**
- * Runs the {@link AlarmWatcher} on the thread {@code alarm}, which sleeps until a deadline, a reading that matters, or a logbook event. The
- * watcher is its own lock. That lock may be held while files are read, so the protocol's threads never take it.
+ * Runs the {@link AlarmWatcher} on the {@code alarm} thread, which sleeps until a deadline, a relevant reading or a logbook event. Callers
+ * synchronize on the watcher. That lock may be held while files are read, so the protocol's threads never take it.
  */
 @Internal
 public final class AlarmThread implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlarmThread.class);
     private static final long RETRY_MS = 2_000;
-    /** After a step it rests so many times as long as that took, so that thousands of changes a second cannot take the processor. */
+    /** The pause after a step, as a multiple of the step's duration. It limits CPU use when there are thousands of changes a second. */
     private static final int REST_FACTOR = 10;
     private static final long MOST_REST_MS = 100;
     private static final long MOST_SLEEP_MS = 3_600_000;
@@ -41,17 +41,17 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private final AtomicLong wakeAt = new AtomicLong();
     private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final AtomicBoolean hasTakenReading = new AtomicBoolean();
-    /** Stays true if the watcher throws or hangs. */
+    /** Whether readings are being passed to the watcher. It stays true if the watcher throws or hangs. */
     private volatile boolean isTakingReading;
-    /** At the last call of {@link #isFed}. */
+    /** The feed's position at the last call of {@link #isFed}. */
     private long toldBefore;
     private long deliveredBefore;
     private volatile boolean hearsSensors = true;
     private volatile Thread thread;
     private volatile boolean isClosed;
-    /** Null, or why the last step failed. */
+    /** The reason why the last step failed, or null if it succeeded. */
     private volatile String trouble;
-    /** Of the feed's present pass; only its thread uses these three. */
+    /** The readings buffered during the feed's current pass. Only the feed thread uses this field and the next two. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private Now passTime;
     private long passWake = Now.NEVER;
@@ -69,21 +69,21 @@ public final class AlarmThread implements Follower, AutoCloseable {
         thread = Threads.start("alarm", this::run);
     }
 
-    /** Asks for a step by that steady time. Any thread; never blocks. */
+    /** Requests a step by the given steady time. Thread-safe, and never blocks. */
     public void wake(long at) {
         if (at < wakeAt.getAndAccumulate(Math.max(0, at), Math::min)) {
             LockSupport.unpark(thread);
         }
     }
 
-    /** Whether a step has succeeded since the last call. Asks for another, so that a thread at rest is not taken for one that hangs. */
+    /** Returns whether a step has succeeded since the last call. Also requests a step, so that an idle thread does not look hung. */
     public boolean makesProgress() {
         boolean stepped = hasStepped.getAndSet(false);
         wake(0);
         return stepped || isClosed;
     }
 
-    /** Whether readings have reached the watcher since the last call, or none were waiting then. One thread. */
+    /** Returns whether readings have reached the watcher since the last call, or none were pending then. Call from one thread only. */
     public boolean isFed(RecordFeed feed) {
         long told = feed.told();
         boolean moves = told != toldBefore || told >= deliveredBefore || deliveredBefore == 0;
@@ -92,7 +92,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
         return hasTakenReading.getAndSet(false) || (moves && !isTakingReading);
     }
 
-    /** As of the last step, so that nobody who asks waits for a watcher that hangs. */
+    /** Returns whether sensors were reporting at the last step. The result is cached, so callers never wait for a hung watcher. */
     public boolean hearsSensors() {
         return hearsSensors;
     }
@@ -112,7 +112,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
-    /** Takes the monitor once for many. Else each reading could wait for a slow request, and healthy sensors would look silent. */
+    /**
+     * Passes all buffered readings to the watcher while taking its lock only once. Otherwise each reading could wait behind a slow request,
+     * and healthy sensors would look silent.
+     */
     private void handOver() {
         if (!waiting.isEmpty()) {
             isTakingReading = true;
@@ -142,7 +145,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
-    /** Readings follow whose numbers the watcher has passed, as after a merge. This also waits for a step that still sees undone rows. */
+    /**
+     * Rewinds the watcher as after a merge, because the feed is about to deliver sequence numbers that the watcher has already passed.
+     * Taking the watcher's lock also waits for any step that still sees the undone rows.
+     */
     @Override
     public void undone(String sensor, boolean withValue) {
         rewoundTo(0);
@@ -168,7 +174,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
-    /** Whatever fails, the thread goes on: the other members count on this one while it is the watcher. */
+    /** Runs a step, and returns the steady time of the next. Failures are retried, because other members rely on the group's watcher. */
     private long step() {
         try {
             synchronized (watcher) {

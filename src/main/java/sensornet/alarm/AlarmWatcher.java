@@ -24,15 +24,15 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * The alarm logic, which runs on every member. All of them follow the readings and the logbook, and so find the same alarms. Only one, the
- * watcher of the view, writes them down; see {@link StandbyWatcher} for the others. A takeover therefore hands nothing over.
+ * The alarm engine, which runs on every member. All members follow the readings and the logbook, so they detect the same alarms, and a
+ * takeover needs no state transfer. Only one member, the view's watcher, writes the alarms; see {@link StandbyWatcher} for the others.
  *
  * <p>Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
-    /** A step that comes this much too late shows that the process was stopped. */
+    /** If a step is late by more than this, the process is assumed to have been suspended. */
     private static final long PAUSE_MS = 5_000;
-    /** While anything is watched, so that a wall clock that was set reaches the rules with hours. */
+    /** The longest time between steps while rules exist, so that rules with hours notice a change of the wall clock. */
     private static final long LONGEST_REST_MS = Spans.MINUTE;
 
     final AlarmBook book = new AlarmBook();
@@ -59,8 +59,8 @@ public final class AlarmWatcher {
     private Set<String> rulesOfLimits = Set.of();
 
     /**
-     * @param channels the names of all channels in the group
-     * @param zone for the times of day in messages
+     * @param channels supplies the names of all channels in the group
+     * @param zone the time zone for times of day in messages
      */
     public AlarmWatcher(Logbook logbook, Lookback lookback, Supplier<Set<String>> channels, OwnHost own, ZoneId zone) {
         this.logbook = logbook;
@@ -75,27 +75,27 @@ public final class AlarmWatcher {
         this.recording = new RecordingCheck(presence, lookback, watched);
     }
 
-    /** Lets the answer to a new rule say if nobody would be told at once. Call it before any thread starts. */
+    /** Sets the lookup of channel delays, used to warn if a new rule notifies nobody immediately. Call before any thread starts. */
     @Internal
     public void askForDelays(ToLongFunction<String> ofFirstChannel) {
         firstDelayMs = ofFirstChannel;
     }
 
-    /** After how long the first channel of that rule is told. */
+    /** Returns the delay before the rule's first channel is notified. */
     long firstDelayMs(Rule rule) {
         return firstDelayMs.applyAsLong(String.join(",", rule.channels()));
     }
 
     /**
-     * Takes the next committed reading.
+     * Evaluates the next committed reading.
      *
-     * @return the steady time by which it needs a {@link #step}
+     * @return the steady time by which {@link #step} must run
      */
     public long onReading(CommittedReading reading, Arrival arrival, Now now) {
         if (arrival.kind() == Arrival.Kind.IMPORTED) {
             return Now.NEVER;
         }
-        // By its own time, the first reading of a clock that is behind would have used up every timer.
+        // Treat an undated reading as taken now. Its sensor's clock is probably behind, which would make every timer expire at once.
         Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
         boolean isAwaited = false;
         if (arrival.isPresent()) {
@@ -105,16 +105,17 @@ public final class AlarmWatcher {
         return isAwaited ? now.steady() : next;
     }
 
-    /** A merge has replaced the record after that number. */
+    /** Handles a merge that has replaced the replicated log after the given sequence number. */
     public void onRewound(long sequence) {
         watched.ids().forEach(id -> id.rewindTo(sequence));
     }
 
     /**
-     * Decides. Call it after each change of the logbook or the roster, and when the time has come that it or {@link #onReading} returned.
+     * Runs all checks and writes the resulting changes to the logbook. Call this after each change of the logbook or the roster, and at the
+     * time that this method or {@link #onReading} returned.
      *
      * @return the steady time of the next step
-     * @throws sensornet.logbook.LogbookFullException nothing was decided
+     * @throws sensornet.logbook.LogbookFullException if the logbook is full, in which case nothing was written
      */
     public long step(Now now) {
         if (expected < now.steady() - PAUSE_MS) {
@@ -163,7 +164,7 @@ public final class AlarmWatcher {
         }
     }
 
-    /** Each stage builds on what the one before has written, so a step makes only the first that has anything to say. */
+    /** Returns only the edits of the first stage that has any, because each stage depends on what the earlier stages have written. */
     private List<Edit> decide(Checked checked, AllClear allClear) {
         Assessment result = checked.result();
         List<Edit> pairings = roster.isWatcher() ? new PairChanges(checked.silence(), result).edits(watched) : List.of();
@@ -218,7 +219,7 @@ public final class AlarmWatcher {
         watched.refresh(now);
     }
 
-    /** In which people see temperatures. Any thread. */
+    /** Returns the scale in which temperatures are shown to users. Thread-safe. */
     public TemperatureScale scale() {
         return GroupSetting.scale(logbook);
     }
@@ -240,7 +241,7 @@ public final class AlarmWatcher {
         Set<String> hushed = new HashSet<>();
         for (LogbookEntry<Alarm> open : book.raised.all()) {
             endIfUnwatched(open, result);
-            // What a snooze or the hours of a rule hold back is decided when they allow it.
+            // A snooze or the rule's hours may hold back a decision, so check again when they no longer do.
             result.lookAgainAt(result.snoozedUntil(open.value()));
             result.lookAgainAt(result.inForceFrom(open.value()));
             if (result.isSnoozed(open.value())) {
@@ -259,7 +260,7 @@ public final class AlarmWatcher {
         return new Checked(result, silence, missed);
     }
 
-    /** A snooze promises a message at its end. An acknowledged alarm gets no reminder, so a new alarm takes its place. */
+    /** Raises an acknowledged alarm anew when its snooze ends. Users expect a message then, but acknowledged alarms get no reminders. */
     private void renewAfterSnooze(Alarm alarm, Assessment result) {
         AlarmKey key = result.key(alarm);
         LogbookEntry<Alarm> ack = result.acknowledgement(key);
@@ -272,8 +273,8 @@ public final class AlarmWatcher {
     }
 
     /**
-     * A rule that only a later release can read is not a removed one. A rule that went during this step counts as removed only in the next
-     * step, which also knows its successor.
+     * Ends an alarm whose rule is gone or no longer selects its sensor. A rule that only a later release can parse does not count as gone.
+     * A rule removed during this step counts only from the next step, which also sees the rule's replacement.
      */
     private void endIfUnwatched(LogbookEntry<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
@@ -284,30 +285,31 @@ public final class AlarmWatcher {
         }
     }
 
-    /** Whether the alarm is acknowledged or snoozed. An acknowledgement counts as soon as this member's logbook has it. Any thread. */
+    /** Returns whether the alarm is acknowledged or snoozed. An acknowledgement counts once it is in the local logbook. Thread-safe. */
     public boolean isHushed(String alarm) {
         return snoozed.contains(alarm) || logbook.get(AlarmBook.ACK, alarm).isPresent();
     }
 
-    /** Returns whether the alarm is still bad, within its rule's hours, and neither acknowledged nor snoozed. Any thread. */
+    /** Returns whether the alarm's problem persists, within its rule's hours, and is neither acknowledged nor snoozed. Thread-safe. */
     @Internal
     public boolean needsAnswer(String alarm) {
         return stillBad.contains(alarm) && !isHushed(alarm);
     }
 
     /**
-     * False for some seconds after a start, while hosts that may know more have not been met. No message should go out then. Any thread.
+     * Returns false for some seconds after startup, while this host may not have reached hosts with newer alarm state. No message should be
+     * sent during that time. Thread-safe.
      */
     public boolean isInformed() {
         return isInformed;
     }
 
-    /** False if no sensor has reported for much longer than usual. */
+    /** Returns false if all sensors have been silent for much longer than usual. */
     public boolean hearsSensors(Now now) {
         return !recording.isIdle(now);
     }
 
-    /** For each watched id, its rules: one for each column that it really watches, with that column as its quantity. */
+    /** Returns the rules of each monitored id. A rule appears once per column that it monitors, with that column as its quantity. */
     public Map<String, List<Rule>> watched(Now now) {
         refresh(now);
         Map<String, List<Rule>> rules = new LinkedHashMap<>();
@@ -316,18 +318,18 @@ public final class AlarmWatcher {
         return rules;
     }
 
-    /** Whether events of that kind can change what it decides. */
+    /** Returns whether logbook events of this kind can affect the watcher's decisions. */
     public static boolean dependsOn(String kind) {
         return kind.startsWith("alarm.") || kind.startsWith("host.")
                 || List.of(AlarmBook.RULE, AlarmBook.RETIRED, AlarmBook.CHANNELS).contains(kind);
     }
 
-    /** Null, or why this host could not read its record lately. Any thread. */
+    /** Returns why this host recently failed to read its history, or null if there was no failure. Thread-safe. */
     public String recordTrouble() {
         return recordTrouble;
     }
 
-    /** The same state as findings of the group. */
+    /** Returns the open alarms, the missing hosts and the problems with rules, as entries for the group's list of findings. */
     public List<Finding> groupFindings(Predicate<String> isThermometer, Now now) {
         Checked checked = check(now);
         BoardBuilder builder = new BoardBuilder(watched, checked.result());
@@ -338,19 +340,19 @@ public final class AlarmWatcher {
         return found;
     }
 
-    /** The present state. It has alarms whose message is held back, and lacks those whose all-clear is. */
+    /** Returns the current rules and alarms. Includes alarms whose message is held back, but not those whose all-clear is held back. */
     public AlarmBoard board(Now now) {
         Assessment result = check(now).result();
         return new BoardBuilder(watched, result).build(roster.self(), channels.get());
     }
 
-    /** By name, of the watched sensors. */
+    /** Returns the current state of each monitored sensor, by name. */
     @Internal
     public Map<String, PresentState> states(Now now) {
         return new BoardBuilder(watched, check(now).result()).states();
     }
 
-    /** By id, of the probes that give a watched quantity. */
+    /** Returns the role of each probe that has reported a monitored quantity, by id. */
     @Internal
     public Map<String, ProbeRole> roles(Now now) {
         refresh(now);
@@ -358,7 +360,10 @@ public final class AlarmWatcher {
                 .collect(Collectors.toMap(id -> id.id, id -> id.role(now)));
     }
 
-    /** After how long a pause is a gap, as of a minute or two ago at most; 0 for an id that is not watched. Any thread. */
+    /**
+     * Returns how long a pause, in milliseconds, counts as a gap in the id's readings, or 0 if the id is not monitored. The value is cached
+     * for a minute or two at most. Thread-safe.
+     */
     public long silenceLimit(String id) {
         return gapLimits.getOrDefault(id, 0L);
     }

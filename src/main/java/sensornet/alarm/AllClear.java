@@ -3,12 +3,15 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One trouble can end while another goes on. This keeps the words "All clear" for sensors that are alive and within all their limits. */
+/**
+ * Checks whether anything else is still wrong when an alarm ends. A message may say "All clear" only if the affected sensors are reporting
+ * and within all their limits.
+ */
 record AllClear(WatchList watched, HostPresence presence, Assessment result) {
-    /** The message that a host is back waits so long for its sensors. */
+    /** How long the message that a host is back waits for the host's sensors to report. */
     private static final long WAIT_MS = 10_000;
 
-    /** Runs the action, unless the alarm is about a host whose sensors may be heard in a moment. */
+    /** Runs the action now, unless the alarm's host has just returned and its sensors have yet to report. Then schedules a recheck. */
     void whenHostIsHeard(Alarm.Source source, Runnable action) {
         if (source.host().isEmpty() || hasHeardAllSensors(source)) {
             action.run();
@@ -22,12 +25,12 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
         return concerned(source).noneMatch(series -> series.isQuiet(result.now));
     }
 
-    /** Lets the next reading of each sensor that has not been heard yet lead to a step. */
+    /** Makes the next reading of each affected sensor that is still silent trigger a step. */
     void awaitSensors(Alarm.Source source) {
         concerned(source).filter(series -> series.isQuiet(result.now)).forEach(WatchedSeries::awaitNextValue);
     }
 
-    /** What is still wrong, to be added to the sentence; empty if all is clear. */
+    /** Returns a "; but ..." clause that says what is still wrong, or an empty string if all is clear. */
     String objection(Alarm.Source source) {
         List<String> all = concerned(source).map(series -> objection(source, series))
                 .filter(text -> !text.isEmpty()).distinct().toList();
@@ -46,7 +49,7 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
     }
 
     private String objection(Alarm.Source ended, WatchedSeries series) {
-        // One living probe shows that a thaw is over. The silence of the other has an alarm of its own.
+        // One working probe is enough to show that an excursion is over. The other probe's silence raises its own alarm.
         boolean isExcused = ended.kind() == Alarm.Kind.LIMIT && series.isCovered(result.now);
         if (series.isQuiet(result.now) && !isExcused) {
             return series.subject() + " has given no value since " + result.clock(series.lastSign().heard());

@@ -7,26 +7,29 @@ import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 
 /**
- * What only the arrival of readings shows about one sensor id, and its CSV file does not: which host they come from, how wrong the device's
- * clock is, and whether it sends them in batches.
+ * Tracks how the readings of one sensor id arrive, which its CSV file does not show: the host that they come from, the error of the
+ * device's clock, and whether the device uploads them in batches.
  */
 final class Arrivals {
-    /** Readings that arrive closer together are one upload. */
+    /** Readings that arrive at most this far apart belong to the same upload. */
     private static final long UPLOAD_MS = 5_000;
-    /** A sensor whose readings have come live for so long without such a pause collects none, whatever backlog came before. */
+    /** A sensor that sends live readings for this long within one upload is streaming, not batching, even if a backlog came first. */
     private static final long STREAM_MS = 30_000;
-    /** A longer first upload is more likely a file. */
+    /** A first upload with more readings than this is more likely a file than a regular batch. */
     private static final int MOST_IN_FIRST_BATCH = 8;
 
-    /** The start of the peer that took the last reading; empty until the feed has brought one. */
+    /** The peer process that took the last reading, or empty until the feed has delivered a reading. */
     private String origin = "";
-    /** When one origin last followed another, in steady time. */
+    /** The steady time at which the origin last changed. */
     private long originChanged = Now.LONG_AGO;
-    /** How far its clock is behind, if that is wrong. Without it, a rule that is added later would take a slow clock for a silence. */
+    /**
+     * How far the sensor's clock is behind, in milliseconds, or 0 if it is about right. Without this correction, a rule that is added later
+     * would mistake a slow clock for silence.
+     */
     private long clockError;
     private boolean endsInBacklog;
 
-    /** Of the pauses between its uploads. */
+    /** Estimates the usual pause between uploads. */
     private final IntervalEstimator pauses = new IntervalEstimator();
     private long rows;
     private long uploads;
@@ -52,13 +55,13 @@ final class Arrivals {
             latest = time;
         }
 
-        /** The longest step may be an outage. */
+        /** Returns the mean interval between readings. If there are several intervals, the longest is ignored as a possible outage. */
         long usualStep() {
             return size <= 2 ? longestStep : (latest - earliest - longestStep) / (size - 2);
         }
     }
 
-    /** @param mayHaveWaited on another host, so that its arrival says nothing about the sensor's habit */
+    /** @param mayHaveWaited whether the reading may have been delayed on another host, which makes its arrival time meaningless */
     void take(String from, long time, Arrival arrival, boolean mayHaveWaited, Now now) {
         if (arrival.isPresent()) {
             clockError = Math.abs(arrival.heard() - time) > SensorClock.PUNCTUAL_MS ? arrival.heard() - time : 0;
@@ -66,7 +69,7 @@ final class Arrivals {
         }
         rows++;
         if (from.isEmpty()) {
-            return; // from a file
+            return; // A reading without an origin was read from a file.
         }
         if (arrival.isPresent() && !from.equals(origin)) {
             originChanged = origin.isEmpty() ? Now.LONG_AGO : now.steady();
@@ -75,7 +78,7 @@ final class Arrivals {
         if (mayHaveWaited) {
             return;
         }
-        // A logger may send its present reading at once, and the rest of that upload minutes later.
+        // Only a current reading starts a new upload: a logger may send that reading first, and its older ones minutes later.
         if (batch == null || (now.steady() - lastArrival > UPLOAD_MS && arrival.isPresent())) {
             pauses.pause(batch == null ? 0 : now.steady() - lastArrival, now.steady());
             coveredEarlier = coveredBefore;
@@ -96,7 +99,7 @@ final class Arrivals {
         return batch != null && lastArrival - batch.liveSince >= STREAM_MS;
     }
 
-    /** For how long the last upload's readings were collected; 0 if they were sent as they were measured. */
+    /** Returns the time span over which the last upload's readings were collected, or 0 if each was sent as it was measured. */
     private long covered() {
         long span = batch == null || isStreaming() ? 0 : batch.latest - batch.earliest;
         return span == 0 || span <= 2 * (lastArrival - batch.arrival) + UPLOAD_MS ? 0
@@ -104,10 +107,10 @@ final class Arrivals {
     }
 
     /**
-     * The time between its uploads, or 0 if it sends each reading at once. Two of the last three must agree, so a backlog sets no habit.
-     * Two backlogs may, so until all three agree it is bounded by the pace that the sensor has proven.
+     * Returns the time between the sensor's uploads, or 0 if it sends each reading at once. Takes the median of the last three uploads, so
+     * that one backlog has no effect. Two backlogs could still mislead, so unless all three agree, the observed pauses cap the result.
      *
-     * @param remembered stands for the uploads that this process has not seen
+     * @param remembered the stored interval, which substitutes for uploads that this process has not seen
      */
     long uploadMs(long remembered) {
         long a = uploads > 0 ? covered() : remembered;
@@ -118,19 +121,19 @@ final class Arrivals {
         return isStreaming() || median == 0 ? 0 : Math.max(least, Math.min(median, pauses.limit().mostMs() / UsualInterval.MISSED));
     }
 
-    /** If a new sensor has begun with a small batch of evenly spaced readings, the time until the next such batch; else 0. */
+    /** Returns the expected time until the next batch if a new sensor began with a small, evenly spaced batch, and 0 otherwise. */
     private long firstBatchMs() {
         boolean isFirst = batch != null && rows - batch.size <= 1 && batch.size <= MOST_IN_FIRST_BATCH && batch.longestStep <= Spans.HOUR;
         return isFirst && batch.longestStep <= 2 * batch.usualStep() ? covered() : 0;
     }
 
-    /** @param remembered as for {@link #uploadMs} */
+    /** @param remembered the stored upload interval; see {@link #uploadMs} */
     SilenceLimit silence(IntervalEstimator estimator, long remembered) {
         long uploadMs = uploadMs(remembered);
         return estimator.limit(uploadMs, uploadMs > 0 ? 0 : firstBatchMs());
     }
 
-    /** @param remembered stands until the feed has brought a reading */
+    /** Returns the host that took the last reading, or {@code remembered} if the feed has not delivered a reading yet. */
     String host(String remembered) {
         return origin.isEmpty() ? remembered : origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
@@ -139,7 +142,7 @@ final class Arrivals {
         return originChanged > steady;
     }
 
-    /** Whether its newest reading is the last row of an old file or a merge. */
+    /** Returns whether the newest reading came from a backlog, such as an old file or a merge. */
     boolean endsInBacklog() {
         return endsInBacklog;
     }

@@ -14,33 +14,33 @@ import java.util.stream.Stream;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.LogbookEvent;
 
-/** What is wrong at one moment and what is well again, as the checks find it. It decides nothing: {@link Decisions} does. */
+/** Collects the problems and recoveries that the checks detect at one moment. {@link Decisions} turns them into logbook edits. */
 final class Assessment {
-    /** Open alarms live in the logbook's memory. One rule must not use up the room of the others. */
+    /** Open alarms are limited because the logbook holds them in memory. The per-rule limit keeps one rule from crowding out others. */
     static final int MAX_OPEN = 2_000;
     static final int MAX_OPEN_PER_RULE = 1_000;
 
     /**
-     * An alarm that takes the place of the open ones of its key.
+     * A new alarm that replaces the open alarms with the same key.
      *
-     * @param steps see {@link Worsening#steps}; 0 unless it is raised for being worse
-     * @param unansweredMs see {@link Notice#unansweredMs}
+     * @param steps how much worse it must get to be renewed again ({@link Worsening#steps}); 0 unless it is raised for being worse
+     * @param unansweredMs how long the replaced alarms went unacknowledged; see {@link Notice#unansweredMs}
      */
     record Renewal(Alarm alarm, long steps, long unansweredMs) {
     }
 
     /**
-     * A trouble that was over when it was found.
+     * A problem that was already over when it was detected.
      *
-     * @param isFlapping it holds back the next message, as an all-clear does
+     * @param isFlapping whether it counts towards flapping, and so holds back the next message as an all-clear does
      */
     record Late(Alarm raised, Alarm ending, boolean isFlapping) {
     }
 
     /**
-     * An open alarm is over.
+     * The end of an open alarm.
      *
-     * @param isRecovery false if it is only not watched any more
+     * @param isRecovery false if the alarm ends without an all-clear, for example because its sensor is no longer monitored
      */
     record Ending(Alarm alarm, boolean isRecovery) {
     }
@@ -51,18 +51,18 @@ final class Assessment {
     final TemperatureScale scale;
     final ZoneId zone;
     final Map<AlarmKey, Alarm> findings = new LinkedHashMap<>();
-    /** By id: the open alarms that have a newer value, but no finding. */
+    /** The open alarms that no check detected this time but that have a newer value, updated with that value and keyed by id. */
     final Map<String, Alarm> unsettled = new HashMap<>();
     final Map<AlarmKey, Renewal> reraising = new LinkedHashMap<>();
-    /** By alarm id. */
+    /** The open alarms that are ending, by alarm id. */
     final Map<String, Ending> endings = new HashMap<>();
-    /** The snoozes that have promised a message for an acknowledged alarm. */
+    /** The keys of expired snoozes that still owe users a message about an acknowledged alarm, and so must not be removed yet. */
     final Set<String> owedSnoozes = new HashSet<>();
-    /** Those whose time is not over. */
+    /** The defrosts (maintenance windows) that have not expired. */
     final List<Defrost> defrosts;
-    /** Whether a sensor is waited for, so that the logbook has to count a {@link RestartWait}. */
+    /** Whether a sensor was granted a {@link RestartWait}, which the logbook has to record. */
     private boolean hasRestartWait;
-    /** Both sides of a cut may have raised one. */
+    /** The open alarms by key. A key can have several, because each side of a network partition may have raised one. */
     private final Map<AlarmKey, List<LogbookEntry<Alarm>>> open = new HashMap<>();
     private final Map<AlarmKey, List<LogbookEntry<Alarm>>> cleared = new HashMap<>();
     private final Map<String, Integer> perRule = new HashMap<>();
@@ -89,7 +89,7 @@ final class Assessment {
         return key(alarm.source());
     }
 
-    /** A pair has one alarm for a thaw, but each of its probes has its own for silence, so that the second death rings too. */
+    /** Returns the alarm's key. Paired probes share a key, except for silence, so that the second probe to fail also raises an alarm. */
     AlarmKey key(Alarm.Source source) {
         AlarmKey key = AlarmKey.of(source, names);
         LogbookEntry<SensorMetadata> metadata = book.metadata.get(source.sensor());
@@ -105,12 +105,12 @@ final class Assessment {
         return book.raised.all().stream().filter(alarm -> alarm.value().source().kind() == kind).toList();
     }
 
-    /** Whether that steady time has come. Whoever waits for it also has to call {@link #lookAgainAt}. */
+    /** Returns whether the steady time has been reached. A caller that is waiting for it must also call {@link #lookAgainAt}. */
     boolean isDue(long time) {
         return time <= now.steady();
     }
 
-    /** Asks for another assessment at that steady time, unless it has come already. */
+    /** Schedules another assessment at the given steady time, if that is in the future. */
     void lookAgainAt(long time) {
         if (!isDue(time)) {
             wake = Math.min(wake, time);
@@ -121,7 +121,7 @@ final class Assessment {
         wake = now.steady();
     }
 
-    /** Runs the action now if that steady time has come. Otherwise it only asks for another assessment at that time. */
+    /** Runs the action if the steady time has been reached. Otherwise only schedules another assessment for that time. */
     void whenDue(long time, Runnable action) {
         if (isDue(time)) {
             action.run();
@@ -135,7 +135,7 @@ final class Assessment {
     }
 
     /**
-     * Call it before {@link #found}, so that no sentence is made for an alarm that cannot be raised.
+     * Reserves room for an alarm. Call this before {@link #found}, to avoid building the text of an alarm that cannot be raised.
      *
      * @return false if too many alarms are open
      */
@@ -168,12 +168,12 @@ final class Assessment {
         return hasRestartWait;
     }
 
-    /** Whether the trouble of that alarm is there now. */
+    /** Returns whether the checks have detected the alarm's problem in this assessment. */
     boolean isFound(Alarm alarm) {
         return findings.containsKey(key(alarm));
     }
 
-    /** Returns the ids of the open, unacknowledged alarms whose trouble is there now, within the hours of their rules. */
+    /** Returns the ids of the open, unacknowledged alarms whose problem persists and whose rules are within their hours. */
     Set<String> stillBad() {
         Set<String> ids = new HashSet<>();
         for (LogbookEntry<Alarm> entry : book.raised.all()) {
@@ -194,37 +194,37 @@ final class Assessment {
         return !isDue(snoozedUntil(alarm));
     }
 
-    /** What it has held back and still has to recover, unless the rule has gone or the probe has left the sensor. */
+    /** Returns the alarms that the defrost has held back, except those whose rule is gone or whose probe has left the sensor. */
     Stream<LogbookEntry<Alarm>> heldBy(Defrost defrost) {
         return defrost.held().stream().filter(held -> book.ruleOf(held.value().source()).isPresent())
                 .filter(held -> !hasLeftItsRule(held.value().source()) && defrost.concerns(held.value().source(), names));
     }
 
-    /** Those of that sensor that have held nothing back yet. */
+    /** Returns the sensor's running defrosts that have not held back any alarm yet. */
     Stream<Defrost> coldDefrosts(Alarm.Source source) {
         return defrosts.stream().filter(defrost -> defrost.held().isEmpty() && defrost.concerns(source, names));
     }
 
-    /** Whether an ending of the key already took that reading of that id into account. */
+    /** Returns whether a recently cleared alarm with this key and sensor id ended on a newer reading than the sample. */
     boolean isOutdated(AlarmKey key, String id, Sample sample) {
         return cleared(key).anyMatch(last -> last.value().source().sensor().equals(id)
                 && last.compare(sample, last.value().evidence().newest()) < 0);
     }
 
-    /** Its alarms that have ended in the last minutes. */
+    /** Returns the alarms with this key that have ended in the last few minutes. */
     Stream<LogbookEntry<Alarm>> cleared(AlarmKey key) {
         return cleared.getOrDefault(key, List.of()).stream();
     }
 
-    /** What the person saw who acknowledged an open alarm of the key; null if nobody has. */
+    /** Returns the newest acknowledgement of an open alarm with this key, or null if there is none. */
     LogbookEntry<Alarm> acknowledgement(AlarmKey key) {
         return open(key).stream().map(twin -> book.acks.get(twin.value().id())).filter(Objects::nonNull)
                 .max(Comparator.comparing(LogbookEntry::event, LogbookEvent.ORDER)).orElse(null);
     }
 
     /**
-     * @param cause what began it, in words that are the same on every member
-     * @param since in steady time
+     * @param cause identifies what triggered the alarm; it goes into the alarm's id, so it must be the same on every member
+     * @param since the steady time at which the problem began
      */
     Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, Wording text) {
         AlarmKey key = AlarmKey.of(source, names);
@@ -232,7 +232,7 @@ final class Assessment {
         return new Alarm(unused(id), source, wall(since, evidence), now.steady() - since, evidence, text);
     }
 
-    /** An alarm may have been ended by hand, and be wanted again. But an id has one life. */
+    /** Rehashes the id until it is unused. Ids must not be reused, but the cause of a manually ended alarm may be detected again. */
     String unused(String wanted) {
         String id = wanted;
         while (book.cleared.has(id) || book.spent.has(id) || book.raised.has(id)) {
@@ -241,24 +241,24 @@ final class Assessment {
         return id;
     }
 
-    /** A sensor whose clock is right is quoted exactly. */
+    /** Converts an alarm's start to wall time. Prefers the first bad reading's own timestamp if the two differ by less than a second. */
     private long wall(long since, Alarm.Evidence evidence) {
         return Math.abs(now.toWall(since) - evidence.from()) < 1_000 ? evidence.from() : now.toWall(since);
     }
 
     void found(Alarm alarm) {
-        if (!hasLeftItsRule(alarm.source())) { // else it would be raised and ended in turn, without a pause
+        if (!hasLeftItsRule(alarm.source())) { // Otherwise the alarm would be raised and ended in a tight loop.
             findings.putIfAbsent(key(alarm), alarm);
         }
     }
 
-    /** Whether its rule does not name its sensor any more. */
+    /** Returns whether the alarm's rule still exists but no longer selects the alarm's sensor. */
     boolean hasLeftItsRule(Alarm.Source source) {
         return !source.sensor().isEmpty()
                 && book.ruleOf(source).filter(rule -> !names.selects(rule.subject(), source.sensor())).isPresent();
     }
 
-    /** An open alarm with its newest value and sentence. */
+    /** Returns the open alarm updated with its newest value, duration and text. */
     Alarm present(LogbookEntry<Alarm> open) {
         Alarm alarm = open.value();
         Alarm newest = findings.getOrDefault(key(alarm), unsettled.get(alarm.id()));
@@ -266,17 +266,17 @@ final class Assessment {
                 (newest == null ? alarm : newest).evidence(), newest == null ? alarm.sentence().outdated() : newest.sentence());
     }
 
-    /** When an open alarm began, in steady time. */
+    /** Returns the steady time at which an open alarm's problem began. */
     long since(LogbookEntry<Alarm> alarm) {
         return alarm.at(now) - alarm.value().lastedMs();
     }
 
-    /** How long an open alarm has lasted up to that steady time, in words. */
+    /** Formats how long an open alarm has lasted up to the given steady time. */
     String lasted(LogbookEntry<Alarm> alarm, long until) {
         return Spans.words(Math.round(Math.max(0, until - since(alarm)) / 1000.0) * 1000);
     }
 
-    /** @param at the steady time from which all was well */
+    /** Ends the alarm as recovered at the steady time {@code at}. */
     void recovered(LogbookEntry<Alarm> alarm, long at, Alarm.Evidence evidence, Wording text) {
         end(alarm, at, evidence, text, true);
     }
@@ -296,7 +296,7 @@ final class Assessment {
         }
     }
 
-    /** Ends the open alarms of its key, with their acknowledgement, and raises this one at once. */
+    /** Ends the open alarms with the same key as {@code next}, and raises {@code next} at once. Acknowledgements do not carry over. */
     void renew(Alarm next, String why, long steps) {
         AlarmKey key = key(next);
         long unansweredMs = acknowledgement(key) != null ? 0 : open(key).stream()
@@ -325,19 +325,22 @@ final class Assessment {
                 text), isRecovery));
     }
 
-    /** The steady time at which the last snooze of that alarm, or of its sensor or host, ends; it may have passed. */
+    /** Returns the steady time, possibly past, at which the last snooze covering the alarm ends, or {@link Now#LONG_AGO} if none. */
     long snoozedUntil(Alarm alarm) {
         return book.snoozes(alarm, names).mapToLong(snooze -> snooze.at(now) + snooze.value()).max().orElse(Now.LONG_AGO);
     }
 
-    /** The steady time before which a new alarm is not announced: it is snoozed, or its sensor has only just had one like it. */
+    /** Returns the steady time until which a new alarm is held back, because it is snoozed or its sensor is flapping. */
     long heldUntil(Alarm alarm) {
         return recoveries(key(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
                 .mapToLong(last -> last.at(now) - Alarm.whole(last.event(), "open") + Alarm.FLAPPING_MS)
                 .reduce(snoozedUntil(alarm), Math::max);
     }
 
-    /** The same for an excursion that is over. Only one that was measured soon after the last is flapping. */
+    /**
+     * Returns the steady time until which the alarm for a finished excursion is held back. The excursion counts as flapping only if its
+     * readings were taken soon after those of the previous alarm.
+     */
     long lateHeldUntil(Alarm.Source source, Alarm.Evidence evidence) {
         return recoveries(AlarmKey.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
                 && !isMuchWorse(evidence, last.value())).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
@@ -351,7 +354,7 @@ final class Assessment {
         return book.ruleOf(before.source()).filter(rule -> rule.isWorseBy(1, evidence.worst(), before.evidence().worst())).isPresent();
     }
 
-    /** The steady time before which the key gets no further all-clear. */
+    /** Returns the steady time until which another all-clear for this key is held back. */
     long allClearHeldUntil(AlarmKey key) {
         return recoveries(key).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
     }
@@ -360,7 +363,7 @@ final class Assessment {
         return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
     }
 
-    /** The steady time from which the rule has applied without a break, or when it next applies. */
+    /** Returns the steady time at which the rule's current hours began or its next hours begin. {@link Now#LONG_AGO} means always. */
     long inForceFrom(Rule rule) {
         DailyWindow during = rule.during();
         if (during == null) {
@@ -370,17 +373,17 @@ final class Assessment {
         return now.toSteady(during.contains(wall) ? during.opening(wall) : during.nextOpening(wall));
     }
 
-    /** The same for the rule of that alarm. A built-in alarm is always in force. */
+    /** Returns the steady time from which the alarm's rule applies. A built-in alarm always applies. */
     long inForceFrom(Alarm alarm) {
         return book.ruleOf(alarm.source()).map(this::inForceFrom).orElse(Now.LONG_AGO);
     }
 
-    /** False outside the hours of its rule. */
+    /** Returns false outside the hours of the alarm's rule. */
     boolean isInForce(Alarm alarm) {
         return isDue(inForceFrom(alarm));
     }
 
-    /** The time of day for a steady time. */
+    /** Formats a steady time as a time of day for messages. */
     String clock(long time) {
         return Sentences.clock(now.toWall(time), now.wall(), zone);
     }

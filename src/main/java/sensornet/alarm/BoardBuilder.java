@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
 
-/** Makes the {@link AlarmBoard} of an assessment. */
+/** Builds the {@link AlarmBoard} from an {@link Assessment}. */
 record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, SensorNames names, Now now) {
     BoardBuilder(WatchList watched, Assessment result) {
         this(watched, result, result.book, result.names, result.now);
@@ -55,12 +55,12 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         return new SensorStates(watched, result, alarms()).all();
     }
 
-    /** By id, after how long a pause is a gap in a chart. */
+    /** Returns, for each id, how long a pause must be for a chart to show it as a gap, in milliseconds. */
     Map<String, Long> gapLimits() {
         return shortest(series -> series.quietMs(now));
     }
 
-    /** By id, of its quantities. */
+    /** Returns, for each id, the shortest limit among its series. */
     private Map<String, Long> shortest(ToLongFunction<WatchedSeries> limit) {
         Map<String, Long> limits = new LinkedHashMap<>();
         watched.sensors().forEach(sensor -> shown(sensor).forEach(one -> limits.merge(one.owner.id, limit.applyAsLong(one), Math::min)));
@@ -71,7 +71,10 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         return sensor.series().stream().filter(WatchedSeries::exists).toList();
     }
 
-    /** Without rules about its values it rings only by its rules {@code silent}, be that in other hours. */
+    /**
+     * Returns the milliseconds of silence after which the series raises an alarm. If the series has no rules on its values, only its
+     * {@code silent} rules count, including those that are currently outside their hours.
+     */
     private long ringsAfter(WatchedSeries series) {
         if (!series.rules().onValues().isEmpty()) {
             return series.silence(now).millis();
@@ -100,7 +103,10 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         return alarms;
     }
 
-    /** Temperatures by how far out they are; then other limits, what has stopped, and at last batteries and disks. */
+    /**
+     * Returns an alarm's sort priority. Temperatures rank highest, by their distance beyond the limit. Then come other limits, then failed
+     * sensors and hosts, and finally batteries and disks.
+     */
     private double weight(Alarm alarm) {
         if (alarm.source().kind() == Alarm.Kind.DISK || ColumnMeaning.of(alarm.source().quantity()).isHousekeeping()) {
             return -3;
@@ -142,7 +148,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                 Stream.ofNullable(watched.record.trouble(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
     }
 
-    /** Those of the whole group. */
+    /** Returns the group-wide reasons why alarms may be missed: too many open alarms, and rules that name an unknown channel. */
     List<Finding> troubles(Set<String> channels) {
         List<Finding> troubles = new ArrayList<>();
         if (result.withoutRoom() > 0 || watched.isFull()) {

@@ -1,21 +1,21 @@
 package sensornet.alarm;
 
 /**
- * One probe that is bad now.
+ * A probe that currently breaks a rule.
  *
- * @param isDue whether that has lasted long enough to ring
+ * @param isDue whether the excursion has lasted long enough to raise an alarm
  */
 record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean isDue) {
     Rule rule() {
         return judge.rule;
     }
 
-    /** The last bad one. */
+    /** Returns the most recent value that broke the rule. */
     double value() {
         return excursion.last().value();
     }
 
-    /** For a trouble that began at that steady time. */
+    /** Builds the alarm for this breach. {@code since} is the steady time at which the problem began. */
     Alarm alarm(long since, Assessment result) {
         Sample first = excursion.first();
         Wording own = Wording.of(series.subject())
@@ -27,7 +27,7 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
                 since, evidence(since), text);
     }
 
-    /** The thaw of a pair may have begun at the other probe. */
+    /** Returns the excursion's evidence. For paired probes, its start may move earlier, since the other may have gone bad first. */
     private Alarm.Evidence evidence(long since) {
         Alarm.Evidence own = excursion.evidence();
         long from = series.owner.sensor().isPair() ? Math.min(own.from(), series.toSensorTime(since)) : own.from();

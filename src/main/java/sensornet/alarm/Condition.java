@@ -2,14 +2,14 @@ package sensornet.alarm;
 
 import sensornet.base.Internal;
 
-/** What a rule calls bad. */
+/** The condition under which a rule raises an alarm. */
 public sealed interface Condition {
     /**
-     * A value outside {@code low..high} is bad, and one inside {@code goodLow..goodHigh} is good. A value between the two neither starts
-     * nor clears an alarm. An open side is infinite.
+     * Thresholds with hysteresis. A value outside {@code low..high} is bad, and one inside {@code goodLow..goodHigh} is good. A value
+     * between the two neither starts nor clears an alarm. A side without a limit is infinite.
      */
     record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
-        /** A limit that is more °C than this from every recent temperature is most likely a slip. */
+        /** A limit that is more than this many °C away from the measured temperature is probably a typo. */
         private static final double FAR = 20;
         private static final double TOLERANCE = 1e-12;
 
@@ -21,29 +21,32 @@ public sealed interface Condition {
             return (value >= goodLow && value <= goodHigh) || isAt(value, goodLow) || isAt(value, goodHigh);
         }
 
-        /** The limit itself is good. But 46 °F is a limit of 7.777... °C, and is recorded as 7.78. */
+        /**
+         * Returns whether the value is a converted limit after rounding. For example, 46 °F is a limit of 7.777... °C, but a reading of
+         * 46 °F is recorded as 7.78, and must not count as beyond that limit.
+         */
         private static boolean isAt(double value, double limit) {
             return Double.compare(value, Math.rint(limit * 100) / 100) == 0 && value != 0
                     && Double.compare(limit, Math.rint(limit * 1e9) / 1e9) != 0;
         }
 
-        /** Whether a value has to come back further than to the limit. */
+        /** Returns whether the limits have hysteresis ({@code until}), so that merely returning to the limit does not clear an alarm. */
         @Internal
         public boolean hasUntil() {
             return goodLow > low || goodHigh < high;
         }
 
-        /** The one of two values that is further out; NaN stands for no value. */
+        /** Returns whichever value is further out of range, or nearer to a limit if both are in range. NaN stands for no value. */
         public double worse(double a, double b) {
             return Double.isNaN(a) || excess(b) > excess(a) ? b : a;
         }
 
-        /** Whether these are most likely a slip for a thermometer that shows so many °C. */
+        /** Returns whether these limits are probably a typo, because a sensor at this temperature is unlikely ever to exceed them. */
         public boolean canHardlyRing(double celsius) {
             return !isBad(celsius) && (lackMinus(celsius) || areFarFrom(celsius));
         }
 
-        /** Whether one of the two values of a state is bad and the other is not, as under {@code door open}. */
+        /** Returns whether exactly one of the on/off values 0 and 1 is bad, as in the rule {@code door open}. */
         boolean separateZeroFromOne() {
             return isBad(0) != isBad(1);
         }
@@ -72,15 +75,15 @@ public sealed interface Condition {
         }
     }
 
-    /** The value repeats: a probe is stuck. */
+    /** The value does not change, which suggests a stuck probe. */
     record Unchanged() implements Condition {
     }
 
-    /** No reading comes. */
+    /** The sensor has stopped sending readings. */
     record Silent() implements Condition {
     }
 
-    /** A host is not in the view. */
+    /** A host is missing from the group's current view. */
     record Missing() implements Condition {
     }
 }

@@ -12,7 +12,7 @@ import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.LogbookEvent;
 
-/** A snapshot of which sensors and hosts are monitored, and for what. Two snapshots show what a change has turned off (guarantee A10). */
+/** A snapshot of which sensors and hosts are monitored, and for what. Comparing two shows what a change turned off (guarantee A10). */
 @Internal
 public final class Coverage {
     enum Aspect {
@@ -27,7 +27,7 @@ public final class Coverage {
 
     /** One way in which a rule can raise an alarm for a sensor. The column is {@link Rule#ANY} for the silence of the whole sensor. */
     record Check(Rule rule, String column, Aspect aspect) {
-        /** Every rule on a quantity also raises an alarm when that quantity stops, so it covers a check for silence. */
+        /** Returns whether this check can replace the other. Any check on a column also detects silence of that column and its sensor. */
         boolean covers(Check other) {
             if (other.aspect == Aspect.SILENCE) {
                 return column.equals(other.column) || other.column.equals(Rule.ANY);
@@ -41,9 +41,9 @@ public final class Coverage {
         }
     }
 
-    /** A running snooze. The event identifies it across snapshots, and {@code until} is a time of day for people. */
+    /** An active snooze. The event identifies it across snapshots, and {@code until} is its end time, formatted for display. */
     record Muting(LogbookEvent event, String until, boolean isOfOneAlarm) {
-        /** A pattern is quoted, because only that pattern ends its snooze. */
+        /** Describes the snooze. A pattern is included, because the user needs that exact pattern to end the snooze. */
         String words() {
             if (isOfOneAlarm) {
                 return "for one alarm, until " + until;
@@ -56,7 +56,7 @@ public final class Coverage {
         }
     }
 
-    /** @param probes the ids that are in service, without those that were replaced or given up */
+    /** @param probes the sensor's ids that are in service, which excludes replaced and abandoned probes */
     record Sensor(String name, Set<String> probes, Set<String> rules, List<Check> checks, List<Muting> snoozes, boolean isHidden,
             boolean isStopped) {
         static Sensor unmonitored(String name) {
@@ -64,7 +64,7 @@ public final class Coverage {
         }
     }
 
-    /** @param sensors the names of the monitored sensors that it reads */
+    /** @param sensors the names of the monitored sensors that this host reads */
     record Host(boolean isMonitored, List<Muting> snoozes, List<String> sensors) {
         static final Host UNKNOWN = new Host(false, List.of(), List.of());
     }
@@ -76,7 +76,7 @@ public final class Coverage {
     final SensorNames names;
     final long takenAt;
 
-    /** The caller holds the watcher's lock. The finished snapshot can be used without it. */
+    /** Takes a snapshot. The caller must hold the watcher's lock, but may use the finished snapshot without the lock. */
     public Coverage(AlarmWatcher watcher, Now now) {
         watcher.refresh(now);
         takenAt = now.wall();
@@ -101,9 +101,9 @@ public final class Coverage {
     }
 
     /**
-     * Returns the lines that say what is no longer monitored, each after a line feed.
+     * Returns warnings about what is no longer monitored, each preceded by a line feed.
      *
-     * @param silenced see {@link AlarmDesk.Accepted}
+     * @param silenced the sensors that need no warning; see {@link AlarmDesk.Accepted}
      */
     public String warningsSince(Coverage before, Set<String> silenced) {
         return new CoverageWarnings(before, this, silenced).text();

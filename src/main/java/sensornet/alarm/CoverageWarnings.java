@@ -17,7 +17,7 @@ import sensornet.alarm.Coverage.Sensor;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.query.NaturalOrder;
 
-/** Words the difference between two {@link Coverage} snapshots. Sensors or hosts that are affected in the same way share a line. */
+/** Describes the difference between two {@link Coverage} snapshots as warnings. Sensors or hosts with the same warning share a line. */
 final class CoverageWarnings {
     private static final int MAX_LINES = 20;
 
@@ -67,7 +67,7 @@ final class CoverageWarnings {
         return section(false) + section(true);
     }
 
-    /** Hosts have a section of their own, so that many lines about sensors cannot crowd them out. */
+    /** Formats the warnings about either hosts or sensors. Each section has its own line limit, so sensors cannot crowd out hosts. */
     private String section(boolean isAboutHosts) {
         List<Line> all = lines.keySet().stream().filter(line -> line.isAboutHosts() == isAboutHosts).toList();
         String text = all.stream().limit(MAX_LINES).map(line -> "\nWarning: " + words(line)).collect(Collectors.joining());
@@ -75,7 +75,10 @@ final class CoverageWarnings {
         return more > 0 ? text + "\nWarning: this list of warnings omits " + more + " more: check the rules with peer alarm list." : text;
     }
 
-    /** Sensors are followed by id, since a change may rename them. A probe that is out of service matters only if it keeps the name. */
+    /**
+     * Returns the sensor that the id belongs to after the change, which may have renamed it. Returns empty for a probe that was out of
+     * service and has been renamed, because that needs no warning.
+     */
     private Optional<Sensor> successor(String id, Sensor was) {
         String name = after.names.name(id);
         if (!was.probes().contains(id) && !name.equals(was.name())) {
@@ -101,7 +104,7 @@ final class CoverageWarnings {
                 add(Effect.HIDDEN, rule, is);
             } else if (hasMoved(check, is, newlyLimited)) {
                 abandoned.add(check.column());
-                // The limit may have lost a direction or some hours on its way.
+                // The new rule may lack the old rule's upper or lower limit, or apply during fewer hours.
                 warnUnlessCovered(new Check(check.rule(), newlyLimited.get(0), check.aspect()), is);
             } else {
                 warnUnlessCovered(check, is);
@@ -112,7 +115,7 @@ final class CoverageWarnings {
         }
     }
 
-    /** Returns whether a temperature has lost this limit, while a new rule limits other temperatures of the sensor. */
+    /** Returns whether a temperature column has lost this limit, while a new rule limits another temperature column of the sensor. */
     private static boolean hasMoved(Check check, Sensor is, List<String> newlyLimited) {
         boolean isLost = check.isTemperatureLimit() && is.checks().stream().noneMatch(other -> other.covers(check));
         return isLost && !newlyLimited.isEmpty() && !newlyLimited.contains(check.column());

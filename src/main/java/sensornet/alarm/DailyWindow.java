@@ -10,8 +10,8 @@ import java.util.Set;
 import sensornet.base.text.Weekdays;
 
 /**
- * The hours in which a rule applies. They may span midnight, and then belong to the day on which they begin. With {@code from} equal to
- * {@code to} they are whole days. Times are milliseconds since the epoch.
+ * The hours during which a rule applies. A window that spans midnight belongs to the day on which it begins. If {@code from} equals
+ * {@code to}, the window covers whole days. Times of type {@code long} are milliseconds since the epoch.
  */
 public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWeek> days) {
     private static final int WEEK = 7;
@@ -20,7 +20,7 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         days = Set.copyOf(days.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : days);
     }
 
-    /** On every day. */
+    /** Creates a window that applies on every day of the week. */
     public DailyWindow(LocalTime from, LocalTime to, ZoneId zone) {
         this(from, to, zone, Set.of());
     }
@@ -29,7 +29,7 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         return days.contains(day(time).getDayOfWeek()) && time < closing(time);
     }
 
-    /** Since when it has been open at a time that it contains. Whole days in a row have no break at midnight. */
+    /** Returns when the window that contains the given time opened. Consecutive whole days count as one window. */
     long opening(long time) {
         if (from.equals(to) && days.size() == WEEK) {
             return Now.LONG_AGO;
@@ -41,7 +41,7 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         return at(day, from);
     }
 
-    /** When the window next opens after that time. */
+    /** Returns when the window next opens after the given time. */
     long nextOpening(long time) {
         LocalDate day = day(time).plusDays(1);
         while (!days.contains(day.getDayOfWeek())) {
@@ -50,12 +50,15 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         return at(day, from);
     }
 
-    /** When the hours of that time's day end. */
+    /** Returns the end of the daily period that began most recently at the given time. */
     long closing(long time) {
         return at(day(time).plusDays(to.isAfter(from) ? 0 : 1), to);
     }
 
-    /** When it has first been open for that long from {@code since} on; {@link Long#MAX_VALUE} if it never is. */
+    /**
+     * Returns the first time at which the window has been open for {@code lengthMs} without a break, counting from {@code since}. Returns
+     * {@link Long#MAX_VALUE} if it never stays open that long.
+     */
     long firstAfter(long since, long lengthMs) {
         long start = since;
         for (int i = 0; i <= WEEK; i++, start = nextOpening(start)) {
@@ -75,7 +78,7 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         return day.atTime(time).atZone(zone).toInstant().toEpochMilli();
     }
 
-    /** Such as "on Sat,Sun between 22:00 and 06:00 (UTC)". */
+    /** Describes the window for users, such as "on Sat,Sun between 22:00 and 06:00 (UTC)". */
     String words() {
         return (days.size() == WEEK ? "" : "on " + Weekdays.text(days) + " ")
                 + (isWholeDays() ? "" : "between " + from + " and " + to + " ") + "(" + zone.getId() + ")";

@@ -13,16 +13,16 @@ import java.util.function.Supplier;
 import sensornet.logbook.Edit;
 
 /**
- * Turns an assessment into the watcher's edits of the logbook.
+ * Turns an {@link Assessment} into the logbook edits that raise alarms, send reminders and clear alarms.
  *
- * <p>The message of an alarm is written before the entry that says that the alarm is open. If the host dies between the two, the next
+ * <p>An alarm's message is written before the entry that marks the alarm as open. If the host fails between the two writes, the next
  * watcher raises the same alarm again. Its message has the same key, and so is sent only once.
  */
 final class Decisions {
-    /** Longer than a message is kept for a channel that fails. */
+    /** How long a used alarm id is remembered. This exceeds the time for which a message is kept for a failing channel. */
     private static final long SPENT_MS = 8 * Spans.DAY;
     private static final int MAX_SPENT = 500;
-    /** A peer without a fixed id that keeps restarting is a new host each time. */
+    /** Limits the stored startups, because a peer without a fixed id appears as a new host after every restart. */
     private static final int MAX_STARTS = 500;
 
     private final Assessment result;
@@ -42,7 +42,7 @@ final class Decisions {
         this.now = result.now;
     }
 
-    /** @param missed the absent hosts whose going has to be remembered */
+    /** @param missed the missing hosts whose absence must be recorded in the logbook */
     List<Edit> make(HostPresence presence, List<String> missed) {
         for (String host : missed) {
             if (!book.gone.has(host)) {
@@ -69,7 +69,10 @@ final class Decisions {
         return edits;
     }
 
-    /** Raises and clears each at once. One that fell into a defrost only shows that its sensor has been warm. */
+    /**
+     * Raises and immediately clears an alarm for each problem that is already over. If the sensor has a defrost that has held back nothing
+     * yet, the alarm is only recorded as held back, which shows that the sensor has been warm.
+     */
     List<Edit> make(List<Assessment.Late> all) {
         for (Assessment.Late late : all) {
             List<Defrost> defrosts = result.coldDefrosts(late.raised().source()).toList();
@@ -83,7 +86,10 @@ final class Decisions {
         return edits;
     }
 
-    /** An acknowledgement during a snooze does not answer the alarm after it. One for a flapping sensor is minutes old, and holds. */
+    /**
+     * Raises a new alarm, which a user may have acknowledged while it was held back. An acknowledgement made during a snooze is discarded.
+     * One made while the sensor was only flapping is just minutes old, and stays valid.
+     */
     private void raiseFirst(Alarm alarm) {
         boolean isOnlyFlapping = result.snoozedUntil(alarm) == Now.LONG_AGO && result.cleared(result.key(alarm)).findAny().isPresent();
         LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
@@ -121,9 +127,9 @@ final class Decisions {
         edits.add(book.raised.forget(alarm.id()));
     }
 
-    /** An id follows from what began the alarm, and may be used only once. */
+    /** Returns whether a later alarm could get the same id. Ids are derived from an alarm's cause, and must not be reused. */
     private boolean mayRingAgainWithItsId(Alarm.Source source, boolean isLate) {
-        // Rows that come later can show that it went on most of the time. That alarm has the same first reading.
+        // Later rows may show that the excursion continued intermittently, which raises an alarm with the same first reading.
         boolean mayGoOn = book.ruleOf(source).filter(Judge::canBeIntermittent).isPresent();
         boolean isPastOutage = isLate && source.sensor().isEmpty();
         boolean hasSeveralProbes = result.names.ids(source.sensor()).size() > 1;
@@ -134,7 +140,7 @@ final class Decisions {
         String id = open.value().id();
         Assessment.Ending ending = result.endings.get(id);
         AlarmKey key = result.key(open.value());
-        if (book.cleared.has(id)) { // the other side of a cut has cleared it
+        if (book.cleared.has(id)) { // The other side of a network partition has already cleared this alarm.
             edits.add(book.raised.forget(open.event().key()));
         } else if (ending == null) {
             if (result.open(key).get(0) == open) {
@@ -157,7 +163,8 @@ final class Decisions {
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
         boolean isOfOutage = partitionRecovery.isOfOutage(open);
-        // What a cut-off host said of the others must not hold back the alarm for a real death. Its own comings and goings do count.
+        // An isolated host's alarms about the others do not count as flapping, or they would delay the alarm for a real failure. Alarms
+        // about the isolated host itself do count.
         boolean wasSaidByCutOffHost = isOfOutage && open.event().field("alone").equals("true");
         boolean countsAsFlapping = ending.isRecovery() && !wasSaidByCutOffHost;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
@@ -180,13 +187,13 @@ final class Decisions {
         if (snoozed > told.at(now)) {
             return snoozed;
         }
-        // The end of an older excursion, whose rows came late, has just switched a siren off.
+        // Remind at once if the all-clear of an older excursion, whose rows arrived late, may have switched off this alarm's siren.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, told));
         return wasSirenStopped ? told.at(now) : told.at(now) + Reminders.EVERY_MS;
     }
 
-    /** Logical clocks do not order the events of the two sides of a network partition, so the time counts too. */
+    /** Returns whether the entry may be the later one. Times count too, since logical clocks do not order events across a partition. */
     private boolean mayFollow(LogbookEntry<?> entry, LogbookEntry<?> earlier) {
         return entry.event().clock() > earlier.event().clock() || entry.at(now) > earlier.at(now);
     }
@@ -198,8 +205,8 @@ final class Decisions {
         Alarm present = result.present(open)
                 .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
         tell(present, Notice.State.REMINDER, number, false, false, 0, details(present, PartitionRecovery.missingHost(open), ""));
-        // The entry holds the value that people know. They do not get each late reminder, so a worse value in one is still news.
-        // A moment within the limits takes nothing back.
+        // Store the value that users know. They get only some of the later reminders, so a worse value in one still counts as unreported. A
+        // brief return within the limits does not change the stored value.
         Alarm before = book.lastTold(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
                 .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
@@ -209,7 +216,7 @@ final class Decisions {
         edits.add(book.reminders.put(alarm.id(), fields));
     }
 
-    /** Once a day people are told what is acknowledged and still open. Those due within half a day join in, so that it is one message. */
+    /** Reminds users once a day of acknowledged alarms that are still open. Reminders due within half a day join the same message. */
     private void tellStillOpen() {
         Map<LogbookEntry<Alarm>, Long> told = new LinkedHashMap<>();
         for (LogbookEntry<Alarm> open : book.raised.all()) {
@@ -259,7 +266,7 @@ final class Decisions {
         }
     }
 
-    /** The logbook keeps in memory whatever is not removed. */
+    /** Removes expired entries, because the logbook keeps every entry in memory until it is removed. */
     private void forget() {
         Set<String> current = new HashSet<>(book.raised.keys());
         result.findings.values().forEach(finding -> current.add(finding.id()));
@@ -275,7 +282,7 @@ final class Decisions {
             editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
             surplus--;
         }
-        for (LogbookEntry<Outage> outage : book.outages.all()) { // Its host may never return.
+        for (LogbookEntry<Outage> outage : book.outages.all()) { // The host that wrote the entry may never return to remove it.
             editAt(outage.at(now) + SPENT_MS, () -> book.outages.forget(outage.event().key()));
         }
         for (LogbookEntry<String> wait : book.restartWaits.all()) {

@@ -8,24 +8,25 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early. Releases before 0.9.0 take it for a plain snooze.
+ * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early. Releases before 0.9.0 treat it as a plain snooze.
  *
- * <p>Each alarm that it holds back is a separate logbook entry, since a watcher that rewrote the snooze could bring back one that a person
- * has just ended. A brief excursion must not get such an entry, or release 0.9.0 would end the snooze when the door closes.
+ * <p>Each alarm that it holds back is a separate logbook entry, because a watcher that rewrote the snooze could restore a snooze that a
+ * user has just ended. A brief excursion, such as an opened door, must not get such an entry, or release 0.9.0 would end the snooze when
+ * the door closes.
  *
- * @param held the alarms for a limit that it has held back, one for each rule
+ * @param held the limit alarms that this defrost has held back, one per rule
  */
 record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
-    /** Fields of the snooze. The pattern is what the person has typed, and the identity is that of a defrost which this one prolongs. */
+    /** Field names of the snooze event. The pattern is the selector that the user typed; the identity names the defrost being extended. */
     static final String UNTIL_RECOVERED = "until-recovered";
     static final String PATTERN = "pattern";
     static final String IDENTITY = "defrost";
-    /** This field of the snooze says for how many milliseconds the defrost had run when it was prolonged. */
+    /** The snooze field that holds how many milliseconds the defrost had already run when it was extended. */
     static final String ELAPSED = "elapsed";
-    /** This field of its removal marks an early end. It holds the time of the newest reading, on the sensor's clock. */
+    /** The field that marks a snooze's removal as an early end. It holds the time of the newest reading, on the sensor's clock. */
     static final String RECOVERED_AT = "recovered-at";
 
-    /** Also those whose time is over, until they are removed. */
+    /** Returns all defrosts, including expired ones that have not been removed yet. */
     static List<Defrost> all(AlarmBook book) {
         Map<String, List<LogbookEntry<Alarm>>> held = book.held.all().stream()
                 .collect(Collectors.groupingBy(alarm -> alarm.event().field(IDENTITY)));
@@ -37,17 +38,17 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
         return snooze.field(IDENTITY).isEmpty() ? snooze.id().toString() : snooze.field(IDENTITY);
     }
 
-    /** Differs from that of the sensor's next defrost, which has not been warm yet. */
+    /** Returns the id that links this defrost to its held alarms. An extension keeps the id; the sensor's next defrost gets a new one. */
     String identity() {
         return identity(snooze.event());
     }
 
-    /** An id of its sensor, and the key of its snooze. */
+    /** Returns an id of the defrost's sensor, which is also the key of the snooze. */
     String sensor() {
         return snooze.event().key();
     }
 
-    /** Returns the steady time at which it began. Prolonging it does not change that time. */
+    /** Returns the steady time at which the defrost began. Extending the defrost does not change that time. */
     long began(Now now) {
         return snooze.at(now) - Alarm.whole(snooze.event(), ELAPSED);
     }
@@ -60,12 +61,15 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
         return snooze.at(now) + snooze.value() > now.steady();
     }
 
-    /** A weak battery says nothing about a defrost, and would keep the refilled freezer unwatched. */
+    /**
+     * Returns whether the alarm is relevant to this defrost. Battery and signal alarms are not, because waiting for them to clear would
+     * leave a refilled freezer unmonitored.
+     */
     boolean concerns(Alarm.Source source, SensorNames names) {
         return !source.sensor().isEmpty() && !source.isBatteryOrSignal() && AlarmBook.concerns(new Selector(sensor()), source, names);
     }
 
-    /** Notes that it holds that alarm back. Every member finds the same key. */
+    /** Returns the edit that records the alarm as held back by this defrost. Every member computes the same key for the edit. */
     Edit hold(Alarm alarm, AlarmBook book) {
         Map<String, String> fields = new HashMap<>(alarm.withPrefix("Snoozed: ").fields());
         fields.put(IDENTITY, identity());

@@ -12,7 +12,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 
-/** Notes what each {@link Defrost} holds back, ends it when the work seems to be over, and notifies people of its end. */
+/** Records the alarms that each {@link Defrost} suppresses, ends the defrost when the work seems done, and announces its end. */
 final class DefrostEnds {
     private static final long MAX_PROBE_WAIT_MS = 5 * Spans.MINUTE;
 
@@ -34,7 +34,7 @@ final class DefrostEnds {
         for (Defrost defrost : all) {
             if (defrost.isRunning(result.now)) {
                 follow(defrost);
-            } else if (expiresWithoutAlarm(defrost)) { // Decisions removes the snooze.
+            } else if (expiresWithoutAlarm(defrost)) { // The Decisions class removes the expired snooze.
                 notifyOfEnd(defrost, "the time of its snooze is over");
             }
         }
@@ -54,7 +54,7 @@ final class DefrostEnds {
             return;
         }
         if (alarmsOf(defrost).anyMatch(result::isEnding)) {
-            return; // An all-clear has to come first. Otherwise the end of the snooze would wake a deputy for its alarm.
+            return; // Clear the alarm first. Otherwise ending the snooze would escalate that alarm.
         }
         DefrostProgress progress = progress(defrost);
         if (progress.hasPassedOppositeLimit()) {
@@ -66,7 +66,10 @@ final class DefrostEnds {
         }
     }
 
-    /** Alarms of other quantities count only while no deciding one was held back, since humidity may stay high after the washing. */
+    /**
+     * Returns whether the suppressed alarms are over. Once a {@link #deciding} series has left its range and had an alarm suppressed, other
+     * quantities are ignored, because humidity may stay high after cleaning.
+     */
     private boolean hasRecovered(Defrost defrost, DefrostProgress progress) {
         List<WatchedSeries> live = live(defrost);
         if (defrost.held().isEmpty() || live.isEmpty()) {
@@ -77,7 +80,7 @@ final class DefrostEnds {
         }
         Set<String> quantities = deciding(defrost).stream().map(series -> series.rules().quantity()).collect(Collectors.toSet());
         Predicate<LogbookEntry<Alarm>> isDeciding = held -> quantities.contains(held.value().source().quantity());
-        // A probe that failed while warm before the defrost holds its alarm open, and must not end the defrost as it begins.
+        // If a probe failed while warm before the defrost, its alarm stays open. That alarm must not end the defrost at once.
         if (defrost.held().stream().noneMatch(isDeciding) || !progress.hasLeftRange()) {
             return result.heldBy(defrost).allMatch(held -> result.isEnding(held.value()));
         }
@@ -85,7 +88,10 @@ final class DefrostEnds {
                 .allMatch(held -> result.isEnding(held.value()) || isOverWithoutDeadProbes(defrost, held, live));
     }
 
-    /** A probe that is still warm may only be rebooting with its host, or be the last to return after an outage, so it gets some time. */
+    /**
+     * Returns whether the alarm is over when silent probes are ignored. Silent probes first get a grace period, because their host may only
+     * be rebooting, or be the last to return after an outage.
+     */
     private boolean isOverWithoutDeadProbes(Defrost defrost, LogbookEntry<Alarm> held, List<WatchedSeries> live) {
         long resumed = live.stream().mapToLong(WatchedSeries::resumed).min().orElseThrow();
         long deadAt = deciding(defrost).stream().filter(series -> !live.contains(series))
@@ -96,7 +102,7 @@ final class DefrostEnds {
         return result.isDue(deadAt) && new Recovery(allClear.watched(), result, held, rule).isOverFor(live);
     }
 
-    /** The open ones, and those that would be raised without it. */
+    /** Returns the defrost's alarms: those already open, and those that would be raised without the snooze. */
     private Stream<Alarm> alarmsOf(Defrost defrost) {
         Stream<Alarm> unraised = result.findings.values().stream().filter(alarm -> result.open(result.key(alarm)).isEmpty());
         return Stream.concat(book.raised.all().stream().map(LogbookEntry::value), unraised)
@@ -115,7 +121,10 @@ final class DefrostEnds {
                 Edit.SUMMARY, "The snooze for " + result.names.name(defrost.sensor()) + " has ended, since " + reason)));
     }
 
-    /** It is written before the removal. If the host dies between the two, the next watcher writes the same key, which is sent once. */
+    /**
+     * Announces that the sensor is monitored again. Call this before removing the snooze: if the host fails in between, the next watcher
+     * writes the message under the same key, so it is sent only once.
+     */
     private void notifyOfEnd(Defrost defrost, String why) {
         ended.add(defrost.sensor());
         boolean isStillSnoozed = book.snoozes.all().stream().filter(other -> !ended.contains(other.event().key()))
@@ -148,7 +157,7 @@ final class DefrostEnds {
         return deciding(defrost).stream().filter(series -> series.isReporting(result.now)).toList();
     }
 
-    /** Stands for any alarm of its sensor for a limit. */
+    /** Returns a placeholder source that represents any limit alarm of the defrost's sensor. */
     private static Alarm.Source source(Defrost defrost) {
         return new Alarm.Source(Alarm.Kind.LIMIT, "", defrost.sensor(), "", "", "");
     }

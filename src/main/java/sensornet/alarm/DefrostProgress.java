@@ -10,9 +10,9 @@ import sensornet.alarm.RangeHistory.Run;
 import sensornet.alarm.RangeHistory.Side;
 
 /**
- * Combines the {@link RangeHistory} of a sensor's probes, to show how far its {@link Defrost} has come. All times are steady times.
+ * Combines the {@link RangeHistory} of a sensor's probes to track the progress of its {@link Defrost}. All times are steady times.
  *
- * @param runs the runs of all probes since the defrost began, in the order of their beginnings
+ * @param runs the runs of all probes since the defrost began, sorted by start time
  */
 record DefrostProgress(List<Run> runs, long began) {
     static final long SETTLED_MS = 2 * Spans.HOUR;
@@ -26,7 +26,7 @@ record DefrostProgress(List<Run> runs, long began) {
         return runs.stream().anyMatch(run -> run.worst().side() != Side.WITHIN);
     }
 
-    /** Returns when the sensor has first been in range for two hours after an excursion or a silence, or else {@link Now#NEVER}. */
+    /** Returns when the sensor first completed two hours in range after an excursion or a silence, or else {@link Now#NEVER}. */
     long settlesAt() {
         long liveUntil = began;
         long settles = Now.NEVER;

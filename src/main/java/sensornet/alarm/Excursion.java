@@ -3,26 +3,26 @@ package sensornet.alarm;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * A time in which a value is beyond a limit, or stuck. It breaks the rule if it lasts for long enough. Times are on this host's steady
- * clock: see {@link Now}.
+ * A period in which a value is beyond a limit, or stuck. It breaks the rule if it lasts long enough. Times are on this host's steady clock:
+ * see {@link Now}.
  *
- * @param last the last bad one
- * @param end {@link Now#NEVER} while it goes on
- * @param neededMs how long it must last within the rule's hours
- * @param isIntermittent good readings are among them
+ * @param last the last bad sample
+ * @param end the end time, or {@link Now#NEVER} while the excursion continues
+ * @param neededMs how long the excursion must last, within the rule's hours, to break the rule
+ * @param isIntermittent whether the excursion also contains good readings
  */
 record Excursion(Sample first, Sample last, double worst, long since, long end, long neededMs, boolean isIntermittent) {
-    /** When it first breaks the rule, if it lasts; {@link Now#NEVER} if the rule's hours are too short. */
+    /** Returns when this excursion breaks the rule if it continues, or {@link Now#NEVER} if the rule's hours are too short. */
     long due(Rule rule, Now now) {
         return rule.due(since, neededMs, now);
     }
 
     /**
-     * The steady time from which it may be told. If it is long enough only because its last value stands for a hole in late rows, the
-     * rest of those rows may be on their way. They get the time of the rule to come.
+     * Returns the steady time from which this excursion may be reported. If it is long enough only because its last value is carried across
+     * a gap in late rows, the missing rows may still arrive. The report then waits for up to the rule's delay.
      *
-     * @param holeEnd the steady time at which the hole after its last value ends
-     * @param paceMs no pause that is shorter is a hole
+     * @param holeEnd the steady time at which the gap after the last value ends
+     * @param paceMs the shortest pause that counts as a gap
      */
     long believedFrom(Rule rule, long holeEnd, long arrived, long paceMs) {
         boolean restsOnHole = last.heard() - since < neededMs && holeEnd - last.heard() >= paceMs;

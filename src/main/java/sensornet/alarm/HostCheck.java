@@ -5,12 +5,16 @@ import java.util.List;
 
 /** Finds hosts that are missing, disks that are filling up, and entries of the logbook that a host has lost to a damaged disk. */
 record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boolean hasChannel) {
-    /** It names no host, or a member of release 0.5.0 would end it as a disk that has room again. */
+    /** The source of the damaged-logbook alarm. It names no host, or release 0.5.0 would clear it as a resolved full-disk alarm. */
     static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
-    /** For so long after a host has come, lost events may be on their way. */
+    /** How long to wait, after a host joins, for lost logbook events to be fetched from it. */
     private static final long FETCH_MS = 10_000;
 
-    /** Returns the absent hosts whose going the logbook has to remember. {@code silence} has run, and knows their watched sensors. */
+    /**
+     * Runs the checks, and returns the absent hosts that are monitored, whose departure the logbook must record.
+     *
+     * @param silence must have run already, so that it knows each host's monitored sensors
+     */
     List<String> run(SilenceCheck silence) {
         List<String> missed = presence.absent().stream().filter(host -> isMonitored(host, silence.hasSensorsOn(host))).toList();
         missed.forEach(host -> judge(host, silence));
@@ -27,7 +31,7 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         return missed;
     }
 
-    /** One alarm stands for all losses. They wait for the hosts that may have the events, until those count as missing. */
+    /** Raises one alarm for all logbook losses. It waits for absent hosts, which may have the events, until they count as missing. */
     private void judgeLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
         List<LogbookEntry<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
@@ -59,7 +63,7 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         return open.stream().anyMatch(alarm -> alarm.event().clock() > loss.event().clock());
     }
 
-    /** A laptop that only looked on may leave without an alarm. */
+    /** Returns whether the host's absence raises an alarm. A laptop that only views the data may leave without an alarm. */
     boolean isMonitored(String host, boolean hasSensors) {
         if (book.retired.has(host)) {
             return false;
@@ -77,7 +81,7 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         rules.forEach(rule -> judge(rule.source("", host), book.identity(rule), rule.forMs(), sensors));
         boolean isToldAlready = result.findings.values().stream().map(Alarm::source)
                 .anyMatch(source -> source.host().equals(host) && source.channel().isEmpty());
-        // A rule sets the time for the host, and not for the freezers that it takes along.
+        // A host rule with a long delay must not postpone the alarm for monitored sensors that went silent with the host.
         if ((rules.isEmpty() || silence.hasOverdueOn(host)) && !isToldAlready) {
             judge(Alarm.Source.builtIn(Alarm.Kind.HOST, "host " + host + " missing", host), "", RuleParser.MISSING_MS, sensors);
         }
@@ -105,7 +109,8 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
                         Wording.of("The disk of host " + host + " has room again after " + result.lasted(open, now)));
             }
         } else if (presence.isMember(host)) {
-            long came = presence.came(host) > result.since(open) ? presence.came(host) : now; // or the other side of a cut missed it
+            // If the other side of a partition raised the alarm, the host may never have left this member's view.
+            long came = presence.came(host) > result.since(open) ? presence.came(host) : now;
             result.recovered(open, came, Alarm.Evidence.NONE, Wording.of("Host " + host + " is back after " + result.lasted(open, came)));
         }
     }

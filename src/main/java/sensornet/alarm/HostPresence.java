@@ -11,25 +11,25 @@ import java.util.function.Predicate;
 import sensornet.logbook.Roster;
 
 /**
- * Which hosts are there and since when, as this member has seen it and as the logbook remembers it. Times are on this host's steady clock:
+ * Tracks which hosts are in the group and since when, from this member's views and from the logbook. Times are on this host's steady clock:
  * see {@link Now}.
  */
 final class HostPresence {
-    /** Hosts without a fixed id come back under a new one each time. */
+    /** Bounds the remembered hosts, because a host without a fixed id returns under a new id each time. */
     private static final int MAX_HOSTS = 1_024;
-    /** After a start, the others get this long to come, however long they have been gone. */
+    /** How long other hosts get to join after this member's startup, however long they have been absent. */
     private static final long START_GRACE_MS = 30_000;
     private static final long MEETING_MS = 10_000;
-    /** Readings only wait during an election or a merge, so a shorter time without recording is no break. */
+    /** A pause in recording counts as a break only if it is longer than this. Elections and merges merely delay readings. */
     private static final long BREAK_MS = Spans.MINUTE;
 
     private final AlarmBook book;
     private final Predicate<String> hasChannel;
-    /** When each host last came or went. */
+    /** The time at which each host last joined or left. */
     private final Map<String, Long> changed = new LinkedHashMap<>();
-    /** For how long each member had been away when it came. */
+    /** How long each member had been absent when it joined, in milliseconds. */
     private final Map<String, Long> away = new HashMap<>();
-    /** Those that this process has seen leave its view. */
+    /** The hosts that this process has seen leave its view. */
     private final Set<String> seenLeaving = new HashSet<>();
     private Set<String> members = Set.of();
     private long started = Now.LONG_AGO;
@@ -38,7 +38,7 @@ final class HostPresence {
     private long unrecordedMs;
     private long lastBreakEnded;
     private long viewChanged;
-    /** When this member last ceased to be {@linkplain #isAway away}. The other hosts and their rows may take a moment more. */
+    /** When this member last stopped being {@linkplain #isAway away}. Other hosts and their rows may arrive a little later. */
     private long returned = Now.LONG_AGO;
 
     HostPresence(AlarmBook book, Predicate<String> hasChannel) {
@@ -58,7 +58,7 @@ final class HostPresence {
         }
         if (roster.members().isEmpty()) {
             viewChanged = now.steady();
-            return; // without a view it knows nothing of the others
+            return; // Without a view, this member knows nothing about the other hosts.
         }
         Set<String> next = new HashSet<>(roster.members());
         for (String host : new TreeSet<>(members)) {
@@ -74,7 +74,7 @@ final class HostPresence {
                 viewChanged = now.steady();
             }
             LogbookEntry<Long> gone = book.gone.get(host);
-            if (gone != null) { // this member may itself be the one that was away
+            if (gone != null) { // The logbook may show a longer absence, such as this member's own.
                 away.merge(host, came(host) - gone.at(now) + gone.value(), Math::max);
             }
         }
@@ -87,7 +87,7 @@ final class HostPresence {
         seenLeaving.retainAll(changed.keySet());
     }
 
-    /** This member has just started, or has been paused: that it heard nothing meanwhile proves nothing. */
+    /** Resets the timers after startup or a process pause, because this member could not hear from other hosts during that time. */
     void restart(Now now) {
         started = now.steady();
         lastBreakEnded = now.steady();
@@ -96,7 +96,7 @@ final class HostPresence {
         unrecordedMs = 0;
     }
 
-    /** When a host last came. */
+    /** Returns the last time at which a host joined, or this member restarted or had no view. */
     long viewChanged() {
         return viewChanged;
     }
@@ -105,17 +105,17 @@ final class HostPresence {
         return started;
     }
 
-    /** From when a member that was away may judge the others again. */
+    /** Returns the time from which this member may check other hosts again after being {@linkplain #isAway away}. */
     long settledFrom() {
         return returned + START_GRACE_MS;
     }
 
-    /** No host ran for that long before the start. */
+    /** Adds the length of an outage before startup, during which no host ran, to the time without recording. */
     void hadOutage(long ms) {
         unrecordedMs += ms;
     }
 
-    /** For how long the group had not recorded when it began to. */
+    /** Returns how long recording had been interrupted when it last resumed. */
     long unrecordedMs() {
         return unrecordedMs;
     }
@@ -124,7 +124,7 @@ final class HostPresence {
         return away.getOrDefault(member, 0L);
     }
 
-    /** Whether readings may still come that other hosts had recorded before this view. */
+    /** Returns whether readings that other hosts recorded before this view may still arrive. */
     boolean isCatchingUp(Now now) {
         return members.isEmpty() || (members.size() > 1 && now.steady() - viewChanged < MEETING_MS);
     }
@@ -133,12 +133,12 @@ final class HostPresence {
         return isRecording;
     }
 
-    /** Since when the group records, or does not. */
+    /** Returns when the group last started or stopped recording. */
     long recordingChanged() {
         return recordingChanged;
     }
 
-    /** A start, a pause and a time below the quorum are breaks. */
+    /** Returns when the last break in recording ended. Breaks are restarts, process pauses and long periods without a quorum. */
     long recordingWithoutBreakSince(Now now) {
         return isRecording ? lastBreakEnded : now.steady();
     }
@@ -155,33 +155,36 @@ final class HostPresence {
         return members.contains(host);
     }
 
-    /** Whether that host may come and go, and can tell nobody: a laptop that keeps a copy of the record. */
+    /** Returns whether the host is retired and has no notification channel, like a laptop that only keeps a copy of the history. */
     boolean isOnlooker(String host) {
         return book.retired.has(host) && !hasChannel.test(host);
     }
 
     /**
-     * Whether this view has only onlookers. Most likely it is they that have left. What they say of the others could be sent only after
-     * their return, by the very hosts that they missed, and those know better.
+     * Returns whether this view has only {@linkplain #isOnlooker observers} while a regular host is absent. Most likely the observers have
+     * left the network. Their alarms could be sent only after their return, by the supposedly missing hosts, which are better informed.
      */
     boolean isAway() {
         return members.stream().allMatch(this::isOnlooker) && !absent().stream().allMatch(this::isOnlooker);
     }
 
-    /** The members, if all of them may come and go; otherwise none. They cannot tell their own trip from the death of the others. */
+    /**
+     * Returns the members if all are retired, or else an empty list. Retired hosts may leave the network, and cannot distinguish that from
+     * a failure of the other hosts.
+     */
     List<String> travellers() {
         return members.stream().allMatch(book.retired::has) ? members.stream().sorted().toList() : List.of();
     }
 
-    /** Whether it has been in a view with this member since that started. */
+    /** Returns whether the host has shared a view with this member since this process started. */
     boolean hasSeen(String host) {
         return changed.containsKey(host);
     }
 
     /**
-     * The time from which this member may act on its logbook. When power returns, each host is a group of its own for a moment, and one
-     * that had died earlier would ring for an alarm that the others have long sent and acknowledged. So it waits a little for the hosts
-     * that were there when it last ran, and while it has met nobody, for any.
+     * Returns the time from which this member may act on its logbook. When power returns, each host is briefly a group of its own. A host
+     * that failed earlier would then send an alarm that was acknowledged long ago. So this member waits briefly for the permanent hosts
+     * that were members when it last ran or, until it has seen another host, for any permanent host.
      */
     long informedFrom() {
         boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host)
@@ -190,12 +193,12 @@ final class HostPresence {
         return awaitsOthers ? started + MEETING_MS : Now.LONG_AGO;
     }
 
-    /** When a member came. */
+    /** Returns when the given member joined, or the startup time if that is unknown. */
     long came(String host) {
         return changed.getOrDefault(host, started);
     }
 
-    /** When a host that is no member went. */
+    /** Returns when the given absent host left, or the startup time if that is unknown. */
     long went(String host, Now now) {
         LogbookEntry<Long> gone = book.gone.get(host);
         if (changed.containsKey(host) || gone == null) {
@@ -204,7 +207,7 @@ final class HostPresence {
         return gone.at(now) - gone.value();
     }
 
-    /** When a host that is no member has been missing for that long. */
+    /** Returns the time at which an absent host has been missing for {@code ms}, allowing for the grace period after startup. */
     long missingFor(String host, long ms, Now now) {
         return Math.max(went(host, now) + ms, started + Math.min(ms, START_GRACE_MS));
     }

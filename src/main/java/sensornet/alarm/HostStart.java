@@ -4,11 +4,11 @@ import java.util.Optional;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What a host writes into the logbook when it has started.
+ * The logbook entry that a host writes after startup.
  *
- * @param sensor of the newest row that the host had
- * @param time of that row, on the sensor's clock; 0 without one
- * @param upMs for how long the host had run when it wrote this
+ * @param sensor the sensor of the newest row that the host had
+ * @param time that row's timestamp on the sensor's clock, or 0 if there was no row
+ * @param upMs how long the host had been running when it wrote this entry
  */
 record HostStart(String sensor, long time, long upMs) {
     static Optional<HostStart> of(LogbookEvent event) {

@@ -4,27 +4,27 @@ import java.util.function.Consumer;
 import sensornet.internal.series.Episode;
 
 /**
- * Applies one rule to one series of values, such as the temperatures of one probe, and finds the {@link Episode}s: the times that would be
- * one alarm each. Live alarms, late rows, {@code alarm try}, suggestions, summaries and reports all use it, so they cannot disagree about
- * what breaks a rule or when that is over.
+ * Evaluates one rule on one series, such as a probe's temperatures, and finds the {@link Episode}s: the periods that would be one alarm
+ * each. Live alarms, late rows, {@code alarm try}, suggestions, summaries and reports all use this class, so they agree on when a rule is
+ * broken and when the sensor has recovered.
  *
- * <p>It is pure, and takes values only in the order of time. When a row comes out of order, a new judge reads the record again.
+ * <p>A judge does no I/O, and accepts values only in time order. When a row arrives out of order, a new judge replays the history.
  */
 final class Judge {
-    /** A temperature that is bad for this share of the time is an excursion, until the share has fallen to {@link #SELDOM}. */
+    /** The share of time out of range at which an intermittent excursion begins. It ends below {@link #SELDOM}. */
     private static final double MOSTLY = 0.8;
     private static final double SELDOM = 0.5;
 
-    /** Bad readings in a row. */
+    /** A run of consecutive bad readings. */
     private static final class BadRun {
         private final Sample first;
         private final long from;
-        /** Whether a reading that is not bad is known before {@link #first}. */
+        /** Whether the true start of the run is known, because a reading that was not bad preceded {@link #first}. */
         private final boolean hasSeenStart;
         private Sample last;
-        /** Up to when a bad value has stood. */
+        /** The time up to which the last bad value is assumed to hold. */
         private long to;
-        /** For how much of it no value stood, because the sensor was silent. */
+        /** How long the value was unknown during this run, because the sensor was silent. */
         private long unknownMs;
         /** The pause before {@link #last}, if that was longer than the silence limit; else 0. */
         private long slowPaceMs;
@@ -41,16 +41,16 @@ final class Judge {
         }
     }
 
-    /** Good readings in a row. */
+    /** A run of consecutive good readings. */
     private record GoodRun(Sample first, long from) {
     }
 
-    /** An excursion that has good readings in it, as of a freezer that is too warm for nine minutes in ten. */
+    /** An excursion that contains good readings, such as a freezer that is too warm for nine minutes in ten. */
     private static final class Intermittent {
         private final Sample first;
         private final long from;
         private final long neededMs;
-        /** It is over only after this good time, which is longer than those in it. */
+        /** How long readings must stay good to count as a recovery. It exceeds the good periods seen before detection. */
         private final long clearingMs;
         private BadRun newestRun;
         private double worst;
@@ -64,20 +64,20 @@ final class Judge {
         }
     }
 
-    /** What the judge knows of the alarm of its rule and sensor. */
+    /** The judge's view of the alarm for its rule and sensor. */
     private static final class FollowedAlarm {
         private boolean isOpen;
-        /** The start of the first alarm that it has followed since one was open, in wall time. */
+        /** The wall time at which the followed alarm began. It is kept if another alarm directly replaces that alarm. */
         private long since = Now.NEVER;
-        /** While no alarm is open, this is the worst value that a new one would begin with. */
+        /** The worst value of the open alarm or, if none is open, the worst value that a new alarm would begin with. */
         private double worst = Double.NaN;
     }
 
     final Rule rule;
-    /** Only to place the hours of the rule. */
+    /** Maps steady time to wall time, which is needed only for the rule's hours. */
     private final Now epoch;
     private final Consumer<Episode> ended;
-    /** Null unless the rule has a {@code for} and is about a temperature. */
+    /** Tracks the share of time out of range. Null unless the rule is a temperature limit with a delay. */
     private final OutOfRangeRatio share;
     private final SeriesClock clock = new SeriesClock();
     private final FollowedAlarm alarm = new FollowedAlarm();
@@ -85,11 +85,11 @@ final class Judge {
     private long elapsed;
     private Sample previous;
 
-    /** Each of these three is null unless it is going on. */
+    /** The current bad run, good run and intermittent excursion. Each field is null if none is in progress. */
     private BadRun bad;
     private GoodRun good;
     private Intermittent intermittent;
-    /** Null unless the rule was broken, and readings have not been good for long enough since. */
+    /** The open episode, from when the rule is broken until readings have been good for long enough; otherwise null. */
     private Episode episode;
     private Sample beforeRelapse;
     private boolean isDoubted;
@@ -101,12 +101,12 @@ final class Judge {
         share = canBeIntermittent(rule) ? new OutOfRangeRatio(rule) : null;
     }
 
-    /** For a caller that looks only at the present, and at what {@link #take} returns. */
+    /** Creates a judge that discards ended episodes, for callers that need only its current state and the result of {@link #take}. */
     Judge(Rule rule, Now epoch) {
         this(rule, epoch, any -> { });
     }
 
-    /** How far back readings can decide whether the present one breaks that rule. */
+    /** Returns how far back earlier readings can affect whether the current reading breaks the rule. */
     static long memoryMs(Rule rule) {
         return (OutOfRangeRatio.WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
     }
@@ -116,8 +116,9 @@ final class Judge {
     }
 
     /**
-     * @param limitMs the silence limit before this reading: for so long at most the last value stands
-     * @return the excursion that this reading ends, if it was long enough; else null
+     * Evaluates the next reading. Returns the excursion that the reading ends, or null if none ends or it was too short.
+     *
+     * @param limitMs the silence limit before this reading: how long the previous value is assumed to hold
      */
     Excursion take(Sample sample, long limitMs) {
         Sample before = previous;
@@ -145,7 +146,7 @@ final class Judge {
         return endedIntermittent != null ? endedIntermittent : endedRun;
     }
 
-    /** Holds the newest value against the limits. One between a limit and {@code until} ends both kinds of run, and begins none. */
+    /** Compares the newest value with the limits. A value between a limit and {@code until} ends any run, and starts none. */
     private Excursion judgeValue(Condition.Limits limits, Sample before, boolean hasRecovered) {
         double value = previous.value();
         if (!limits.isGood(value)) {
@@ -162,7 +163,7 @@ final class Judge {
         return null;
     }
 
-    /** Under {@code unchanged}, a value that repeats is bad from the reading before it on, and each change is good. */
+    /** Evaluates an {@code unchanged} rule. A repeated value counts as bad from its first occurrence, and each change is good. */
     private Excursion judgeChange(Sample before, long step) {
         if (before == null) {
             return null;
@@ -177,10 +178,10 @@ final class Judge {
     }
 
     /**
-     * No more readings come. It hands over what is still open.
+     * Ends the series, and passes any open episode to the consumer.
      *
-     * @param time steady; up to then the last value stands
-     * @param until for what is still open
+     * @param time the steady time at which the series ends
+     * @param until the end time to give to episodes that are still open
      */
     void finish(long time, long limitMs, long until) {
         long rest = previous == null ? 0 : Math.max(0, time - previous.heard());
@@ -191,8 +192,8 @@ final class Judge {
     }
 
     /**
-     * The last value stands for that time, or for the limit. What follows the limit is unknown, up to that steady time. But bad values that
-     * keep a slower pace, as in a logger's backlog, have no holes between them: a short limit must not hide a thaw.
+     * Carries the last value forward for {@code ms}, at most for the silence limit, and reports the rest as unknown up to the steady time
+     * {@code until}. Bad values at a regular slower pace, as in a logger's backlog, count in full, so a short limit cannot hide a thaw.
      */
     private void stand(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;
@@ -230,7 +231,7 @@ final class Judge {
         }
         episode = null;
         if (share != null) {
-            share.clear(); // an open door after a thaw is not more of that thaw
+            share.clear(); // A door opened after a thaw must not count as part of that thaw.
         }
     }
 
@@ -245,7 +246,7 @@ final class Judge {
         bad.worst = rule.worse(bad.worst, previous.value());
     }
 
-    /** Takes a bad value into an intermittent excursion, which it may begin, and into the worst values. */
+    /** Updates the worst values with a bad value, and starts or extends an intermittent excursion where one applies. */
     private void weigh(double value) {
         if (share != null && intermittent == null && !isLongEnough(elapsed) && share.fraction() >= MOSTLY) {
             intermittent = new Intermittent(share, elapsed, rule);
@@ -264,7 +265,7 @@ final class Judge {
         }
     }
 
-    /** Returns the run if it was long enough; else null. */
+    /** Ends the bad run. Returns it as an excursion if it lasted for the rule's delay, or else null. */
     private Excursion endBadRun() {
         Excursion over = bad != null && isLongEnough(bad.to) ? badRun(steady(bad.to)) : null;
         bad = null;
@@ -284,7 +285,7 @@ final class Judge {
         return previous.heard() - (elapsed - own);
     }
 
-    /** The excursion that goes on, long enough or not; null if there is none. */
+    /** Returns the ongoing excursion, even if it is still too short to break the rule, or null if there is none. */
     Excursion present() {
         if (bad != null && (intermittent == null || isLongEnough(elapsed))) {
             return badRun(Now.NEVER);
@@ -292,12 +293,12 @@ final class Judge {
         return intermittent == null ? null : intermittent(Now.NEVER);
     }
 
-    /** Whether good readings are part of its excursion. Only further ones can end that, and no timer. */
+    /** Returns whether the current excursion contains good readings. Only new readings can end such an excursion; a timer cannot. */
     boolean isIntermittent() {
         return intermittent != null;
     }
 
-    /** The record has rows that it has not seen, or that came out of order. */
+    /** Marks this judge as needing a replay, because the history has rows that it missed or that arrived out of order. */
     void doubt() {
         isDoubted = true;
     }
@@ -307,8 +308,8 @@ final class Judge {
     }
 
     /**
-     * Returns the judge to go on with. That is the replayed one, which has read the record up to the same reading, unless this one has seen
-     * the excursion begin earlier than the replay could reach.
+     * Returns the judge to keep after a replay of the history up to the same reading. That is {@code replayed}, unless this judge saw the
+     * excursion begin earlier than the replay reached.
      */
     Judge settleDoubt(Judge replayed) {
         isDoubted = false;
@@ -316,31 +317,31 @@ final class Judge {
         return mayLackStart && covers(replayed.bad.first.time()) ? this : replayed;
     }
 
-    /** The first of the good readings that have come since the last other one; null if there is none. */
+    /** Returns the first sample of the current good run, or null if there is no such run. */
     Sample firstGood() {
         return good == null ? null : good.first();
     }
 
-    /** When {@link #firstGood} was measured, in steady time. There has to be one. */
+    /** Returns the steady time at which {@link #firstGood} was measured. That sample must not be null. */
     long goodSince() {
         return steady(good.from());
     }
 
-    /** The steady time at which an alarm clears if readings stay good. There has to be a {@link #firstGood}. */
+    /** Returns the steady time at which an alarm clears if readings stay good. {@link #firstGood} must not be null. */
     long clearsAt() {
         return goodSince() + Math.max(rule.clearingMs(), intermittent == null ? 0 : intermittent.clearingMs);
     }
 
-    /** The last good reading of a recovery that has not lasted; null if there was none. */
+    /** Returns the last good reading of a recovery that did not last, or null if there was no relapse. */
     Sample beforeRelapse() {
         return beforeRelapse;
     }
 
-    /** While an alarm is open, its worst value is kept across good readings. */
+    /** Records whether an alarm is open. An open alarm keeps its worst value across good readings. */
     void noteAlarm(boolean isOpen) {
         boolean ends = alarm.isOpen && !isOpen;
         boolean beginsWhileCalm = !alarm.isOpen && isOpen && present() == null;
-        if (ends || beginsWhileCalm) { // the worst of an earlier episode is not the next alarm's
+        if (ends || beginsWhileCalm) { // The next alarm must not inherit the worst value of an earlier episode.
             alarm.worst = bad == null ? Double.NaN : bad.worst;
         }
         if (!isOpen) {
@@ -360,7 +361,7 @@ final class Judge {
         return alarm.isOpen;
     }
 
-    /** Whether it has seen all of that alarm, and holds nothing of one that it has replaced. */
+    /** Returns whether this judge has seen the whole alarm, and holds no state from an earlier alarm that was replaced. */
     boolean covers(Alarm open) {
         return open.since() <= alarm.since && covers(open.evidence().from());
     }
@@ -384,10 +385,10 @@ final class Judge {
         return bad == null ? Now.NEVER : steady(bad.from) + rule.forMs() + bad.unknownMs;
     }
 
-    /** Whether it holds nothing that the next reading could not tell. */
+    /** Returns whether this judge can be discarded, because the next reading is enough to rebuild its state. */
     boolean isIdle() {
         if (!(rule.condition() instanceof Condition.Limits)) {
-            return false; // it needs the last value to see a change
+            return false; // Detecting a change requires the previous value.
         }
         boolean remembersBadTime = share != null && !share.isEmpty();
         return bad == null && episode == null && !alarm.isOpen && !remembersBadTime;

@@ -12,22 +12,22 @@ import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 
 /**
- * Finds excursions that are over and were never reported. Their rows came late or out of order, or the alarm had to wait until it was too
- * late, or the watcher died just then. It compares the record with the logbook, so it does not matter how the rows arrived.
+ * Finds excursions that ended without being reported: their rows arrived late or out of order, the alarm was held back until the end, or
+ * the watcher failed just then. This check compares the history with the logbook, so it does not matter how the rows arrived.
  */
 final class LateCheck {
-    /** After so many values the rest waits, so that present alarms get their turn. */
+    /** After this many values, the remaining series wait for a later step, so that current alarms are not delayed. */
     private static final int VALUES_A_STEP = 20_000;
     private static final int ALARMS_A_STEP = 100;
     static final long REST_MS = 200;
     private static final int MOST_EXCURSIONS = 10_000;
-    /** More than these of one sensor and rule are one message. */
+    /** If a sensor and rule would get more separate messages than this, they are combined into one. */
     private static final int MOST_APART = 3;
 
     /**
-     * A rule while it was in force, in steady time.
+     * A rule and the period during which it was in force, in steady time.
      *
-     * @param identity see {@link AlarmBook#identity}
+     * @param identity the rule's {@link AlarmBook#identity}
      */
     private record Term(Rule rule, String identity, long from, long to) {
     }
@@ -38,7 +38,7 @@ final class LateCheck {
     private final ReportedExcursions told;
     private final Now now;
     private final List<Assessment.Late> found = new ArrayList<>();
-    /** Null until it is needed. */
+    /** The validity periods of all past and current rules. Loaded on first use. */
     private List<ValidityPeriod> allRules;
     private int values;
 
@@ -50,7 +50,11 @@ final class LateCheck {
         this.now = result.now;
     }
 
-    /** @param holdBack may empty the list of what a pass has found in one series; then the next pass finds it again */
+    /**
+     * Rechecks the series that are due, and returns their unreported excursions.
+     *
+     * @param holdBack receives the results of each series, and may clear the list to defer them to the next pass
+     */
     List<Assessment.Late> run(BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
         watched.series().filter(series -> series.newest() != null)
                 .forEach(series -> result.whenDue(series.spans.due(), () -> recheck(series, holdBack)));
@@ -66,7 +70,10 @@ final class LateCheck {
         result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
     }
 
-    /** A span stays until a pass finds nothing to tell, so a failed append loses nothing. Returns the earliest time of the next pass. */
+    /**
+     * Replays the series' pending spans, and returns the earliest steady time for the next pass. A span stays pending until a pass finds
+     * nothing to report, so a failed logbook append loses nothing.
+     */
     private long judge(WatchedSeries series) {
         List<Term> terms = terms(series);
         if (terms.isEmpty()) {
@@ -88,7 +95,7 @@ final class LateCheck {
                 if (reachedNewest) {
                     adopt(series, trial.judge());
                 }
-            } else if (next == Now.NEVER) { // a former rule tells only what no other one does
+            } else if (next == Now.NEVER) { // An edited or removed rule reports only what no other rule reports.
                 pass.finish(trial);
                 next = tell(series, trial.term(), trial.ended());
             }
@@ -96,12 +103,12 @@ final class LateCheck {
         if (next != Now.NEVER) {
             return Math.min(next, now.steady() + Spans.MINUTE);
         }
-        // A sensor so fast that one pass does not cover ten minutes would keep the watcher reading for ever.
+        // Give up if a pass covers at most ten minutes, or a very fast sensor would keep the watcher reading forever.
         series.spans.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Now.NEVER);
         return now.steady() + Sample.SETTLE_MS;
     }
 
-    /** A logger that buffers may hand in a whole defrost at once. Its snooze has to end all the same. */
+    /** Finds excursions during a defrost. A buffering logger may upload the whole defrost at once, and the snooze must still end. */
     private void findWarmth(WatchedSeries series, List<Term> terms, long snoozedFrom) {
         Pass pass = new Pass(series, terms);
         if (pass.from <= pass.to) {
@@ -115,7 +122,7 @@ final class LateCheck {
         }
     }
 
-    /** Its rules about values, and after them those that were edited or removed since the first of its spans. */
+    /** Returns the series' current value rules, followed by those edited or removed since its earliest pending span began. */
     private List<Term> terms(WatchedSeries series) {
         List<Term> terms = new ArrayList<>();
         series.rules().onValues()
@@ -136,7 +143,7 @@ final class LateCheck {
     private record Trial(Term term, Judge judge, List<Excursion> ended) {
     }
 
-    /** Runs the rules over the spans to recheck, and on until no excursion is under way. */
+    /** One replay that evaluates the rules over the spans to recheck, and continues until no excursion is in progress. */
     private final class Pass implements Predicate<Sample> {
         private final List<Trial> trials;
         private final long watchedAfter;
@@ -167,7 +174,7 @@ final class LateCheck {
                     && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().present() != null));
         }
 
-        /** What was going on when its rule ended, ends with it. */
+        /** Ends the excursion that was in progress when the trial's rule was edited or removed. */
         void finish(Trial former) {
             Excursion last = former.judge().present();
             collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + standsMs)));
@@ -182,7 +189,7 @@ final class LateCheck {
         }
     }
 
-    /** Late rows can show that the present excursion began earlier or later than it seemed. */
+    /** Switches to the replayed judge if needed, because late rows can move the start of the current excursion. */
     private void adopt(WatchedSeries series, Judge replayed) {
         Judge live = series.judges.of(replayed.rule);
         if (live == null ? replayed.present() != null && !watched.isFull() : live.isDoubted() && !live.hasAlarm()) {
@@ -191,7 +198,7 @@ final class LateCheck {
         }
     }
 
-    /** @return when to look again; {@link Now#NEVER} if nothing is left to tell */
+    /** Adds unreported excursions to the results. Returns the steady time to check again, or {@link Now#NEVER} if there are none. */
     private long tell(WatchedSeries series, Term term, List<Excursion> excursions) {
         Rule rule = term.rule();
         Alarm.Source source = rule.source(series.owner.id, "");

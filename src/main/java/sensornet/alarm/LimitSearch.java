@@ -15,28 +15,28 @@ import sensornet.internal.rules.RuleSuggestion;
 import sensornet.internal.series.Episode;
 
 /**
- * Proposes a rule from one sensor's temperatures of the last month. The limit keeps a margin outside the usual band, and the delay outlasts
- * the usual peaks beyond it. The tightest rule that fits the past would ring at the first day that differs.
+ * Suggests a rule from the last month of one sensor's temperatures. The limit keeps a margin outside the usual range, and the delay
+ * outlasts the usual peaks. The tightest rule that fits the past would raise an alarm on the first unusual day.
  */
 final class LimitSearch {
     private static final long PAST_MS = 30 * Spans.DAY;
-    /** Less does not show the defrosting and the doors of a usual day. */
+    /** The minimum history for a suggestion. A shorter one misses the defrost cycles and door openings of a usual day. */
     private static final long LEAST_MS = 2 * Spans.DAY - Spans.HOUR;
     private static final int LEAST_SLOTS = 48;
-    /** Less may lack a weekend, a delivery or a rare defrost. */
+    /** The minimum history for a reliable suggestion. A shorter one may miss a weekend, a delivery or a rare defrost. */
     private static final long TRUSTED_MS = 7 * Spans.DAY - Spans.HOUR;
-    /** A gap counts as history up to this length. */
+    /** A gap between readings adds at most this much to the length of the history. */
     private static final long GAP_MS = 6 * Spans.HOUR;
     private static final List<Long> DELAYS_MIN = List.of(30L, 45L, 60L, 90L, 120L);
-    /** A usual peak may take this share of the delay, since the next one may be longer. */
+    /** A usual peak may last only this fraction of the delay, because the next peak may be longer. */
     private static final double PEAK_SHARE = 0.75;
-    /** What lasts longer is no peak that the longest delay could wait for. */
+    /** The longest excursion, in minutes, that counts as a peak, which the longest delay can outlast. */
     private static final long LONGEST_PEAK_MIN = 90;
-    /** Added to the least delay after a short history, which may lack a defrost. Real ones took up to 62 minutes. */
+    /** Minutes added to the minimum delay if the history is short and may lack a defrost. Real defrosts took up to 62 minutes. */
     private static final long UNSEEN_PEAK_MIN = 30;
     private static final long MOST_DEGREES = 1_000_000;
 
-    /** What a sensor's median says about its place. A fridge has little room for a margin, and a room drifts with the weather. */
+    /** A sensor's location, guessed from its median. A fridge allows only a small margin, while a room drifts with the weather. */
     private enum Place {
         DEEP_FREEZER(-50, 8, 60), FREEZER(-5, 3, 60), FRIDGE(10, 2, 30), ROOM(34, 5, 30), INCUBATOR(Double.POSITIVE_INFINITY, 2, 30);
 
@@ -51,7 +51,7 @@ final class LimitSearch {
         }
     }
 
-    /** The readings of one minute, which bounds memory. Taking its worst for all of it can only widen a limit. */
+    /** One minute of readings, aggregated to bound memory. Using the worst value for the whole minute can only widen a limit. */
     private record Slot(long from, long to, double min, double max, double last) {
     }
 
@@ -107,20 +107,20 @@ final class LimitSearch {
     }
 
     private RuleSuggestion propose(long historyMs, long min, long max) {
-        // Of one probe, since two may sit in different places. Quartiles, since defrosts, doors and a thaw hardly move them.
+        // Use a single probe, because two may sit in different places. Use quartiles, because defrosts, doors and a thaw barely move them.
         double[] sorted = Collections.max(series, Comparator.comparingInt(List::size)).stream().mapToDouble(Slot::last).sorted().toArray();
         double lower = sorted[sorted.length / 4];
         double upper = sorted[sorted.length * 3 / 4];
         Place place = Stream.of(Place.values()).filter(each -> sorted[sorted.length / 2] < meaning.shown(each.belowC, scale))
                 .findFirst().orElseThrow();
-        // An appliance that stays out of its band about once a week or less had a trouble. To learn that would hide the next one.
+        // Treat about one long excursion a week as an appliance failure. Learning it as normal would hide the next failure.
         long troubles = place == Place.ROOM ? 0 : 1 + historyMs / TRUSTED_MS;
         long top = least((long) Math.ceil(upper), max, high -> excursions(min, high, LONGEST_PEAK_MIN) <= troubles);
         long bottom = -least((long) -Math.floor(lower), -min, negated -> excursions(-negated, max, LONGEST_PEAK_MIN) <= troubles);
         long freezing = Math.round(meaning.shown(0, scale));
         long margin = Math.round(Math.max(meaning.shown(place.marginC, scale) - freezing, upper - lower));
         long high = top + margin;
-        // What is never frozen must not freeze either.
+        // If the usual range is not below freezing, add a lower limit to protect the contents from freezing.
         boolean hasLow = bottom >= freezing;
         long low = hasLow ? Math.max(freezing, bottom - margin) : min;
         boolean isTrusted = historyMs >= TRUSTED_MS;
@@ -137,7 +137,7 @@ final class LimitSearch {
                         + (isTrusted ? "" : " That history is too short to trust: try again with a week of readings."));
     }
 
-    /** The least number for which it holds. It does for {@code most}. */
+    /** Binary-searches the inclusive range for the smallest number that passes the test. The upper bound is assumed to pass. */
     private static long least(long from, long most, LongPredicate holds) {
         long low = from;
         long high = most;
@@ -152,7 +152,7 @@ final class LimitSearch {
         return high;
     }
 
-    /** How often the history broke such a rule. */
+    /** Returns how many alarms a rule with these limits and this delay would have raised over the history. */
     private long excursions(double low, double high, long delayMin) {
         Condition.Limits limits = new Condition.Limits(low, high, low, high);
         Rule rule = new Rule("", new Selector(id), Rule.TEMPERATURE, limits, delayMin * Spans.MINUTE, null, null);

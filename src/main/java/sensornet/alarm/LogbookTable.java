@@ -12,8 +12,8 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The present logbook entries of one kind, such as all rules, by their keys and in the logbook's order. Each entry is parsed only once,
- * when it first appears.
+ * The current logbook entries of one kind, such as all rules, indexed by key and in logbook order. Each entry is parsed only once, when it
+ * first appears.
  */
 final class LogbookTable<T> {
     private final String kind;
@@ -26,7 +26,7 @@ final class LogbookTable<T> {
         this.parser = parser;
     }
 
-    /** @param isWitness whether this host has been in step with its view since the last call */
+    /** Refreshes the table. {@code isWitness} is true if this host has been in sync with its view since the last call. */
     void read(Logbook logbook, Now now, boolean isWitness) {
         List<LogbookEvent> events = logbook.all(kind);
         if (events.equals(lastRead)) {
@@ -45,7 +45,7 @@ final class LogbookTable<T> {
         lastRead = events;
     }
 
-    /** Null if there is none. */
+    /** Returns the entry for the key, or null if there is none. */
     LogbookEntry<T> get(String key) {
         return values.get(key);
     }
@@ -70,7 +70,7 @@ final class LogbookTable<T> {
         return Edit.remove(kind, key, Map.of(Edit.SUMMARY, summary));
     }
 
-    /** Frees a value that is of no more use. It has no sentence, since nothing happened that people care about. */
+    /** Returns an edit that removes an obsolete entry. The edit has no summary, because such cleanup is of no interest to users. */
     Edit forget(String key) {
         return Edit.remove(kind, key);
     }

@@ -19,11 +19,11 @@ import sensornet.feed.PastReadings;
 import sensornet.internal.quantity.WatchedColumns;
 
 /**
- * Finds in the record what a member would know had it watched all along. That is why timers need no place in the logbook. Each method
- * throws UncheckedIOException if the record cannot be read.
+ * Reads past rows, so that a member can rebuild the alarm state as if it had been monitoring all along. Timers therefore need not be stored
+ * in the logbook. The methods throw UncheckedIOException if the history cannot be read.
  */
 public record Lookback(PastReadings past, ImportedRows imported, SensorNames names) {
-    /** So many of a sensor's last rows are read at least, at most, and of all sensors together. */
+    /** Bounds on the number of recent rows to read: the minimum and maximum per sensor, and the budget for all sensors. */
     static final int LEAST_DEPTH = 32;
     private static final int MOST_DEPTH = 512;
     private static final int ALL_ROWS = 50_000;
@@ -38,12 +38,12 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         }
     }
 
-    /** How many rows to read of each of so many sensors. Long bursts need many to show their pauses. */
+    /** Returns how many rows to read per sensor. A sensor that sends long bursts needs many rows to reveal its pauses. */
     static int depth(int sensors) {
         return Math.max(LEAST_DEPTH, Math.min(MOST_DEPTH, ALL_ROWS / Math.max(1, sensors)));
     }
 
-    /** The rows that led up to its present value, and the late ones that were recorded last, by time. Imported ones too. */
+    /** Returns the rows leading up to the probe's current value, plus recently recorded late rows, by timestamp. Includes imports. */
     List<CommittedReading> lately(String id, int depth, Now now) {
         try {
             List<CommittedReading> recent = past.recent(id, depth, now.wall());
@@ -60,13 +60,13 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         }
     }
 
-    /** Those in which it has given values lately. */
+    /** Returns the columns in which the probe has recently reported values. */
     Set<String> columns(String id, int depth, Now now) {
         return lately(id, depth, now).stream().flatMap(row -> names.quantities(row).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Which of an id's columns a rule about that quantity watches. */
+    /** Returns the probe's columns that a rule about the quantity monitors. */
     List<String> watched(String id, String quantity, Set<String> columns) {
         return watched(names, id, quantity, columns);
     }
@@ -80,7 +80,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         return time != CommittedReading.NO_TIME && !imported.contains(row.sensor(), time);
     }
 
-    /** In the order of the record, until the sink returns false. Returns whether it never did. */
+    /** Passes the rows of the time range to the sink in log order. Stops and returns false as soon as the sink returns false. */
     boolean between(String id, long from, long to, Predicate<CommittedReading> sink) {
         try {
             past.between(id, from, to, row -> {
@@ -100,7 +100,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         private static final long serialVersionUID = 1;
     }
 
-    /** As {@link #between}, but by time, so that late and imported rows stand where they belong. It sorts spans that fit into memory. */
+    /** Like {@link #between}, but in timestamp order, even for late and imported rows. Sorts in chunks that fit in memory. */
     boolean inTimeOrder(String id, long from, long to, Predicate<CommittedReading> sink) {
         long span = Math.min(to - from, Spans.DAY);
         for (long start = from; start < to; ) {
@@ -112,7 +112,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
                 continue;
             }
             rows.sort(Map.Entry.comparingByKey());
-            // What does not fit is a flood, which no logger's file is.
+            // Pass an oversized chunk on unsorted. No logger's file has that many rows in a minute.
             if (!(fits ? rows.stream().map(Map.Entry::getValue).allMatch(sink) : between(id, start, end, sink))) {
                 return false;
             }
@@ -122,7 +122,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         return true;
     }
 
-    /** That column's value as one of the quantity; NaN if the reading lacks it. Every reading has {@link Rule#ANY}. */
+    /** Returns the column's value converted to the quantity, or NaN if the reading lacks it. Every reading has {@link Rule#ANY}. */
     double value(CommittedReading reading, String quantity, String column) {
         double value = column.isEmpty() ? 0 : names.value(reading, column);
         return Double.isFinite(value) ? WatchedColumns.value(quantity, column, value) : Double.NaN;

@@ -4,12 +4,12 @@ import java.util.Collection;
 import java.util.Optional;
 import sensornet.base.text.NearestWord;
 
-/** Finds the name that somebody meant. */
+/** Finds the closest match for a mistyped name. */
 public final class Nearest {
     private Nearest() {
     }
 
-    /** The name that the fewest edits lead to, however many. Case and the stars of a pattern do not count. */
+    /** Returns the name with the smallest edit distance, however large. Ignores case and {@code *} wildcards. */
     public static Optional<String> of(String typed, Collection<String> names) {
         return NearestWord.of(typed, names);
     }

@@ -7,18 +7,18 @@ import java.util.function.Function;
 import sensornet.base.Internal;
 
 /**
- * A time in which running hosts could not reach each other, as one of its alarms tells it. Three hosts leave up to six such alarms, and
- * people are to read of it once.
+ * A network partition between running hosts, as described by one of its alarms. With three hosts, a partition causes up to six alarms, but
+ * users should read about it only once.
  *
- * @param since when that alarm began, in milliseconds since 1970, as {@code until} is
- * @param sentence empty for an alarm that has nothing to do with an outage
+ * @param since when the alarm began; like {@code until}, in milliseconds since 1970
+ * @param sentence the description of the partition, or empty if the alarm was not caused by one
  */
 @Internal
 public record NetworkOutage(long since, long until, String sentence) {
-    /** Each host notices by itself that the others are gone. */
+    /** How far apart the alarms of one partition may begin, because each host detects the partition independently. */
     private static final long NOTICED_MS = Spans.MINUTE;
 
-    /** Chooses one item for each outage. It takes the last to end, since a host that returns late gets a sentence with the true end. */
+    /** Returns one item per outage: the last to end, because the alarm for the last host to return states the true end. */
     public static <T> List<T> oneOfEach(List<T> all, Function<T, NetworkOutage> outageOf) {
         List<T> chosen = new ArrayList<>();
         for (T item : all.stream().sorted(Comparator.comparingLong(each -> outageOf.apply(each).until)).toList()) {

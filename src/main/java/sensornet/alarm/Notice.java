@@ -15,41 +15,41 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * One message that is due. Two members that decide on the same message make the same {@link #key}, so it counts once.
+ * An alarm message that is due to be sent. Members that decide on the same message compute the same {@link #key}, so it counts once.
  *
- * @param alarm the id of the alarm, from raised to cleared; an alarm that comes back has a new id
- * @param number counts the reminders of an alarm from 1; 0 for the other states
- * @param sensor empty if the alarm is not about a sensor
- * @param host empty if the alarm is not about a host
- * @param value null if there is none
- * @param since when the trouble began, in milliseconds since 1970
- * @param text the sentence for people, without a link
- * @param to the names of the only channels that are told, with commas between them, or empty for all
- * @param late the trouble was over when it was found: it is raised and cleared at once
- * @param unresolved it clears although the sensor is not known to be alive and within its limits, so it must not look like an all-clear
- * @param waitMs for so long a message to people may wait for further ones of the same trouble
- * @param unansweredMs for how long nobody had acknowledged the alarms whose place this one takes. An escalation does not wait anew
- * @param details for the timing and the words of a message to people
+ * @param alarm the id of the alarm, from raised to cleared; an alarm that recurs has a new id
+ * @param number the reminder's number, starting at 1; 0 for the other states
+ * @param sensor the sensor's id, or empty if the alarm is not about a sensor
+ * @param host the host's id, or empty if the alarm is not about a host
+ * @param value the measured value, or null if there is none
+ * @param since when the problem began, in milliseconds since 1970
+ * @param text the human-readable sentence, without a link
+ * @param to the comma-separated names of the channels to notify, or empty for all channels
+ * @param late whether the problem was already over when it was found, so that the alarm is raised and cleared at once
+ * @param unresolved whether the alarm ends although the sensor is not known to be reporting and in range, so this is not an all-clear
+ * @param waitMs how long a message to people may wait to be batched with others about the same problem
+ * @param unansweredMs how long the alarms that this one replaces went unacknowledged; this time counts towards an escalation delay
+ * @param details extra data for timing and wording a message to people
  */
 public record Notice(String alarm, State state, long number, String rule, String sensor, String host, BigDecimal value, long since,
         String text, String to, boolean late, boolean unresolved, long waitMs, @Internal long unansweredMs,
         @Internal NoticeDetails details) {
-    /** Its kind in the logbook. */
+    /** The logbook kind under which notices are stored. */
     public static final String KIND = "message";
-    /** Longer sentences are cut, so that no message is too large for the logbook. */
+    /** Longer texts are truncated, so that no message is too large for the logbook. */
     public static final int MAX_TEXT = 900;
-    /** Kept for programs of earlier releases. {@link Reminders} decides. */
+    /** Kept for compatibility with earlier releases. {@link Reminders} defines the reminder schedule. */
     @Internal
     public static final long HOURLY_REMINDERS = Reminders.ALL_UP_TO;
     static final String UNANSWERED = "unanswered";
-    /** People read an older value in the past tense. */
+    /** A value that is older than this is described in the past tense. */
     private static final long PRESENT_MS = 5 * Spans.MINUTE;
 
-    /** In the order in which the messages of one alarm follow each other. */
+    /** The types of message, in the order in which one alarm sends them. */
     public enum State {
         RAISED, REMINDER, CLEARED, TEST;
 
-        /** As the webhook spells it. */
+        /** Returns the name that webhooks use for this state. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -92,7 +92,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
     }
 
-    /** Appending this hands the message over. One member does it, best in one append with the event that causes it. */
+    /** Returns the logbook edit that queues this message. One member appends it, preferably together with the event that caused it. */
     public Edit edit() {
         Map<String, String> fields = new HashMap<>(Map.of("alarm", alarm, "state", state.word(), "number", Long.toString(number),
                 "rule", rule, "sensor", sensor, "host", host, "value", value == null ? "" : value.toString(), "since", Long.toString(since),
@@ -113,7 +113,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         return Edit.put(KIND, key(), fields);
     }
 
-    /** Reads {@link #edit} back; empty for an event that this release does not understand. */
+    /** Parses an event written by {@link #edit}. Returns empty if this release does not understand the event. */
     public static Optional<Notice> of(LogbookEvent event) {
         try {
             State state = State.valueOf(event.field("state").toUpperCase(Locale.ROOT));
@@ -163,39 +163,42 @@ public record Notice(String alarm, State state, long number, String rule, String
                 .with(Wording.of(state == State.RAISED ? "Still open: " : "").then(sentence()));
     }
 
-    /** As people are to read it at that time of day. A message may have waited for a delay, a round of reminders or the uplink. */
+    /**
+     * Returns this notice as worded for sending at the given time: a stale value gets its time and the past tense. A message may have
+     * waited for a delay, a round of reminders or the Internet connection.
+     */
     @Internal
     public Notice asReadAt(long wallMs) {
         Wording sentence = sentence();
         if (!sentence.hasValue() || sentence.measured() == 0 || wallMs - sentence.measured() <= PRESENT_MS) {
             return this;
         }
-        // After the last value of a failed probe, that of the other probe may still be current.
+        // The text may quote both a failed probe's last value and the other probe's value, which may still be current.
         Wording dated = sentence.dated(Sentences.clock(sentence.measured(), wallMs, details.zone()));
         return with(wallMs - details.measured() > PRESENT_MS ? dated.inThePast() : dated);
     }
 
-    /** Whether its value is a step further beyond its limit than that of an earlier message with the same subject. */
+    /** Returns whether the value is at least one {@link Worsening} step worse than in an earlier message with the same subject. */
     @Internal
     public boolean isStepWorseThan(Notice earlier) {
         try {
             return value != null && earlier.value != null
                     && RuleParser.parse(rule).isWorseBy(1, value.doubleValue(), earlier.value.doubleValue());
         } catch (RuleException e) {
-            return false; // a built-in alarm has no limit
+            return false; // A built-in alarm has no limit.
         }
     }
 
     /**
-     * What it is about. Of two messages with the same subject, the later one tells the present state. A thaw has one subject, whichever
-     * probe of a pair speaks.
+     * Returns a key for what this message is about. Of two messages with the same subject, the later one gives the current state. A limit
+     * alarm has the same subject whichever probe of a pair reports it.
      */
     public String subject() {
         String about = details.wholeSensor().isEmpty() ? sensor : details.wholeSensor();
         return (rule + about + host).isEmpty() ? alarm : rule + "\n" + about + "\n" + host;
     }
 
-    /** Sixteen hexadecimal digits that follow from the alarm, the state and the number. */
+    /** Returns this message's logbook key: 16 hexadecimal digits derived from the alarm id, the state and the number. */
     public String key() {
         return digest(alarm + "\n" + state + "\n" + number);
     }
@@ -206,7 +209,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         return digest(alarm + " absent");
     }
 
-    /** Sixteen hexadecimal digits that are the same on every host. They tell texts apart, and protect nothing. */
+    /** Returns a hash of the text as 16 hexadecimal digits, the same on every host. The hash is not cryptographically secure. */
     public static String digest(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());

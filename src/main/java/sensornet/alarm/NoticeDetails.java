@@ -8,20 +8,20 @@ import sensornet.base.Internal;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What a {@link Notice} has only to time and word a message. Programs get none of it. Each text is empty where it does not apply, and in
- * the notices of release 0.8.0.
+ * The parts of a {@link Notice} that are used only to time and word a message. They are not sent to other programs. Each string is empty
+ * where it does not apply, and in notices written by release 0.8.0.
  *
- * @param wholeSensor the id that stands for all probes of the sensor, if the trouble is not that of one probe
- * @param missing the host whose absence is the cause of the alarm
- * @param outage for the end of such an alarm, the sentence that says that the hosts were only cut off from each other
- * @param measured when the sentence's current value was measured, or else it was made, in milliseconds since 1970; 0 if unknown
- * @param zone of the times in the sentence
- * @param wording the sentence with its past tense; null if only its text is known
+ * @param wholeSensor the id that represents all probes of the sensor, unless the problem concerns a single probe
+ * @param missing the host whose absence caused the alarm
+ * @param outage when a missing host's alarm ends, the sentence explaining that the cause was only a network partition
+ * @param measured when the quoted current value was measured, or else the text was written, in milliseconds since 1970; 0 if unknown
+ * @param zone the time zone of the times in the sentence
+ * @param wording the sentence with its past-tense form, or null if only its text is known
  */
 @Internal
 public record NoticeDetails(String wholeSensor, String missing, String outage, long measured, ZoneId zone, Wording wording) {
     static final NoticeDetails NONE = new NoticeDetails("", "", "", 0, ZoneId.systemDefault(), null);
-    /** These two are also fields of an alarm's own entries. */
+    /** These two field names are also used in the alarm's own logbook entries. */
     static final String MISSING = "missing";
     static final String OUTAGE = "outage";
 
@@ -46,7 +46,7 @@ public record NoticeDetails(String wholeSensor, String missing, String outage, l
                 zone(event.field("zone")), Wording.storedIn(event));
     }
 
-    /** The Java of another host may know more zones. */
+    /** Parses a zone id, falling back to the system zone. The id may come from a host whose JDK knows more zones. */
     private static ZoneId zone(String id) {
         try {
             return id.isEmpty() ? NONE.zone : ZoneId.of(id);

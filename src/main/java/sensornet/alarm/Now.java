@@ -1,18 +1,18 @@
 package sensornet.alarm;
 
 /**
- * One moment on both clocks of this host, in milliseconds. Timers run on the steady clock, so that setting the wall clock moves none.
+ * One moment on both clocks of this host, in milliseconds. Timers use the steady clock, so setting the wall clock does not affect them.
  *
- * @param steady never goes back; its zero means nothing
- * @param wall since 1970
+ * @param steady the monotonic time, which has an arbitrary origin
+ * @param wall the time since 1970
  */
 public record Now(long steady, long wall) {
-    /** Long before any steady time, and far enough from overflow for sums. */
+    /** A time earlier than any real steady time. Durations can be added to it or subtracted from it without overflow. */
     static final long LONG_AGO = Long.MIN_VALUE / 4;
 
-    /** The time, on any clock, of what is not going to happen. No sum may have it. */
+    /** The time, on any clock, of an event that will not happen. Do not add to it, because the sum would overflow. */
     static final long NEVER = Long.MAX_VALUE;
-    /** For rows of the past, whose steady time is their wall time. */
+    /** Makes steady time equal to wall time, for evaluating historical rows. */
     static final Now SAME = new Now(0, 0);
 
     long toSteady(long wallTime) {

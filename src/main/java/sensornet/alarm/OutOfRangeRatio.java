@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Says for which share of the recent time a temperature was bad. The window is three times as long as the rule's delay: under
- * {@code for 20m}, 48 bad minutes in the last hour are a share of 0.8. Times are on the own clock of the {@link Judge} that uses it.
+ * Tracks the fraction of a sliding window in which a temperature was out of range. The window is three times the rule's delay: with
+ * {@code for 20m}, 48 bad minutes in the last hour give 0.8. Times are on the internal clock of the owning {@link Judge}.
  */
 final class OutOfRangeRatio {
     static final int WINDOWS = 3;
 
-    /** Stretches that begin within such a part of the window are joined, which bounds memory. */
+    /** Stretches that begin less than {@code windowMs / PARTS} apart are merged, to bound memory. */
     private static final int PARTS = 256;
 
     record Stretch(Sample first, long from, long to, long badMs, double worst) {
@@ -27,7 +27,7 @@ final class OutOfRangeRatio {
         this.windowMs = WINDOWS * rule.forMs();
     }
 
-    /** That bad reading stood for this time. */
+    /** Records that the sample's out-of-range value held during the given period. */
     void add(Sample sample, long from, long to) {
         Stretch last = stretches.peekLast();
         if (last != null && (last.to() == from || from - last.from() < windowMs / PARTS)) {
@@ -39,7 +39,7 @@ final class OutOfRangeRatio {
         badMs += to - from;
     }
 
-    /** Lets the window end at that time, and forgets what lies before it. */
+    /** Slides the window to end at the given time, and drops the stretches that have left the window. */
     void moveTo(long time) {
         windowFrom = time - windowMs;
         while (!stretches.isEmpty() && oldest().to() <= windowFrom) {
@@ -47,7 +47,7 @@ final class OutOfRangeRatio {
         }
     }
 
-    /** From 0 to 1. */
+    /** Returns the out-of-range fraction of the window, from 0 to 1. */
     double fraction() {
         if (isEmpty()) {
             return 0;
@@ -60,7 +60,7 @@ final class OutOfRangeRatio {
         return stretches.isEmpty();
     }
 
-    /** Null if nothing in the window was bad. */
+    /** Returns the oldest out-of-range stretch in the window, or null if there is none. */
     Stretch oldest() {
         return stretches.peek();
     }

@@ -14,7 +14,7 @@ import sensornet.logbook.LogbookEvent;
  * @param unheard the absent hosts, which may have kept running
  */
 record Outage(String id, long since, long lengthMs, List<String> unheard) {
-    /** The longest ids of this many hosts fit into a field of the logbook. */
+    /** This many host ids fit in one logbook field, even at their maximum length. */
     private static final int MAX_SAVED_HOSTS = 30;
 
     static Optional<Outage> of(LogbookEvent event) {

@@ -14,16 +14,16 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
 /**
- * Finds out after a start or a pause that no host was running before it. Each host writes into the logbook when it started and where its
- * own record ended then. The record itself cannot say it later, since devices with a buffer fill the gap.
+ * Detects, after startup or a process pause, that no host was running beforehand. Each host writes to the logbook when it started and where
+ * its own history ended. The history alone cannot show the outage later, because buffering devices fill the gap.
  */
 final class OutageCheck {
-    /** The entries of the others come in this time; and in the longer one, the hosts that have not been met. */
+    /** How long to wait for other members' logbook entries. {@link #MEETING_MS} is the wait for hosts that have not joined yet. */
     private static final long CATCH_UP_MS = 5_000;
     private static final long MEETING_MS = 25_000;
-    /** The message waits so long for the sensors, so that it can say how they are. */
+    /** How long the outage message waits for new readings, so that it can include the state of the sensors. */
     private static final long SENSORS_MS = 20_000;
-    /** A board without a clock learns the time only when the network is back. */
+    /** How long after startup a clock correction is expected. A board without a real-time clock needs the network to get the time. */
     private static final long CLOCK_SET_MS = Spans.HOUR;
     private static final int LAST_ROWS = 8;
     private static final Set<Alarm.Kind> NO_SILENCES = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
@@ -33,15 +33,15 @@ final class OutageCheck {
     private final AlarmBook book;
     private long started = Now.LONG_AGO;
     private long lastStep = Now.LONG_AGO;
-    /** Where the record ended before that start. */
+    /** The newest row in the history before {@link #started}. */
     private HostStart lastRow;
     private boolean isUnwritten;
     private long judgedWall;
-    /** The members whose starts the verdict includes. */
+    /** The members whose {@link HostStart} entries the last check took into account. */
     private List<String> judgedMembers = List.of();
-    /** The latest downtime of each other such member. */
+    /** The latest downtime of the other hosts in {@link #judgedMembers}, except observers. */
     private List<OutageHold.Downtime> otherDowntimes = List.of();
-    /** The verdict of this start, or null if there is nothing to report. */
+    /** The outage that preceded this startup, or null if there is nothing to report. */
     private Outage unreported;
     private long tellBy;
 
@@ -51,9 +51,9 @@ final class OutageCheck {
         this.book = book;
     }
 
-    /** Call it at each step: the first must see the record as the last process left it. */
+    /** Detects a startup or long pause. Call it in every step; the first call must see the history as the previous process left it. */
     void noteStart(Now now) {
-        // A shorter pause is no outage. A slow host makes such pauses as it starts, and they must not take the place of that start.
+        // A short pause is not an outage. A slow host pauses while it boots, and such a pause must not replace the real startup.
         if (started != presence.started() && presence.started() - lastStep > RecordingCheck.LEAST_MS) {
             boolean interruptsStart = judgedWall == Now.LONG_AGO && lastStep - started < RecordingCheck.LEAST_MS;
             lastRow = interruptsStart ? lastRow : lastRow(now);
@@ -64,13 +64,14 @@ final class OutageCheck {
         }
     }
 
-    /** Only a step notices a pause, so a request that is answered first must not count as one. */
+    /** Records the time of a step. Do not call it for user requests: only a step detects a pause, and a request may run first. */
     void noteStep(Now now) {
         lastStep = now.steady();
     }
 
     private HostStart lastRow(Now now) {
-        // After a pause a new row may be there already. And a board without a clock starts a little before its last row.
+        // After a pause, skip rows that have just arrived. At startup, allow future rows: a board without a real-time clock boots with a
+        // time slightly before its last row.
         long latest = now.wall() + (started == Now.LONG_AGO ? CLOCK_SET_MS : -CATCH_UP_MS);
         List<String> ids = book.permanent.keys().isEmpty() ? List.of() : watched.record.ids(now);
         return ids.stream().flatMap(id -> rows(id, LAST_ROWS, now).stream())
@@ -82,7 +83,7 @@ final class OutageCheck {
         return watched.record.lately(id, depth, now).stream().filter(watched.record.lookback::isMeasured).toList();
     }
 
-    /** This host's entry, once. */
+    /** Returns the edit that writes this host's {@link HostStart}, once after each startup or long pause. */
     List<Edit> edits(String self, Now now) {
         HostStart own = isUnwritten ? lastRow : null;
         isUnwritten = false;
@@ -162,14 +163,14 @@ final class OutageCheck {
         judgedWall = result.now.toWall(started);
         Optional<Outage> found = find(result, roster.members());
         found.ifPresent(outage -> presence.hadOutage(outage.lengthMs()));
-        // A board often gets the time and meets the other hosts at the same moment, so this check may be the one that refutes the outage.
+        // A board often sets its clock and reconnects to the other hosts at the same moment, so this check too may refute the outage.
         boolean hasNewWitness = unreported != null && unreported.unheard().stream().anyMatch(presence::isMember);
         unreported = found.orElse(hasNewWitness ? null : unreported);
         noteMembers(roster, result.now);
         awaitSensors(roster, result.now);
     }
 
-    /** A host that has arrived confirms, shortens or refutes the outage. */
+    /** Repeats the check after another host has joined, which confirms, shortens or refutes the outage. */
     private void judgeAgain(Assessment result, Roster roster) {
         if (unreported != null) {
             unreported = find(result, roster.members()).orElse(null);
@@ -204,9 +205,9 @@ final class OutageCheck {
     private Optional<Outage> find(Assessment result, List<String> members) {
         Now now = result.now;
         if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
-            return Optional.empty(); // an absent host, or one of an older release, may have run all the time
+            return Optional.empty(); // An absent host, or one with an older release, may have been running all the time.
         }
-        // An onlooker that ran on has told nothing.
+        // An observer that kept running does not shorten the outage, because it could not notify anyone.
         boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
         HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
@@ -225,7 +226,10 @@ final class OutageCheck {
         return book.cleared.all().stream().anyMatch(over -> over.at(now) > time - RecordingCheck.LEAST_MS && over.at(now) <= time);
     }
 
-    /** The ids that can show an outage. If a silence rang in the gap, hosts ran then: only one that failed to ring shows their end. */
+    /**
+     * Returns the probes whose missing readings can prove an outage. If a silence or host alarm was raised during the gap, hosts were still
+     * running then. In that case, only probes that should have raised an alarm, but did not, prove that the hosts stopped.
+     */
     private List<String> witnesses(long from, long to, Assessment result) {
         Now now = result.now;
         if (book.raised.all().stream().noneMatch(open -> !NO_SILENCES.contains(open.value().source().kind())
@@ -245,14 +249,14 @@ final class OutageCheck {
                 .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady());
     }
 
-    /** Whether a sensor that was alive would have rung. Between two readings of slow sensors, a reboot looks like a long gap. */
+    /** Returns whether the gap exceeds an active sensor's silence limit. With slow sensors, a mere reboot looks like a long gap. */
     private boolean hasCostReadings(List<String> ids, long last, long gapMs, Now now) {
         return last != 0 && ids.stream().anyMatch(id -> {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
-            // The gap itself must not teach what is usual.
+            // Estimate the usual interval from earlier rows, so that the gap itself does not inflate it.
             List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
             long allowed = watched.allowedSilenceMs(id, before.size() > 1 ? before : rows);
-            // It was due before the others. More than one interval may be a clock that is behind.
+            // Add the time that this sensor was already silent before the gap. Cap it at one interval, since its clock may be behind.
             long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
             return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;
         });

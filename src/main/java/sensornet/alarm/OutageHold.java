@@ -6,8 +6,8 @@ import java.util.Optional;
 import sensornet.logbook.Edit;
 
 /**
- * Holds back the message about an {@link Outage} while a host that could refute it is unheard. A host that boots before its network
- * cannot distinguish its own downtime from a power failure of the whole site.
+ * Delays the message about an {@link Outage} while a host that could refute it is absent. A host that boots before its network is up cannot
+ * distinguish its own downtime from a power failure of the whole site.
  *
  * <p>A held outage is saved in the logbook, because another restart replaces the {@link HostStart} from which it was derived.
  *
@@ -18,7 +18,7 @@ import sensornet.logbook.Edit;
 record OutageHold(HostPresence presence, Assessment result, String self, long started, List<Downtime> others) {
     private static final long LONGEST_MS = 5 * Spans.MINUTE;
 
-    /** The period from a host's last reading before its start to that start, in steady time. */
+    /** The period between a host's last reading before a restart and that restart, in steady time. */
     record Downtime(String host, long from, long to) {
     }
 
@@ -34,9 +34,9 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
     }
 
     /**
-     * Saves the current verdict while it is held, and removes the saved outages that were reported or refuted.
+     * Returns edits that save the current outage while its message is held back, and remove saved outages that were reported or refuted.
      *
-     * @param verdict null if this start has no outage to report
+     * @param verdict the outage that preceded this startup, or null if there is none to report
      */
     List<Edit> edits(Outage verdict) {
         String heldKey = verdict == null || verdict.unheard().isEmpty() ? "" : self + " " + verdict.id();
@@ -58,8 +58,8 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
     }
 
     /**
-     * Shortens a saved outage to the time in which the members that started before its end were down too. Such a member cannot report
-     * the outage any more, because this host's new {@link HostStart} refutes that member's verdict.
+     * Shortens a saved outage to the period in which the members that restarted before its end were also down. Those members can no longer
+     * report the outage themselves, because this host's new {@link HostStart} appears to refute it.
      */
     private Optional<Outage> unrefutedPart(Outage outage) {
         long end = outage.end(result.now);
@@ -73,7 +73,8 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
                 unheard.remove(other.host());
             }
         }
-        boolean isOtherHoldOver = to + LONGEST_MS <= end; // That member has then reported the outage, if there was one.
+        // If its hold has expired, the member that restarted first has already reported any outage.
+        boolean isOtherHoldOver = to + LONGEST_MS <= end;
         if (isOtherHoldOver || to - from <= RecordingCheck.LEAST_MS) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import sensornet.logbook.Edit;
 /** Writes into the logbook what only this host knows: whether it runs with {@code --keep-data}, and whether its disk is filling up. */
 public final class OwnHost {
     private static final long LOOK_MS = 15_000;
-    /** A peer needs some minutes after a start to know how fast its disk fills. Until then, no warning is no all-clear. */
+    /** How long a peer needs after startup to learn how fast its disk fills. Until then, a warning from before the restart is kept. */
     private static final long LEARNING_MS = 5 * Spans.MINUTE;
 
     final boolean keepsData;
@@ -17,7 +17,7 @@ public final class OwnHost {
     private long started = Now.LONG_AGO;
     private boolean hasWarned;
 
-    /** @param diskWarning gives null while the disk has room; must not block */
+    /** @param diskWarning supplies the warning text, or null while the disk has enough space; must not block */
     public OwnHost(boolean keepsData, Supplier<String> diskWarning) {
         this.keepsData = keepsData;
         this.diskWarning = diskWarning;
@@ -41,7 +41,7 @@ public final class OwnHost {
         return edits;
     }
 
-    /** The steady time at which {@link #edits} should be asked again. */
+    /** Returns the steady time at which to call {@link #edits} again. */
     long nextLook(Now now) {
         return now.steady() + LOOK_MS;
     }

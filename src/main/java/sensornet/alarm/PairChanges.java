@@ -7,8 +7,8 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
 
 /**
- * Decides when probes become a pair, and when one is given up, returns or is replaced. The watcher writes that before it decides about any
- * alarm, so the checks only have to read each probe's {@link Pairing}.
+ * Decides when the probes of one sensor become a redundant pair, and when a probe is given up, returns or is replaced. The watcher writes
+ * these changes before it decides on any alarm, so the checks only need to read each probe's {@link Pairing}.
  */
 final class PairChanges {
     private final SilenceCheck silence;
@@ -35,7 +35,7 @@ final class PairChanges {
             members.forEach(this::separate);
         } else {
             members.forEach(this::review);
-            if (edits.isEmpty()) { // a probe that has just returned must not be replaced
+            if (edits.isEmpty()) { // Apply other changes first, so that a probe that has just returned is not replaced.
                 sensor.ids().stream().filter(this::isNewcomer).findFirst().ifPresent(newcomer -> admit(newcomer, members));
             }
         }
@@ -48,7 +48,10 @@ final class PairChanges {
         }
     }
 
-    /** A dead probe that has lost its name must not ring as a sensor of its own. One that is left alone with the name has to. */
+    /**
+     * Removes the probe from its pair. A given-up probe that has lost its name must not raise alarms as a separate sensor, but the last
+     * probe that still has the sensor's name must raise them.
+     */
     private void separate(WatchedId id) {
         boolean isDiscarded = result.book.isDiscarded(id.id, result.names) && !hasReturned(id);
         change(id, isDiscarded ? id.pairing().gone() : Pairing.NONE);
@@ -67,7 +70,7 @@ final class PairChanges {
         }
     }
 
-    /** A lost probe may never have stopped sending its battery, so it needs all its quantities. */
+    /** Returns whether the probe reports again. A lost probe needs all its quantities, as its battery level may never have stopped. */
     private static boolean hasReturned(WatchedId id) {
         List<WatchedSeries> owed = id.series().stream().filter(series -> series.lastSign() != null).toList();
         long back = owed.stream().filter(series -> !id.hasGivenUp(series)).count();
@@ -86,7 +89,7 @@ final class PairChanges {
         }
     }
 
-    /** Whether somebody has acknowledged its silence or its dead host since that reading. */
+    /** Returns whether an open alarm for the probe's silence or missing host was acknowledged after the probe's last reading. */
     private boolean isAcknowledged(WatchedId id, Sample last) {
         return result.book.acks.all().stream().filter(ack -> ack.at(now) > last.heard()).map(LogbookEntry::value)
                 .filter(alarm -> result.book.raised.has(alarm.id()) && !result.isEnding(alarm))
@@ -100,13 +103,13 @@ final class PairChanges {
         return !source.host().isEmpty() && source.host().equals(id.host()) && source.kind() != Alarm.Kind.DISK;
     }
 
-    /** The steady time from which other probes stand in for all these series. Nothing has to stand in for a dead probe's battery. */
+    /** Returns the steady time from which other probes cover all these series. A failed probe's battery level needs no cover. */
     private long coveredFrom(List<WatchedSeries> stopped) {
         List<WatchedSeries> measured = stopped.stream().filter(series -> !ColumnMeaning.of(series.column).isHousekeeping()).toList();
         return (measured.isEmpty() ? stopped : measured).stream().mapToLong(this::coveredFrom).max().orElseThrow();
     }
 
-    /** Probes that died together mostly return together, so the later one gets three of its intervals. */
+    /** Probes that fail together usually return together, so the stopped one gets three intervals after its partner resumes. */
     private long coveredFrom(WatchedSeries stopped) {
         return silence.watchingInsteadOf(stopped).stream().filter(other -> other.owner.isPaired())
                 .mapToLong(other -> other.resumed() + stopped.silence().missedMs()).min().orElse(Now.NEVER);
@@ -121,10 +124,10 @@ final class PairChanges {
         return !given.isEmpty() && given.stream().allMatch(series -> series.isReporting(now));
     }
 
-    /** A new probe takes the place of one that has stopped: one on its own host if possible, and else the last to stop. */
+    /** Adds a probe to the pair. It replaces a stopped probe, if any: preferably one on the same host, or else the last to stop. */
     private void admit(WatchedId newcomer, List<WatchedId> members) {
         if (members.stream().anyMatch(id -> reportsAll(id) && !id.isHeardSinceNaming())) {
-            return; // that one may have been unplugged a moment ago
+            return; // A member that has not reported since the naming may just have been unplugged.
         }
         members.stream().filter(id -> !reportsAll(id) && newcomer.canReplace(id))
                 .max(Comparator.comparing((WatchedId id) -> id.role(now) != ProbeRole.GONE)

@@ -3,12 +3,12 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a message about one probe of a pair adds about the others. For a single probe that is nothing. */
+/** Builds the text that a message about one probe of a pair adds about the other probes. It is empty for single probes. */
 final class PairMessageText {
     private PairMessageText() {
     }
 
-    /** Such as "; its probe lab2 is at -20 °C". */
+    /** Describes the values of the pair's other probes, such as "; its probe lab2 is at -20 °C". */
     static Wording otherValues(WatchedSeries series, Assessment result) {
         WatchedSensor sensor = series.owner.sensor();
         return sensor.isPair() ? values(sensor.otherProbes(series), result) : Wording.of("");
@@ -32,7 +32,7 @@ final class PairMessageText {
         WatchedSensor sensor = stopped.owner.sensor();
         long giving = sensor.allSeries().filter(series -> series.rules() == stopped.rules() && series.exists()).count();
         if (!sensor.isPair() || giving < 2) {
-            return Wording.of(""); // a door contact has no other probe in the thermometer beside it
+            return Wording.of(""); // Only probes of the same quantity count: a thermometer cannot back up a door contact.
         }
         if (others.isEmpty()) {
             return Wording.of(". No other probe reports, so " + sensor.name).then(Wording.IS).then("unwatched");

@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Lets the thaw of a pair count from its first warm probe. If one probe is warm from 03:00 to 03:15 and the other from 03:10 on, the
- * freezer has been warm since 03:00. A judge follows only one probe, so this asks the record.
+ * Dates a pair's excursion from the first probe that left the range. If one probe is warm from 03:00 to 03:15 and the other from 03:10 on,
+ * the freezer has been warm since 03:00. A {@link Judge} follows only one probe, so this class reads the history.
  */
 record PairThaw(SeriesReader record, Rule rule, Now now) {
-    /** The steady times between which one bad value stood. */
+    /** The period, in steady time, during which one out-of-range value held. */
     private record BadSpan(long from, long to) {
     }
 
-    /** That excursion of one probe, as one of its sensor. */
+    /** Returns the probe's excursion, extended backwards by any overlapping out-of-range periods of the pair's probes. */
     Excursion of(WatchedSeries series, Excursion own) {
         WatchedSensor sensor = series.owner.sensor();
         if (!sensor.isPair() || own.isIntermittent()) {
@@ -31,7 +31,7 @@ record PairThaw(SeriesReader record, Rule rule, Now now) {
         return new Excursion(own.first(), own.last(), own.worst(), since, own.end(), own.neededMs(), false);
     }
 
-    /** It looks back for the rule's delay, since a longer thaw would have rung. */
+    /** Looks back only as far as the rule's delay, because a longer excursion would already have raised an alarm. */
     private List<BadSpan> badSpansBefore(long end, WatchedSeries probe) {
         List<Sample> samples = new ArrayList<>();
         record.orElse(() -> record.replay(probe, probe.toSensorTime(end - rule.forMs()), sample -> {

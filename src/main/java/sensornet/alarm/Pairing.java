@@ -7,18 +7,18 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Whether a probe is one of a pair. It is part of the probe's {@link SensorMetadata}, so it is the same on every host and outlasts a
- * restart. Only {@link PairChanges} changes it.
+ * A probe's membership in a redundant pair. It is stored in the probe's {@link SensorMetadata}, so it is the same on every host and
+ * survives a restart. Only {@link PairChanges} changes it.
  *
- * @param lastTime for a probe that was given up, the time of its last reading on its own clock; a later one brings it back. One
- *     that is expected again keeps it, so that its old values stay out of the alarms
+ * @param lastTime for a probe that was given up, the timestamp of its last reading, on its own clock; newer readings reinstate the probe.
+ *     The timestamp is kept when the probe is expected again, so that alarms ignore its old values
  */
 @Internal
 public record Pairing(State state, long lastTime) {
     public static final Pairing NONE = new Pairing(State.NONE, 0);
     static final Pairing PAIRED = new Pairing(State.PAIRED, 0);
 
-    /** A single probe has the first, and so has one that was replaced. The last two are those of {@link ProbeRole}. */
+    /** NONE is for a single or a replaced probe. LOST and GONE mean the same as in {@link ProbeRole}. */
     enum State { NONE, PAIRED, LOST, GONE }
 
     public static Pairing of(Logbook logbook, String id) {
@@ -35,7 +35,7 @@ public record Pairing(State state, long lastTime) {
         return metadata.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.whole(metadata, "after")) : NONE;
     }
 
-    /** Release 0.7.0 reads only {@code twin}. It takes a probe that was given up for a replaced one, and does not ring for it either. */
+    /** Release 0.7.0 reads only the {@code twin} field. It treats a given-up probe as replaced, and so raises no alarm either. */
     Map<String, String> fields() {
         return switch (state) {
             case NONE -> Map.of("twin", "false");
@@ -50,7 +50,7 @@ public record Pairing(State state, long lastTime) {
         return state != State.NONE;
     }
 
-    /** A probe that was given up, and has lost its sensor's name since, is shown nowhere until it reports again. */
+    /** Returns whether the probe was given up and has lost its sensor's name. Such a probe is hidden until it reports again. */
     public boolean isDiscarded(boolean hasName) {
         return isGivenUp() && !hasName;
     }
@@ -67,7 +67,7 @@ public record Pairing(State state, long lastTime) {
         return new Pairing(State.GONE, lastTime);
     }
 
-    /** @param isOutlived whether another id of its sensor has gone on while this one missed three readings */
+    /** @param isOutlived whether another probe of the same sensor kept reporting while this probe missed three readings */
     public ProbeRole role(boolean isQuiet, boolean isOutlived) {
         ProbeRole expected = isQuiet ? ProbeRole.SILENT : ProbeRole.LIVING;
         return switch (state) {

@@ -5,7 +5,7 @@ import sensornet.base.Internal;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** The rules in force, for who asks every few seconds: they are parsed only when they have changed. Any thread. */
+/** Caches the current rules for frequent callers, and parses them again only when they change. Thread-safe. */
 @Internal
 public final class ParsedRules {
     private record Parsed(List<LogbookEvent> events, List<Rule> rules) {

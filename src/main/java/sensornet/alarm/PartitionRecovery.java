@@ -8,16 +8,16 @@ import java.util.stream.Stream;
 import sensornet.logbook.Edit;
 
 /**
- * Tells an outage of the network from the death of a host, once the hosts have met again. While they are apart, each side raises alarms
- * for the others. A host that then finds such an alarm about itself reports for how long it has been recording. If that is longer than the
- * alarm, it was only cut off. All such alarms end together, with one sentence about the outage.
+ * Distinguishes a network partition from a host failure after the hosts reconnect. During a partition, each side raises alarms for the
+ * other. A host that later finds such an alarm about itself reports how long it has been recording. If that covers the whole alarm, the
+ * host was only disconnected. All such alarms end together, with one sentence about the partition.
  */
 final class PartitionRecovery {
-    /** Hosts return one by one. So long after the first, the outage is told without waiting for more. */
+    /** How long to wait for more hosts after the first one reconnects, before the partition is reported. */
     private static final long GATHER_MS = 15_000;
-    /** A host of release 0.8.0 never reports. */
+    /** How long to wait for a reconnected host's report. A host that runs release 0.8.0 never sends one. */
     private static final long REPORT_MS = 10_000;
-    /** The rows of the other side come within this time. A silence that lasts longer is the sensor's own. */
+    /** The time allowed for the other side's rows to arrive after reconnecting. A longer silence is attributed to the sensor. */
     private static final long ROWS_MS = Spans.MINUTE;
 
     private final AllClear allClear;
@@ -25,7 +25,7 @@ final class PartitionRecovery {
     private final Assessment result;
     /** The open alarms that were raised because a host was absent. */
     private final List<LogbookEntry<Alarm>> absences;
-    /** Those of them that end now, and whose host was only cut off. */
+    /** The {@link #absences} that are ending in this step, and whose host was only disconnected. */
     private final List<LogbookEntry<Alarm>> cutOff;
 
     PartitionRecovery(AllClear allClear) {
@@ -36,7 +36,7 @@ final class PartitionRecovery {
         cutOff = absences.stream().filter(open -> result.isEnding(open.value()) && wasOnlyCutOff(open)).toList();
     }
 
-    /** The host whose absence causes that new alarm, or empty. A rule {@code silent} also rings for the sensors of an absent host. */
+    /** Returns the absent host that causes a new alarm, or an empty string. This includes silence alarms for that host's sensors. */
     String causeOf(Alarm.Source source) {
         if (!source.isSilence()) {
             return source.kind() == Alarm.Kind.DISK ? "" : source.host();
@@ -49,17 +49,18 @@ final class PartitionRecovery {
         return open.event().field(NoticeDetails.MISSING);
     }
 
-    /** The report that this host owes, if others have missed it. */
+    /** Returns the edit that reports how long this host has been recording, if an alarm about its absence lacks such a report. */
     List<Edit> report(String self) {
         List<String> askers = absences.stream().filter(open -> missingHost(open).equals(self) && isFresh(open) && reportOn(open).isEmpty())
                 .map(open -> open.event().host()).toList();
-        // A board without a clock may take an old alarm for a young one. But if it has not seen the others go, it was not running then.
+        // A board without a real-time clock may mistake an old alarm for a recent one. But unless it saw the other hosts leave, it was not
+        // running at the time.
         boolean ranThen = askers.stream().anyMatch(presence::hasSeenLeave);
         long recordedMs = ranThen ? result.now.steady() - presence.recordingWithoutBreakSince(result.now) : 0;
         return askers.isEmpty() ? List.of() : List.of(result.book.recorded.put(self, Map.of("for", Long.toString(recordedMs))));
     }
 
-    /** One from before the alarm says nothing about it: the host may have lost its power since. */
+    /** Returns the missing host's report if it is newer than the alarm. After an older report, the host may have lost power. */
     private Optional<LogbookEntry<Long>> reportOn(LogbookEntry<Alarm> open) {
         return Optional.ofNullable(result.book.recorded.get(missingHost(open)))
                 .filter(report -> report.event().clock() > open.event().clock());
@@ -74,19 +75,19 @@ final class PartitionRecovery {
         return !open.value().source().isSilence() || !result.isDue(met(open) + ROWS_MS);
     }
 
-    /** When this member first had both the alarm and its host. It may have been on either side. */
+    /** Returns the steady time at which this member, on either side of the partition, had both the alarm and the missing host. */
     private long met(LogbookEntry<Alarm> open) {
         return Math.max(open.seen(), presence.came(missingHost(open)));
     }
 
-    /** The steady time until which the end of that alarm waits for the report of its host. */
+    /** Returns the steady time until which the alarm stays open to wait for the reconnected host's report. */
     long awaitsReportUntil(LogbookEntry<Alarm> open) {
         return presence.isMember(missingHost(open)) && reportOn(open).isEmpty() ? met(open) + REPORT_MS : Now.LONG_AGO;
     }
 
     /**
-     * The steady time until which an alarm waits that rests only on a value from before a long outage. The other side may have ended that
-     * alarm so long ago that the logbook has forgotten it, and only the rows show that.
+     * Returns the steady time until which to delay an alarm that is based only on a value from before a long partition. The other side may
+     * have cleared that alarm so long ago that the logbook has dropped it, and only that side's rows show the recovery.
      */
     long awaitsRowsUntil(Alarm alarm) {
         WatchedId probe = allClear.watched().id(alarm.source().sensor());
@@ -112,13 +113,13 @@ final class PartitionRecovery {
         return result.isEnding(open.value()) && reportOn(open).isPresent() && allClear.hasHeardAllSensors(open.value().source());
     }
 
-    /** Such as "a, b and c could not reach each other from 03:10 to 03:15". */
+    /** Describes the partition, such as "a, b and c could not reach each other from 03:10 to 03:15". */
     String sentence() {
         List<String> hosts = cutOff.stream().flatMap(PartitionRecovery::bothSides).distinct().sorted().toList();
         List<String> loners = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
                 .toList();
         String who = loners.size() == 1 ? loners.get(0) + " and the other hosts" : Sentences.some(hosts);
-        // The age of an alarm from the other side rests on that host's clock, so this member's own come first.
+        // Prefer alarms that this member witnessed, because the age of the other side's alarms depends on another host's clock.
         Comparator<LogbookEntry<Alarm>> ownFirst = Comparator.comparing(open -> !open.wasWitnessed());
         LogbookEntry<Alarm> first = cutOff.stream().min(ownFirst.thenComparingLong(result::since)).orElseThrow();
         long to = cutOff.stream().mapToLong(this::met).max().orElseThrow();

@@ -8,8 +8,8 @@ import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * A {@link Judge} for rows of the past. A live judge is told how long a pause may be before the sensor counts as silent. This one learns
- * that silence limit from the rows that it has taken so far.
+ * A {@link Judge} for historical rows. A live judge is given the silence limit, the longest pause before a sensor counts as silent. This
+ * class estimates the limit from the rows that it has seen so far.
  */
 final class PastJudge implements SeriesJudge {
     private final Rule rule;

@@ -18,7 +18,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         this(changes, changes.watcher());
     }
 
-    /** See {@link AlarmDesk#putForOne}. */
+    /** Changes a pattern rule for only one of its sensors. Implements {@link AlarmDesk#putForOne}. */
     Accepted changeOne(String which, String text, String sensor, TemperatureScale seen) throws RuleException {
         Rule pattern = changes.find(which).get(0);
         String name = watcher.lookback.names().name(sensor);
@@ -57,7 +57,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         return hasSameScope && own.forMs() <= pattern.forMs() && inner.liesWithin(outer);
     }
 
-    /** A rule has only one successor, so only the alarm of the changed sensor can outlast the split. */
+    /** Rejects the split if another sensor has an open alarm under the pattern. Only the changed sensor's rule inherits alarms. */
     private void requireNoOtherAlarm(Rule pattern, String name) throws RuleException {
         List<String> others = watcher.board(changes.now()).alarms().stream()
                 .filter(open -> open.alarm().source().rule().equals(pattern.text()))
@@ -68,7 +68,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         }
     }
 
-    /** The sensor's rule succeeds the pattern and inherits its open alarm. If the rule exists already, it has its own alarms. */
+    /** Replaces the pattern with the sensor's rule. A new rule inherits the open alarm; an existing rule keeps its own alarms. */
     private Accepted replace(Rule pattern, Rule own, TemperatureScale seen) throws RuleException {
         if (changes.sameAs(own) == null) {
             return changes.put(pattern.text(), own.text(), seen);

@@ -5,25 +5,25 @@ import java.util.Map;
 import sensornet.base.Internal;
 
 /**
- * How a sensor is at this moment. If several states apply, it has the one that is listed first. {@link SensorStates} decides it, so that
- * the page, the commands and the messages all show the same.
+ * A sensor's current state. If several states apply, the first one listed wins. {@link SensorStates} computes it, so that the dashboard,
+ * the commands and the messages agree.
  */
 @Internal
 public enum PresentState {
-    /** It has an open alarm, acknowledged or not. */
+    /** The sensor has an open alarm, acknowledged or not. */
     ALARM,
-    /** Its value is beyond a limit, and the rule's delay is running. */
+    /** The sensor's value is beyond a limit, but no alarm has been raised yet. */
     PAST_LIMIT,
-    /** It has missed three readings, or as many as its rule {@code silent} allows. */
+    /** The sensor has missed three readings, or has been silent for as long as its {@code silent} rule allows. */
     SILENT,
-    /** It was measured just now, and keeps its rules. */
+    /** The sensor is reporting and within its limits. */
     OK,
     NO_RULE;
 
     /**
-     * The watcher follows only what rules name. Of any other sensor, the table of values knows whether it has missed three readings.
+     * Returns the named sensor's state. For a sensor without rules, {@code hasMissedThree} decides whether it is silent.
      *
-     * @param watched by name
+     * @param watched the states of the monitored sensors, by sensor name
      */
     public static PresentState of(String name, Map<String, PresentState> watched, boolean hasMissedThree) {
         return watched.getOrDefault(name, hasMissedThree ? SILENT : NO_RULE);

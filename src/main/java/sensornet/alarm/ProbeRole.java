@@ -3,15 +3,15 @@ package sensornet.alarm;
 import java.util.Locale;
 import sensornet.base.Internal;
 
-/** What one probe is to its sensor at this moment. {@link Pairing#role} decides it. */
+/** A probe's current status within its sensor, as computed by {@link Pairing#role}. */
 @Internal
 public enum ProbeRole {
     LIVING,
-    /** It has stopped reporting, and is still expected. */
+    /** The probe has stopped reporting, but is still expected to report. */
     SILENT,
-    /** Its silence was acknowledged while another probe lived. It rings no more, but is shown as missing. */
+    /** The probe's silence was acknowledged while another probe was reporting. It raises no more alarms, but is shown as missing. */
     LOST,
-    /** It was replaced, or has left its pair for good. Nobody misses it. */
+    /** The probe was replaced, or has left its pair permanently. It is not reported as missing. */
     GONE;
 
     public String word() {

@@ -36,7 +36,7 @@ final class RangeHistory {
         }
     }
 
-    /** Consecutive readings on one side. The last of them counts until the next reading, or until the silence limit. */
+    /** Consecutive readings on the same {@link Side}. The last one holds until the next reading, at most for the silence limit. */
     record Run(Level worst, long from, long to, boolean followsSilence) {
     }
 
@@ -44,11 +44,11 @@ final class RangeHistory {
     private final long from;
     private final Deque<Run> runs = new ArrayDeque<>();
     private final long earliestRebuild;
-    /** After a restart, only the first live reading shows whether the sensor's clock is behind. The history is then rebuilt. */
+    /** Whether this history was built before a live reading could reveal a slow sensor clock. Such a reading triggers a rebuild. */
     private final boolean trustsSensorClock;
     private boolean lacksRows;
 
-    /** Reads the series from that time on. Rows that cannot be read count as a silence, which can only end a defrost sooner. */
+    /** Replays the series from {@code since} on. Unreadable rows count as silence, which can only end a defrost sooner. */
     RangeHistory(WatchedSeries series, long since, SeriesReader record, Now now) {
         long limitMs = series.standsMs(now);
         rules = series.rules();
@@ -82,7 +82,7 @@ final class RangeHistory {
         return true;
     }
 
-    /** Prefers the limits that apply at that hour. If none does, all count, so that a defrost by day ends before a night rule begins. */
+    /** Uses the limits in force at the sample's time, or else all limits, so that a daytime defrost ends before a night rule begins. */
     private Level level(Sample sample, Now now) {
         List<Rule> limits = rules.limits();
         List<Rule> inForce = limits.stream().filter(rule -> rule.appliesAt(now.toWall(sample.heard()))).toList();

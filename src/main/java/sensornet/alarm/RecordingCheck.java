@@ -1,6 +1,6 @@
 package sensornet.alarm;
 
-/** Finds out that the group records nothing: it is below its quorum, or no sensor reports. */
+/** Raises an alarm when the group records nothing, because it has no quorum or no sensor is reporting. */
 final class RecordingCheck {
     static final long LEAST_MS = 2 * Spans.MINUTE;
     static final String RULE = "group records nothing";
@@ -9,10 +9,10 @@ final class RecordingCheck {
     private final Lookback lookback;
     private final WatchList watched;
     private String lastSensor;
-    /** Steady time. */
+    /** The steady time of the newest reading from any sensor. */
     private long lastHeard = Now.LONG_AGO;
     private long lastSequence;
-    /** The silence that is usual for {@link #lastSensor}; 0 until it is needed. */
+    /** The cached silence limit of {@link #lastSensor}, or 0 if it is not computed yet. */
     private long usualMs;
     private boolean isAwaited;
 
@@ -22,7 +22,7 @@ final class RecordingCheck {
         this.lookback = lookback;
     }
 
-    /** @return whether this reading may end an alarm */
+    /** Notes a reading, and returns whether it may end an open alarm. */
     boolean take(String sensor, long sequence, long heard) {
         if (heard < lastHeard) {
             return false;
@@ -34,7 +34,7 @@ final class RecordingCheck {
         return isAwaited;
     }
 
-    /** @param explainedFrom the last steady time at which a host went or a watched sensor was heard: those have alarms of their own */
+    /** @param explainedFrom the last steady time at which a host left or a monitored sensor reported; both have their own alarms */
     void run(Assessment result, boolean hasChannel, long explainedFrom) {
         long changed = presence.recordingChanged();
         if (hasChannel) {
@@ -44,7 +44,8 @@ final class RecordingCheck {
                 result.whenDue(changed + LEAST_MS,
                         () -> found(result, Alarm.Kind.QUORUM, changed, "too few hosts are running for its --quorum"));
             }
-            result.lookAgainAt(result.now.steady() + LEAST_MS); // readings may come and stop again, and none of them wakes the watcher
+            // Poll, because readings may resume and stop again without waking the watcher.
+            result.lookAgainAt(result.now.steady() + LEAST_MS);
         }
         for (LogbookEntry<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
             if (presence.isRecording()) {
@@ -61,7 +62,7 @@ final class RecordingCheck {
         }
     }
 
-    /** Only after {@link #LEAST_MS} without a reading, since it has to read the last sensor's pace from the record. */
+    /** Call this only after {@link #LEAST_MS} without a reading, because it reads the history to find the last sensor's interval. */
     private void judgeIdle(Assessment result, long explainedFrom) {
         long changed = presence.recordingChanged();
         long usual = usualMs(result.now);
@@ -82,12 +83,12 @@ final class RecordingCheck {
         if (usualMs == 0 && lastSensor != null) {
             usualMs = watched.record.orElse(() -> watched.allowedSilenceMs(lastSensor,
                     lookback.lately(lastSensor, Lookback.depth(1), now).stream().filter(lookback::isMeasured).toList()),
-                    () -> LEAST_MS, now); // better a message too early than none
+                    () -> LEAST_MS, now); // If the history is unreadable, an early alarm is better than none.
         }
         return usualMs;
     }
 
-    /** The time tells apart outages with no reading between them, and is coarse so that members agree on it. */
+    /** Adds the alarm. Its id includes the time, to distinguish outages with no reading in between, rounded so that members agree. */
     private void found(Assessment result, Alarm.Kind kind, long since, String why) {
         result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""), lastSequence + " " + result.now.toWall(since) / LEAST_MS, since,
                 Alarm.Evidence.NONE, Wording.of("The group has recorded nothing since " + result.clock(since) + ": " + why)));

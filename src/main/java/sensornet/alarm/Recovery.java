@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Ends an open alarm about values when all living probes of its sensor are good. A probe that has died while it was bad holds it open. */
+/** Ends an open value alarm when all reporting probes of the sensor are good. A probe that fails while bad keeps it open. */
 record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, Rule rule) {
-    /** How long the rows of a probe that was given up are waited for. */
+    /** How long to wait, after a partition, for the rows of a probe that was given up. */
     private static final long MERGE_MS = Spans.MINUTE;
 
     void review() {
@@ -23,14 +23,14 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
             return;
         }
         if (left.stream().anyMatch(this::lacksRows) && !result.isDue(open.seen() + MERGE_MS)) {
-            return; // When its rows arrive, the probe counts again and holds the alarm.
+            return; // Wait: once its rows arrive, the given-up probe counts again and keeps the alarm open.
         }
         long goodSince = all.stream().filter(this::isGood).mapToLong(series -> judge(series).goodSince()).max().orElse(Now.LONG_AGO);
         List<WatchedSeries> living = probes.stream().filter(series -> !series.isCovered(result.now)).toList();
         Optional<WatchedSeries> heldToTheEnd = left.stream().filter(series -> living.isEmpty() || held(series, goodSince)).findFirst();
         if (heldToTheEnd.isPresent()) {
             goOnWithout(heldToTheEnd.get(), living, worst(all));
-        } else if (!living.isEmpty()) { // no reading is no recovery
+        } else if (!living.isEmpty()) { // A recovery requires at least one reporting probe.
             recover(Collections.max(living, Comparator.comparingLong(series -> judge(series).goodSince())), goodSince, worst(all));
         }
     }
@@ -41,20 +41,23 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
                 .allMatch(series -> judge(series) != null && result.isDue(releasesAt(series)));
     }
 
-    /** The probes that have left the sensor's pair since the trouble began. */
+    /** Returns the probes that have left the sensor's pair since the excursion began, or that have left and still lack rows. */
     private List<WatchedSeries> leftMeanwhile(List<WatchedSeries> counting) {
         return Stream.ofNullable(watched.id(open.value().source().sensor())).flatMap(id -> id.sensor().allSeries())
                 .filter(series -> series.isUnder(rule) && !counting.contains(series))
                 .filter(series -> series.owner.leftPairAt(result.now) >= result.since(open) || lacksRows(series)).toList();
     }
 
-    /** After a cut, the other side's alarm can come before its rows. Until they are here, its probe looks as if it had died cold. */
+    /**
+     * Returns whether the alarm's reading from this probe of a pair has not arrived yet. After a partition, the other side's alarm can
+     * arrive before its rows, and the probe then appears to have failed while in range.
+     */
     private boolean lacksRows(WatchedSeries series) {
         return series.owner.pairing().isMember() && series.owner.id.equals(open.value().source().sensor())
                 && open.compare(series.newest(), open.value().evidence().newest()) < 0;
     }
 
-    /** Whether a probe that has left still held the alarm at that steady time. */
+    /** Returns whether a probe that has left the pair was still keeping the alarm open at the given steady time. */
     private boolean held(WatchedSeries left, long time) {
         return lacksRows(left) || (holds(left) && left.owner.leftPairAt(result.now) >= time);
     }
@@ -65,7 +68,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
 
     private void follow(WatchedSeries series) {
         Judge judge = judge(series);
-        // This member did not see the alarm begin, or not all of its rows.
+        // Rebuild the judge from the history if this member missed the alarm's start or some of its rows.
         if (judge == null || !judge.covers(open.value())
                 || (judge.isDoubted() && result.isDue(Math.min(judge.nextDecision(), series.spans.due())))) {
             judge = series.judges.put(watched.record.judge(series, rule, open.value().evidence().from(), result.now));
@@ -77,7 +80,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         }
     }
 
-    /** Under {@code unchanged}, a probe's last change is good even if it is stuck now. That change has to be newer than the alarm. */
+    /** With an {@code unchanged} rule, a probe is good if its value changed after the alarm, even if it is stuck again. */
     private boolean isGood(WatchedSeries series) {
         Judge judge = judge(series);
         if (judge.firstGood() == null || judge.isIntermittent()) {
@@ -86,19 +89,19 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         return judge.present() == null || open.compare(judge.firstGood(), open.value().evidence().newest()) > 0;
     }
 
-    /** Whether it has been bad during this alarm, and has not become good since. */
+    /** Returns whether the probe has been bad during this alarm, and has not become good since. */
     private boolean holds(WatchedSeries series) {
         return !isGood(series) && (judge(series).present() != null || !Double.isNaN(judge(series).worstOfAlarm()));
     }
 
-    /** The steady time from which that probe lets the alarm end, if its readings stay as they are; else {@link Now#NEVER}. */
+    /** Returns the steady time from which the probe lets the alarm end if its readings stay the same, or else {@link Now#NEVER}. */
     private long releasesAt(WatchedSeries series) {
         boolean isCovered = series.isCovered(result.now) && !lacksRows(series);
         if (!isGood(series)) {
             return isCovered && !holds(series) ? Now.LONG_AGO : Now.NEVER;
         }
         if (!isCovered && (!series.isAlive(result.now) || series.isQuiet(result.now))) {
-            return Now.NEVER; // the last word of a sensor's last probe is no recovery
+            return Now.NEVER; // A good value followed by silence is not a recovery, unless another probe is reporting.
         }
         return Math.max(series.newest().countsFrom(), judge(series).clearsAt());
     }
@@ -111,7 +114,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         return probes.stream().mapToDouble(series -> judge(series).worstOfAlarm()).reduce(raised.worst(), rule::worse);
     }
 
-    /** Nobody has seen the warm spot get cold, so this is no all-clear. */
+    /** Ends the alarm without an all-clear, because the given-up probe was never seen to recover. */
     private void goOnWithout(WatchedSeries givenUp, List<WatchedSeries> living, double worst) {
         Sample last = givenUp.newest();
         Alarm.Mark covered = living.stream().map(series -> series.newest().mark()).max(Alarm.Mark.ORDER).orElse(last.mark());
@@ -129,7 +132,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         }
         Sample covered = newest;
         LogbookEntry<Alarm> ack = result.acknowledgement(result.key(open.value()));
-        if (AlarmReraising.hasRelapsed(judge, ack)) { // a whole further excursion, which is told by itself
+        if (AlarmReraising.hasRelapsed(judge, ack)) { // A second excursion followed, and is reported separately.
             covered = judge.beforeRelapse();
             series.spans.add(covered.time(), newest.time(), result.now.steady(), 0);
         }

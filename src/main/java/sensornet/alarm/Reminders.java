@@ -13,7 +13,7 @@ public final class Reminders {
     private Reminders() {
     }
 
-    /** Of so many reminders people get one, when the alarm is as old as the reminder with that number. */
+    /** Returns n, where people get every nth reminder once an alarm has reached the given reminder number. */
     public static long oneIn(long number) {
         if (number <= ALL_UP_TO) {
             return 1;

@@ -5,16 +5,16 @@ import java.util.List;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 
-/** A gateway that is polled gives a dead probe's last time and values for ever. This tells such a repeat from a sign of life. */
+/** Detects readings that only repeat earlier ones. A polled gateway keeps returning a failed probe's last timestamp and values. */
 final class RepeatedRows {
     private static final int MOST_VALUES = 64;
 
     private long time = CommittedReading.NO_TIME;
-    /** The last of each quantity at that time, since a device may send them in separate readings. */
+    /** The latest value of each quantity with the timestamp {@link #time}. A device may send them in separate readings. */
     private List<CommittedReading.Value> values = List.of();
     private boolean isRepeat;
 
-    /** Takes the next reading of one id. */
+    /** Processes the probe's next reading. */
     void take(CommittedReading reading, long millis) {
         if (millis != time || millis == CommittedReading.NO_TIME) {
             time = millis;
@@ -34,7 +34,7 @@ final class RepeatedRows {
         }
     }
 
-    /** Whether the last reading said nothing new. The gateway's own signal and uptime do not count. */
+    /** Returns whether the last reading contained nothing new, apart from housekeeping values such as signal strength or uptime. */
     boolean isRepeating() {
         return isRepeat;
     }

@@ -14,19 +14,19 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Says which excursions were reported already, or fell into a snooze. It looks at the open and recent alarms first, and reads the logbook's
- * file only for an excursion that none of those covers.
+ * Determines which excursions were already reported or snoozed. It checks the open and recent alarms first, and reads the logbook file only
+ * if an excursion is not covered by any of them.
  */
 final class ReportedExcursions {
     private static final int MOST_EVENTS = 20_000;
 
     /**
-     * On the sensor's clock.
+     * The period that one alarm has reported, on the sensor's clock.
      *
-     * @param worst as far as people know; NaN while the alarm is open, and so will tell the rest
+     * @param worst the worst reported value, or NaN if the alarm is still open and will report worse values itself
      */
     private record Covered(String rule, long from, long to, double worst) {
-        /** Rows that come after its end can show that it was much worse or longer than people were told. */
+        /** Returns whether this alarm covers the excursion: they overlap, and late rows do not make it much worse or longer. */
         boolean covers(Rule by, Excursion excursion) {
             boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= by.forMs();
             return from <= excursion.last().time() && excursion.first().time() <= to && !wentOn
@@ -35,12 +35,12 @@ final class ReportedExcursions {
     }
 
     /**
-     * In wall time.
+     * The period of a snooze, in wall time.
      *
-     * @param recoveredAt see {@link Defrost#RECOVERED_AT}; 0 if no recovery has ended it
+     * @param recoveredAt the value of {@link Defrost#RECOVERED_AT}, or 0 if the snooze did not end early as a defrost
      */
     private record Snoozed(String subject, long from, long to, long recoveredAt) {
-        /** A defrost ends right after its excursion. By the clocks of two hosts, it could seem to have ended first. */
+        /** Returns whether this defrost ended after the excursion by the sensor's clock. Host clocks may get that order wrong. */
         boolean endedWith(Excursion excursion, long due) {
             return recoveredAt != 0 && from <= due && due <= to && excursion.last().time() <= recoveredAt;
         }
@@ -60,7 +60,7 @@ final class ReportedExcursions {
         this.result = result;
     }
 
-    /** Those that no open or recent alarm covers. */
+    /** Returns the excursions that no open or recent alarm covers. */
     List<Excursion> notLately(Rule rule, Alarm.Source source, List<Excursion> excursions) {
         if (!hasReadMemory && !excursions.isEmpty()) {
             hasReadMemory = true;
@@ -71,7 +71,7 @@ final class ReportedExcursions {
                 && !isBetweenTwo(source, excursion)).toList();
     }
 
-    /** Of {@link #notLately}, those that no alarm or snooze has ever covered. */
+    /** Like {@link #notLately}, but also reads the logbook file to exclude excursions covered by older alarms or by snoozes. */
     List<Excursion> never(Rule rule, Alarm.Source source, List<Excursion> excursions) {
         if (!hasReadFile && !excursions.isEmpty()) {
             hasReadFile = true;
@@ -94,19 +94,19 @@ final class ReportedExcursions {
         }).toList();
     }
 
-    /** Whether it began so soon after another alarm that its sensor is flapping. */
+    /** Returns whether the excursion began so soon after another alarm that the sensor counts as flapping. */
     boolean follows(Alarm.Source source, Excursion excursion) {
         return spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(excursion.first().time(), span.to()));
     }
 
-    /** What a flapping sensor did while its message was held back is told by that message. */
+    /** Returns whether a short excursion lies between two alarms of a flapping sensor. The delayed second alarm covers it. */
     private boolean isBetweenTwo(Alarm.Source source, Excursion excursion) {
         return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && follows(source, excursion)
                 && spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(span.from(), excursion.last().time()));
     }
 
     private Collection<Covered> spans(Alarm.Source source) {
-        // What broke a former rule may have been told under its successor.
+        // An excursion under an edited or removed rule may have been reported under the rule that replaced it.
         boolean isFormer = !result.book.rules.has(source.rule());
         return covered.getOrDefault(key(source), new ArrayDeque<>(0)).stream().filter(span -> isFormer || span.rule().equals(source.rule()))
                 .toList();
@@ -123,7 +123,7 @@ final class ReportedExcursions {
 
     private void readFile() {
         Past.ask(logbook, past -> {
-            // The question may be begun again. What was read from memory is added once more after it.
+            // Start empty, because this query may be retried. The caller adds the in-memory alarms again afterwards.
             List.of(covered.keySet(), order, endedSnoozes, snoozes.keySet()).forEach(Collection::clear);
             past.each(AlarmOutline.INDEX, entry -> {
                 if (entry.outline().source() != null && !entry.outline().kind().equals(AlarmBook.RAISED)) {

@@ -6,8 +6,8 @@ import sensornet.feed.SensorClock;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * The time that a sensor gets to report after its host or the group was away. The logbook counts how often it was given, so that a host
- * which restarts again and again cannot put a silence off for ever.
+ * Gives a silent sensor a grace period to report after its host or the group returns. The logbook counts these periods, so that a host that
+ * keeps restarting cannot postpone a silence alarm forever.
  */
 record RestartWait(HostPresence presence, Assessment result) {
     static final long REMEMBERED_MS = 15 * Spans.MINUTE;
@@ -16,14 +16,14 @@ record RestartWait(HostPresence presence, Assessment result) {
     private static final int MOST_TIMES = 2;
 
     /**
-     * A wait that is running, in steady time.
+     * A running grace period, in steady time.
      *
-     * @param countedFrom when the logbook has to count it; {@link Now#NEVER} if it need not, or has done so
+     * @param countedFrom when to count the period in the logbook, or {@link Now#NEVER} if that is unnecessary or already done
      */
     private record Wait(long until, long countedFrom) {
     }
 
-    /** Runs the action for a silence that was due at that steady time, unless the sensor still gets time to report. */
+    /** Runs the action for a silence alarm that was due at the given steady time, unless the sensor is in a grace period. */
     void whenOver(WatchedSeries series, long due, long limitMs, Runnable action) {
         String host = series.owner.host();
         Optional<Wait> wait = after(presence.recordingChanged(), presence.unrecordedMs(), series, due, limitMs);
@@ -38,10 +38,10 @@ record RestartWait(HostPresence presence, Assessment result) {
         }
     }
 
-    /** @param back the steady time at which the host or the group came back */
+    /** Returns the running grace period, if any, after the host or the group returned at the steady time {@code back}. */
     private Optional<Wait> after(long back, long awayMs, WatchedSeries series, long due, long limitMs) {
         long usual = series.silence().usualMs();
-        // Such an absence was told, and has cost a reading. The next one may take a whole interval.
+        // An absence this long had its own alarm, and a reading was missed. The next reading may take a whole interval.
         if (awayMs >= Math.max(RuleParser.MISSING_MS, usual)) {
             long until = back + Math.min(limitMs, Math.max(SilenceLimit.LEAST_MS, usual * 3 / 2));
             return result.isDue(until) ? Optional.empty() : Optional.of(new Wait(until, Now.NEVER));
@@ -56,7 +56,7 @@ record RestartWait(HostPresence presence, Assessment result) {
             return Optional.empty();
         }
         boolean isCounted = given.stream().anyMatch(at -> at >= back);
-        // A sensor that reports in the first seconds needs no entry.
+        // Count the wait only after a few seconds, so that a sensor that reports promptly causes no logbook entry.
         return Optional.of(new Wait(until, isCounted ? Now.NEVER : back + Sample.SETTLE_MS));
     }
 }

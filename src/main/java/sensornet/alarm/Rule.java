@@ -8,23 +8,23 @@ import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.WatchedColumns;
 
 /**
- * One alarm rule, as {@link RuleParser} reads it.
+ * One alarm rule, as parsed by {@link RuleParser}.
  *
- * @param text the rule as it was written, with single blanks
- * @param quantity a column's name; {@link #ANY} for a rule about a host, or about the silence of a whole sensor
- * @param forMs how long the condition must hold
- * @param during null: at all times
- * @param channel names with commas between them; null: all channels
+ * @param text the rule as it was written, with single spaces between words
+ * @param quantity a column's name, or {@link #ANY} for a rule about a host or about the silence of a whole sensor
+ * @param forMs the delay: how long the condition must hold
+ * @param during the hours in which the rule applies, or null if it always applies
+ * @param channel the comma-separated names of the channels to notify, or null for all channels
  */
 public record Rule(String text, Selector subject, String quantity, Condition condition, long forMs, DailyWindow during, String channel) {
     /** Stands for any quantity of a sensor. */
     public static final String ANY = "";
     public static final String TEMPERATURE = "temperature_c";
     private static final long LONGEST_CLEARING_MS = 5 * 60_000;
-    /** The bounds of a temperature's step in °C: 5 suits a freezer, and 2 a fridge. */
+    /** Bounds in °C on a temperature's {@link #step}, the change that counts as clearly worse: 5 suits a freezer, and 2 a fridge. */
     private static final double MOST_DEGREES = 5;
     private static final double LEAST_DEGREES = 2;
-    /** Both are less than any temperature {@linkplain #weight weighs}. */
+    /** These two weights are lower than the {@link #weight} of any temperature. */
     private static final double WEIGHT_OF_OTHER_LIMITS = -1;
     private static final double WEIGHT_OF_A_BATTERY = -3;
 
@@ -32,7 +32,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return condition instanceof Condition.Missing;
     }
 
-    /** How long readings must be good before an alarm clears. A change, a reading or a host that is back clears at once. */
+    /** Returns how long readings must be good before an alarm clears. It is 0 for rules without limits, which clear at once. */
     long clearingMs() {
         return condition instanceof Condition.Limits ? Math.min(forMs, LONGEST_CLEARING_MS) : 0;
     }
@@ -49,22 +49,22 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return condition instanceof Condition.Limits limits && limits.isBad(value);
     }
 
-    /** Whether that value can begin an excursion. */
+    /** Returns whether the value can begin an excursion. */
     boolean needsJudge(double value) {
         return isBad(value) || !(condition instanceof Condition.Limits);
     }
 
-    /** The one of two values that is further out. Without limits it is the later one. */
+    /** Returns the value that is further beyond the limits, or the later value if the rule has no limits. */
     double worse(double earlier, double later) {
         return condition instanceof Condition.Limits limits ? limits.worse(earlier, later) : later;
     }
 
-    /** How far a value is beyond its limits; 0 if it has none. */
+    /** Returns how far the value is beyond the limits, or 0 if the rule has no limits. */
     double excess(double value) {
         return condition instanceof Condition.Limits limits ? limits.excess(value) : 0;
     }
 
-    /** For sorting what is beyond limits: temperatures by how far out they are, then other limits, and at last batteries. */
+    /** Returns a severity for sorting. Temperatures rank highest, by their excess, then other limits, and batteries last. */
     double weight(double value) {
         if (ColumnMeaning.of(quantity).isHousekeeping()) {
             return WEIGHT_OF_A_BATTERY;
@@ -76,24 +76,27 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return during == null || during.contains(wallTime);
     }
 
-    /** The first steady time from {@code since} on at which it has applied for that long without a break, or {@link Long#MAX_VALUE}. */
+    /**
+     * Returns the first steady time at which the rule has applied continuously for {@code lengthMs}, counting from {@code since}, or
+     * {@link Long#MAX_VALUE} if its hours are too short.
+     */
     long due(long since, long lengthMs, Now now) {
         long wall = during == null ? now.toWall(since) + lengthMs : during.firstAfter(now.toWall(since), lengthMs);
         return wall == Long.MAX_VALUE ? wall : now.toSteady(wall);
     }
 
-    /** Whether this rule {@code silent} applies at that wall time, and tells all whom the sensor's rules about values tell. */
+    /** Returns whether this {@code silent} rule applies at the wall time, and notifies every channel that the value rules notify. */
     boolean setsSilenceLimit(List<Rule> onValues, long time) {
         return appliesAt(time) && (channel == null
                 || onValues.stream().allMatch(other -> other.channel != null && channels().containsAll(other.channels())));
     }
 
-    /** Empty for all. */
+    /** Returns the names of the channels to notify. An empty list means all channels. */
     List<String> channels() {
         return channel == null ? List.of() : List.of(channel.split(","));
     }
 
-    /** What its alarms for that sensor or host are about. */
+    /** Returns the source that identifies this rule's alarms for the given sensor or host. */
     Alarm.Source source(String sensor, String host) {
         return new Alarm.Source(kind(), text, sensor, sensor.isEmpty() ? "" : quantity, host, channel == null ? "" : channel);
     }
@@ -109,13 +112,16 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return isAboutHosts() ? Alarm.Kind.MISSING : Alarm.Kind.SILENT;
     }
 
-    /** Whether a value is further out than another by so many steps. A value within the limits counts as the limit itself. */
+    /**
+     * Returns whether {@code value} is at least {@code steps} {@linkplain #step steps} further beyond the limits than {@code other}. If
+     * {@code other} is in range, the distance is measured from the limit.
+     */
     boolean isWorseBy(long steps, double value, double other) {
         if (!(condition instanceof Condition.Limits limits)) {
             return false;
         }
         if (limits.separateZeroFromOne() && isState(value) && isState(other)) {
-            return false; // a door is open or not
+            return false; // An on/off state, such as an open door, cannot get worse.
         }
         double further = limits.excess(value) - Math.max(0, limits.excess(other));
         return further > 0 && further >= steps * step(limits, value, other) * (1 - 1e-9);
@@ -125,7 +131,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return value == 0 || value == 1;
     }
 
-    /** What is a clear change under this rule, in the unit of its quantity. Without a second limit, the size of the first has to tell. */
+    /** Returns the change that counts as clearly worse, in the quantity's unit. It scales with the range, or with a single limit. */
     private double step(Condition.Limits limits, double value, double other) {
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
         double limit = value > limits.high() ? limits.high() : limits.low();
@@ -142,18 +148,18 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return meaning.unit() == UnitOfMeasure.PERCENT && room > 0 ? Math.min(step, room / 3) : step;
     }
 
-    /** @param size of the limit, or of the earlier value if that is greater */
+    /** @param size the magnitude of the limit, or of the earlier out-of-range value if that is greater */
     private static double stepOfOneLimit(UnitOfMeasure unit, double size, double value) {
         return switch (unit) {
-            case VOLT, MILLIVOLT, KILOVOLT -> size / 20; // these are never far from their usual value
+            case VOLT, MILLIVOLT, KILOVOLT -> size / 20; // Voltage, air pressure and frequency vary little, so their steps are small.
             case HECTOPASCAL, MILLIBAR, HERTZ -> size / 100;
             default -> (size > 0 ? size : Math.abs(value)) / 5;
         };
     }
 
     /**
-     * Returns whether a limit can choose that column. In a rule, a word such as {@code temperature} never means an extra column. Every
-     * ordinary limit on the humidity or pressure names the main column, so that is no choice either.
+     * Returns whether a limit that names this column can select it from a device's fields. Aliases such as {@code temperature} cannot,
+     * because they never mean an extra column. Nor can the main humidity and pressure columns, which every ordinary limit on them names.
      */
     @Internal
     public static boolean canChoose(String column) {
@@ -166,23 +172,26 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         try {
             return !quantity.equals(TEMPERATURE) || new RuleTokenizer(text).after(subject.text()).matches("(?i)\\W?temperature.*");
         } catch (RuleException e) {
-            return false; // No parser has made this rule.
+            return false; // Only a rule that was not built by the parser can have invalid text.
         }
     }
 
-    /** Returns whether this is a limit that chooses among a device's fields. A pattern on the main temperature fits any device. */
+    /**
+     * Returns whether this limit explicitly selects one of a device's fields. A pattern rule on the main temperature does not, because it
+     * fits any device.
+     */
     @Internal
     public boolean choosesField() {
         return condition instanceof Condition.Limits && namesQuantity() && !(subject.isPattern() && quantity.equals(TEMPERATURE));
     }
 
-    /** Whether both say the same, however they are spelled. */
+    /** Returns whether the two rules are equivalent, however they are spelled. */
     public boolean means(Rule other) {
         return subject.text().equals(other.subject.text())
                 && equals(new Rule(text, subject, other.quantity, other.condition, other.forMs, other.during, other.channel));
     }
 
-    /** Its text for people, with that name in the place of the id or former name that it was written with. A pattern stays. */
+    /** Returns the text for display, with the given sensor name as its subject. Host and pattern rules are returned unchanged. */
     @Internal
     public String textFor(String name) {
         if (isAboutHosts() || subject.isPattern() || name.equals(subject.text()) || new Selector(name).isPattern()) {
@@ -191,7 +200,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         try {
             return textWithSubject(name);
         } catch (RuleException e) {
-            return text; // a rule that no parser has made
+            return text; // Only a rule that was not built by the parser can have invalid text.
         }
     }
 
@@ -204,7 +213,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return new Selector(name) + " " + new RuleTokenizer(text).after(subject.text());
     }
 
-    /** The same in terms of a column that stands in for its quantity: see {@link WatchedColumns}. */
+    /** Returns this rule with its limits converted for a column that substitutes for its quantity. See {@link WatchedColumns}. */
     public Rule onColumn(String column) {
         Condition own = condition;
         if (!column.equals(quantity) && condition instanceof Condition.Limits limits) {

@@ -19,14 +19,14 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
-/** Says where a rule that looks like protection is less than that. Each sentence comes after a line feed. */
+/** Builds warnings for a rule that protects less than it seems to. Each returned line starts with a line feed. */
 record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, Now now) {
     private static final long WEEK_MS = 7 * Spans.DAY;
 
     private record Probe(String sensor, String column) {
     }
 
-    /** Which of those ids it watches, and which it does not. The owner can hold the values against the sensor's display. */
+    /** Describes which of the probes the rule monitors, with values that the user can compare with the sensor's own display. */
     String sensors(Rule rule, List<String> ids, TemperatureScale scale) {
         Map<Probe, CommittedReading> judged = new LinkedHashMap<>();
         Map<Probe, CommittedReading> others = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 + distance(rule, values);
     }
 
-    /** Keeps the newest row with that column: an id that was replaced has the same name, and an old value. */
+    /** Keeps the newest row per sensor name and column, because a replaced probe has the same name but an outdated value. */
     private void note(Map<Probe, CommittedReading> newest, CommittedReading row, String column) {
         if (Double.isFinite(names.value(row, column))) {
             newest.merge(new Probe(names.name(row.sensor()), column), row, (old, other) -> other.millis() < old.millis() ? old : other);
@@ -88,7 +88,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         }).toList();
     }
 
-    /** A further temperature keeps its column, by which a rule tells it from the usual one. */
+    /** Returns the column's label. An extra temperature is shown with its column name, which a rule needs in order to select it. */
     private static String spoken(String column) {
         ColumnMeaning meaning = ColumnMeaning.of(column);
         boolean isFurther = meaning.isTemperature() && !meaning.topic().isEmpty();
@@ -119,10 +119,10 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         return limits.areFarFrom(nearest) ? warning + meaning.amount(nearest, scale) + ". Check the sign and the unit." : "";
     }
 
-    /** What keeps the rule itself from ringing, or from being heard. */
+    /** Returns warnings that apply whatever the sensor, such as a rule that can never raise an alarm or that notifies nobody. */
     String general(Rule rule) {
         boolean hasChannel = !watcher.channels.get().isEmpty();
-        // Hosts say whether they keep their data only once there is a channel.
+        // Hosts publish their --keep-data setting only once a channel exists, so it may still be unknown.
         String who = hasChannel || watcher.logbook.roster().members().size() < 2 ? "no host has --keep-data, so"
                 : "unless another host has --keep-data,";
         return (rule.due(now.steady(), rule.forMs(), now) == Long.MAX_VALUE
@@ -145,9 +145,9 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
     }
 
     /**
-     * The hours in which nobody is told what that rule is about.
+     * Returns a warning about hours of the week that no limit like the changed rule covers, or an empty string.
      *
-     * @param all the rules as they will be
+     * @param all the group's rules after the change
      */
     String hours(Rule changed, List<Rule> all) {
         List<Rule> alike = all.stream().filter(rule -> rule.quantity().equals(changed.quantity()) && limitSameSide(rule, changed)).toList();
@@ -162,7 +162,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 .filter(text -> !text.isEmpty()).findFirst().orElse("");
     }
 
-    /** Whether both have an upper limit, or both a lower one. */
+    /** Returns whether both rules have an upper limit, or both have a lower limit. */
     private static boolean limitSameSide(Rule one, Rule other) {
         if (!(one.condition() instanceof Condition.Limits first) || !(other.condition() instanceof Condition.Limits second)) {
             return false;

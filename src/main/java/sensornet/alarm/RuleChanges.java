@@ -16,7 +16,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         watcher.refresh(now);
     }
 
-    /** See {@link AlarmDesk#put}. */
+    /** Adds a rule, or replaces the rule {@code which} if that is not null. Implements {@link AlarmDesk#put}. */
     AlarmDesk.Accepted put(String which, String text, TemperatureScale seen) throws RuleException {
         Rule old = which == null ? null : find(which).get(0);
         Rule rule = read(text, seen);
@@ -32,7 +32,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
             words += "\nThis rule already exists, and now names its field explicitly.";
         }
         if (old != null && old.subject().text().equals(rule.subject().text())) {
-            rule = rule.withBearer(old.subject().bearer()); // its sensor may have been renamed
+            rule = rule.withBearer(old.subject().bearer()); // Keep the rule bound to the same probe, which may have been renamed.
         }
         all.remove(old);
         all.add(rule);
@@ -47,7 +47,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
     }
 
-    /** Naming the field settles a reading in doubt, so that spelling replaces one that relies on the default. */
+    /** Returns whether the rule replaces an equivalent one because it names its field explicitly, which resolves an ambiguity. */
     private boolean replacesDuplicate(Rule old, Rule rule, Rule same) throws RuleException {
         if (old != null && !old.means(rule) && !shown(old).means(rule)) {
             throw new RuleException("the rule '" + rule.text() + "' already exists: remove the rule that you are editing instead");
@@ -55,7 +55,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         return rule.choosesField() && !same.choosesField() && (old != null || hasSeveralTemperatures(same));
     }
 
-    /** Returns the group's rule that means the same, as it was written or as the list shows it; null if there is none. */
+    /** Returns an existing rule that is equivalent, as written or under its sensor's current name, or null if there is none. */
     Rule sameAs(Rule rule) {
         return book.ruleList().stream().filter(each -> rule.means(each) || rule.means(shown(each))).findFirst().orElse(null);
     }
@@ -66,7 +66,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                 .anyMatch(column -> ColumnMeaning.of(column).isTemperature() && !names().column(id, column).equals(Rule.TEMPERATURE)));
     }
 
-    /** @param old null if the rule replaces none */
+    /** Returns the edits that replace {@code old} with the rule, or that add the rule if {@code old} is null. */
     List<Edit> edits(Rule old, Rule rule, String bearer) {
         String words = quoted(rule.withBearer(bearer));
         if (old != null) {
@@ -83,7 +83,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         return watcher.lookback.names();
     }
 
-    /** The lines of the answer that say which sensors or hosts the rule watches. */
+    /** Returns the response lines that say which sensors or hosts the rule monitors. */
     private String matches(Rule rule, List<String> ids, TemperatureScale scale) {
         if (!rule.isAboutHosts()) {
             return advice.sensors(rule, ids, scale);
@@ -154,7 +154,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         }
         Rule typed = RuleParser.parse(which);
         Rule wanted = rules.stream().anyMatch(typed::means) ? typed : subjects.withWholeName(typed);
-        // As it was written, or else as the list shows it.
+        // Match the rules as they were written first, and otherwise under their sensors' current names.
         boolean isWritten = rules.stream().anyMatch(wanted::means);
         List<Rule> chosen = rules.stream().filter(rule -> wanted.means(isWritten ? rule : shown(rule))).toList();
         if (chosen.isEmpty()) {

@@ -7,21 +7,21 @@ import java.util.Map;
 import java.util.Optional;
 import sensornet.logbook.Edit;
 
-/** Replaces a rule with its edited form, and moves the open alarms that break the new rule too over to it. */
+/** Replaces a rule with its edited version, and transfers open alarms to the new rule if they still apply under it. */
 final class RuleEdit {
     private static final String WAS = "was";
 
     private RuleEdit() {
     }
 
-    /** The new rule comes first, so that a crash between the two leaves no sensor unwatched. */
+    /** Adds the new rule before removing the old one, so that a crash in between leaves no sensor unmonitored. */
     static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer, String summary) {
         String was = old.value().text();
         return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, summary, "bearer", bearer,
                 WAS, was, "place", Long.toString(AlarmBook.place(old)))), book.rules.forget(was));
     }
 
-    /** What the rule of an open alarm was changed to. */
+    /** Returns the rule that replaced the open alarm's rule, or empty if that rule was not edited. */
     static Optional<Rule> successor(AlarmBook book, LogbookEntry<Alarm> open) {
         return book.rules.all().stream().filter(rule -> open.value().source().kind().hasRule()
                 && rule.event().field(WAS).equals(open.value().source().rule()) && rule.event().clock() > open.event().clock())
@@ -35,7 +35,7 @@ final class RuleEdit {
         List<LogbookEntry<Rule>> edited = book.rules.all().stream().filter(rule -> !rule.event().field(WAS).isEmpty()).toList();
         for (LogbookEntry<Rule> rule : edited) {
             LogbookEntry<Rule> old = book.rules.get(rule.event().field(WAS));
-            if (old != null && old.event().clock() < rule.event().clock()) { // its removal is still on the way, or was lost
+            if (old != null && old.event().clock() < rule.event().clock()) { // The old rule's removal has not arrived yet, or was lost.
                 edits.add(book.rules.forget(old.value().text()));
             }
         }
@@ -50,14 +50,14 @@ final class RuleEdit {
         return edits;
     }
 
-    /** Other channels have not been told, so for them it is a new alarm. */
+    /** Returns whether the alarm carries over to the edited rule. Changed channels need a new alarm, as they were not notified. */
     private static boolean stillBreaks(Rule rule, Alarm.Source old, WatchList watched, Assessment result) {
         Alarm.Source source = rule.source(old.sensor(), old.host());
         if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {
             return false;
         }
         if (isSameLimit(rule, old.rule()) && !result.hasLeftItsRule(source)) {
-            return true; // The value may be between the limit and its until, where a new rule would raise no alarm.
+            return true; // The value may be in the hysteresis band ("until"), where a new rule would raise no alarm.
         }
         return result.findings.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
                 .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
@@ -67,7 +67,7 @@ final class RuleEdit {
         try {
             return rule.means(RuleParser.parse(RuleParser.parse(oldText).textFor(rule.subject().text())));
         } catch (RuleException e) {
-            return false; // Only a later release can read the old rule.
+            return false; // The old rule uses the syntax of a later release.
         }
     }
 }

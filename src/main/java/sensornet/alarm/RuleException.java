@@ -1,6 +1,6 @@
 package sensornet.alarm;
 
-/** A rule, or a request about alarms, is refused. The message is one line that says what to do. */
+/** Thrown when a rule or an alarm request is rejected. The message is one line that tells the user what to do. */
 public final class RuleException extends Exception {
     private static final long serialVersionUID = 1;
 

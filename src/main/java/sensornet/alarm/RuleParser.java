@@ -32,11 +32,11 @@ import sensornet.internal.quantity.UnitOfMeasure;
  */
 public final class RuleParser {
     public static final int MAX_LENGTH = 300;
-    /** The default of {@code missing}: long enough for a reboot. */
+    /** The default delay of a {@code missing} rule, long enough for a reboot. */
     static final long MISSING_MS = 120_000;
     private static final long UNCHANGED_MS = 3_600_000;
     private static final List<String> CONDITIONS = List.of("above", "below", "outside", "unchanged", "silent");
-    /** For each word of a state, the quantity that it is about if the rule names none. */
+    /** Maps each state word to its default quantity, for rules that name no quantity. */
     private static final Map<String, String> STATES = Map.of("open", "open", "closed", "open", "wet", "wet", "dry", "wet", "on", "on",
             "off", "on");
     private static final String CONDITION_FORMS = "above N, below N, outside N..M, open, unchanged or silent";
@@ -48,7 +48,7 @@ public final class RuleParser {
     private static final Pattern HOURS = Pattern.compile("([01]?\\d|2[0-3]):([0-5]\\d)-([01]?\\d|2[0-3]|24(?=:00)):([0-5]\\d)");
 
     private final RuleTokenizer words;
-    /** Is written behind each temperature that has no unit; may be empty. */
+    /** The unit to append to temperatures that have none, or empty to leave them unchanged. */
     private final String bareUnit;
     private String quantity = Rule.ANY;
     private Condition condition;
@@ -61,12 +61,12 @@ public final class RuleParser {
         this.words = words;
     }
 
-    /** @throws RuleException the text is no rule */
+    /** @throws RuleException if the text is not a valid rule */
     public static Rule parse(String text) throws RuleException {
         return read(text, "");
     }
 
-    /** Takes temperatures without a unit to be in that scale, and writes it into the rule's text. */
+    /** Parses a rule, reading temperatures without a unit in the given scale, and adds that unit to the rule's text. */
     public static Rule parse(String text, TemperatureScale bare) throws RuleException {
         return parse(read(text, bare.name()).text());
     }
@@ -108,7 +108,7 @@ public final class RuleParser {
         return host;
     }
 
-    /** A name may have several words without quotes, unless its last one could be a quantity. */
+    /** Parses the sensor, quantity and condition. A multi-word name needs no quotes, unless its last word could be a quantity. */
     private Selector sensor() throws RuleException {
         StringBuilder name = new StringBuilder(words.take("a sensor and a condition, as in freezer above -15 for 20m"));
         for (int left = wordsBeforeCondition(); left > 0; left--) {
@@ -136,7 +136,7 @@ public final class RuleParser {
         return new Selector(name.toString());
     }
 
-    /** A column may be called like a condition: {@code door open above 0}. */
+    /** Counts the words before the condition. A column's name may look like a condition, as in {@code door open above 0}. */
     private int wordsBeforeCondition() {
         for (int i = 0; i < words.left(); i++) {
             String next = words.peek(i + 1);
@@ -154,7 +154,7 @@ public final class RuleParser {
             throw noCondition(word);
         }
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
-        // Some makers' contact is 1 while the door is open, and others' while it is closed.
+        // A "contact" field is ambiguous: 1 means open for some manufacturers, and closed for others.
         if (meaning.unit() != UnitOfMeasure.NONE || meaning.states().filter(own -> own.one().equals("contact")).isPresent()) {
             throw new RuleException("cannot tell which value of " + quantity + " means \"" + word + "\": write above 0 or below 1");
         }
@@ -162,7 +162,7 @@ public final class RuleParser {
                 : limits(1, Double.POSITIVE_INFINITY);
     }
 
-    /** Its unit may stand apart, as messages print it: {@code -15 °C}. */
+    /** Reads a number or range with its unit. The unit may be a separate word, as in messages: {@code -15 °C}. */
     private String amount(String expected) throws RuleException {
         String number = words.take(expected);
         if (!words.peek(0).isEmpty() && UnitOfMeasure.parse(words.peek(0)).isPresent()) {
@@ -175,7 +175,7 @@ public final class RuleParser {
         return number;
     }
 
-    /** It may have several words, as messages print it: {@code 1 h 30 min}. */
+    /** Reads a duration, and returns it in milliseconds. It may have several words, as in messages: {@code 1 h 30 min}. */
     private long duration() throws RuleException {
         StringBuilder text = new StringBuilder(words.take("a duration, such as 20m"));
         while (DurationText.continues(words.peek(0))) {
@@ -200,7 +200,7 @@ public final class RuleParser {
             throw new RuleException("\"" + text + "\" is not a valid range: write it as 2..8");
         }
         String upper = text.substring(dots + 2);
-        double low = number(text.substring(0, dots), unit(upper)); // 36..46F
+        double low = number(text.substring(0, dots), unit(upper)); // In 36..46F, the unit applies to both numbers.
         double high = number(upper, unit(text.substring(0, dots)));
         if (low > high) {
             throw new RuleException("the range " + text + " is empty: write the lower number first");
@@ -227,7 +227,7 @@ public final class RuleParser {
         if (unit.isEmpty() || quantity.endsWith("_" + unit.toLowerCase(Locale.ROOT))) {
             return value;
         }
-        // A stored rule keeps its meaning: 38F has always been converted for any column that ends so.
+        // Convert a value such as 38F for any column whose name ends in _c, because stored rules rely on that.
         String column = unit.equalsIgnoreCase("f") && quantity.endsWith("_c") ? Rule.TEMPERATURE : quantity;
         return ColumnMeaning.of(column).typed(value, unit).orElseThrow(() -> new RuleException("the unit of " + text + " does not match "
                 + quantity + ": name the quantity, or leave the unit out"));
@@ -248,7 +248,7 @@ public final class RuleParser {
         }
     }
 
-    /** With two limits, the value belongs to the nearer one. */
+    /** Parses the {@code until} value, which gives hysteresis. If the rule has two limits, the value applies to the nearer limit. */
     private void until(String text) throws RuleException {
         if (!(condition instanceof Condition.Limits limits)) {
             throw new RuleException("\"until\" works only with 'above', 'below' or 'outside': leave it out");
@@ -283,7 +283,7 @@ public final class RuleParser {
         return new DailyWindow(from, to, zone(zone), days);
     }
 
-    /** Java's own ids come first, since stored rules have them: its CET has a summer time, and that of a logger's file has none. */
+    /** Tries Java's zone ids first, because stored rules use them. Java's CET has summer time, unlike CET in {@link ZoneNames}. */
     private static ZoneId zone(String text) throws RuleException {
         try {
             return ZoneId.of(text);

@@ -10,14 +10,14 @@ import sensornet.internal.series.SilenceLimit;
  * The rules for one quantity of a sensor. Sensors with the same rules share one set. Most readings break no rule, and for speed they are
  * compared only with the tightest lower and upper limit of all rules.
  *
- * @param onValues those with limits, and {@code unchanged}
- * @param calmLow from here to {@code calmHigh} no rule needs to see a value
- * @param leastSilenceMs no silence that is shorter can be an alarm
- * @param shortestForMs of its limits; 0 if it has none
+ * @param onValues the limit rules and {@code unchanged} rules
+ * @param calmLow values from {@code calmLow} to {@code calmHigh}, inclusive, cannot begin an excursion under any rule
+ * @param leastSilenceMs the shortest silence that can raise an alarm
+ * @param shortestForMs the shortest delay of the limit rules, or 0 if there are none
  */
 record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, double calmLow, double calmHigh, long leastSilenceMs,
                long shortestForMs) {
-    /** @param rules all for the same quantity; at least one */
+    /** @param rules one or more rules, all for the same quantity */
     static RuleSet of(List<Rule> rules) {
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;
@@ -37,13 +37,13 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
                 rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min().orElse(0));
     }
 
-    /** The rules of one sensor, a set for each quantity. */
+    /** Groups one sensor's rules into one set per quantity. */
     static List<RuleSet> byQuantity(Stream<Rule> rules) {
         return rules.collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .map(RuleSet::of).toList();
     }
 
-    /** Of these sets of its sensor, the rules by which the owner has set the silence limit of its quantity at that wall time. */
+    /** Returns the {@code silent} rules, among the sensor's sets, that define this quantity's silence limit at the given wall time. */
     Stream<Rule> settingRules(List<RuleSet> sets, long time) {
         return sets.stream().filter(set -> set.quantity.equals(quantity) || set.quantity.equals(Rule.ANY))
                 .flatMap(set -> set.onSilence.stream()).filter(rule -> rule.setsSilenceLimit(onValues, time));
@@ -53,7 +53,10 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
         return new SilenceLimit.Terms(settingRules(sets, time).mapToLong(Rule::forMs).min().orElse(0), learning(sets).forMs());
     }
 
-    /** The terms without any rule {@code silent}. The silence of a whole sensor goes by the limits of all its quantities. */
+    /**
+     * Returns the inputs for a learned silence limit, ignoring {@code silent} rules. For the silence of a whole sensor, they use the
+     * shortest delay among all its quantities.
+     */
     SilenceLimit.Terms learning(List<RuleSet> sets) {
         return new SilenceLimit.Terms(0, !quantity.equals(Rule.ANY) ? shortestForMs
                 : sets.stream().filter(set -> !set.onValues.isEmpty()).mapToLong(RuleSet::shortestForMs).min().orElse(0));

@@ -7,14 +7,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import sensornet.internal.quantity.WatchedColumns;
 
-/** Finds the sensors that a new rule would watch. A slip of the finger must not make a rule that looks like protection and is none. */
+/** Finds the sensors that a new rule would monitor, so that a typo cannot create a rule that protects nothing. */
 record RuleSubjects(Lookback lookback) {
     static RuleException unknown(String what, Selector selector, Collection<String> known) {
         return new RuleException("no " + what + " matches " + selector + ": "
                 + Nearest.of(selector.text(), known).map(name -> "did you mean " + new Selector(name) + "?").orElse("there is none yet"));
     }
 
-    /** Only the record can tell that {@code Cold room above 8} is not about the quantity "room" of the sensor "Cold". */
+    /**
+     * Parses the rule again if its subject and quantity together form a known sensor name. The parser alone reads {@code Cold room above 8}
+     * as the quantity "room" of the sensor "Cold".
+     */
     Rule withWholeName(Rule rule) throws RuleException {
         String name = rule.subject().text();
         int end = rule.text().startsWith(name + " ") && !rule.isAboutHosts() ? rule.text().indexOf(' ', name.length() + 1) : -1;
@@ -23,15 +26,15 @@ record RuleSubjects(Lookback lookback) {
         return isName ? RuleParser.parse(whole + rule.text().substring(end)) : rule;
     }
 
-    /** Those that the rule would watch of that id, one of so many. */
+    /** Returns this probe's columns that the rule would monitor. {@code ids} is the number of probes that share the read budget. */
     List<String> columns(Rule rule, String id, int ids, Now now) {
         return WatchedColumns.of(rule.quantity(), lookback.columns(id, Lookback.depth(ids), now));
     }
 
     /**
-     * The ids that the rule names; at least one of them has its quantity.
+     * Returns the ids of the probes that the rule selects.
      *
-     * @throws RuleException with the nearest name
+     * @throws RuleException if no probe matches, or none has the rule's quantity; the message suggests the nearest name
      */
     List<String> of(Rule rule, Now now) throws RuleException {
         List<String> all = lookback.sensors();
@@ -54,14 +57,17 @@ record RuleSubjects(Lookback lookback) {
                 + (quantities.size() > 1 ? " Available: " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
     }
 
-    /** A retired probe is meant if no other probe is. A rule for it brings it back. */
+    /** Falls back to retired probes if no active one matches. Adding a rule for a retired probe returns it to service. */
     private List<String> selected(Selector subject, List<String> all) {
         List<String> matching = all.stream().filter(id -> lookback.names().selectsEvenIfRetired(subject, id)).toList();
         List<String> inService = matching.stream().filter(id -> !lookback.names().isRetired(id)).toList();
         return inService.isEmpty() ? matching : inService;
     }
 
-    /** Returns the id that a new rule follows through renames. A retired probe that the rule names by its id is in use again. */
+    /**
+     * Returns the probe id that a new rule follows through renames, or an empty string for a host or pattern rule. A rule that names a
+     * retired probe by its id returns that probe to service.
+     */
     String bearer(Rule rule, List<String> ids) {
         if (rule.isAboutHosts() || rule.subject().isPattern()) {
             return "";

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The words of a rule, taken one by one. A name in quotes is one word; inside it, a doubled quote stands for one. */
+/** Splits a rule into words for the parser. A quoted name is one word, in which a doubled quote is a literal quote. */
 final class RuleTokenizer {
     private static final String OPENING = "\"'\u201c\u201e";
-    /** Phones type the curly ones by themselves. */
+    /** The closing quote for each character of {@link #OPENING}. Phone keyboards insert curly quotes automatically. */
     private static final String CLOSING = "\"'\u201d\u201c";
 
     private record Word(String text, String written, boolean isQuoted) {
@@ -58,13 +58,13 @@ final class RuleTokenizer {
         return next < words.size();
     }
 
-    /** The word so many places ahead, in lower case; empty if there is none, or if it is in quotes and so is no keyword. */
+    /** Returns an upcoming word in lower case (0 is the next word), or "" if it is missing or quoted and so not a keyword. */
     String peek(int ahead) {
         Word word = next + ahead < words.size() ? words.get(next + ahead) : null;
         return word == null || word.isQuoted() ? "" : word.text().toLowerCase(Locale.ROOT);
     }
 
-    /** @param wanted what the rule lacks if there is no further word */
+    /** Consumes and returns the next word. If none is left, the error asks the user to add {@code wanted}. */
     String take(String wanted) throws RuleException {
         if (!hasNext()) {
             throw new RuleException("the rule " + (next == 0 ? "is empty" : "ends after " + words.get(next - 1).written()) + ": add "
@@ -73,18 +73,17 @@ final class RuleTokenizer {
         return words.get(next++).text();
     }
 
-    /** How many words are left. */
     int left() {
         return words.size() - next;
     }
 
-    /** Writes that behind the word that was taken last. */
+    /** Appends text to the word that was consumed last. */
     void extendLast(String ending) {
         Word word = words.get(next - 1);
         words.set(next - 1, new Word(word.text() + ending, word.text() + ending, false));
     }
 
-    /** A list with commas, which people also write with a blank after each. */
+    /** Consumes a comma-separated list, which may have a space after each comma, and returns it without those spaces. */
     String takeList(String wanted) throws RuleException {
         StringBuilder list = new StringBuilder(take(wanted));
         while (list.charAt(list.length() - 1) == ',') {
@@ -93,7 +92,7 @@ final class RuleTokenizer {
         return list.toString();
     }
 
-    /** What follows the name that the rule begins with, be that one word in quotes or several without. */
+    /** Consumes the name at the start of the rule, which may be several unquoted words, and returns the rest of the rule. */
     String after(String name) throws RuleException {
         for (int left = name.split(" ", -1).length; left > 0; ) {
             left -= take("a sensor").split(" ", -1).length;

@@ -22,24 +22,24 @@ import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * Says when a rule would have rung in the record, by the sensors' own clocks. Imported rows count, so a logger's old files can tune a
- * rule. Any thread.
+ * Tests a rule against the history to find when it would have raised alarms, by the sensors' own clocks. Imported rows count, so a logger's
+ * old files can be used to tune a rule. The static methods may be called on any thread.
  */
 public final class RuleTrial {
     public static final int MAX_LISTED = 1_000;
-    /** For an alarm that has not cleared. */
+    /** The end time of an alarm that has not cleared. */
     public static final long OPEN = Long.MAX_VALUE;
 
     /**
-     * One alarm. Times are milliseconds since 1970.
+     * An alarm that the rule would have raised. Times are milliseconds since 1970.
      *
-     * @param until when all was well again, or {@link #OPEN}
-     * @param worst NaN for a silence
+     * @param until when the sensor was back to normal, or {@link #OPEN}
+     * @param worst the worst value, or NaN for a silence alarm
      */
     public record Ring(String sensor, long since, long rang, long until, double worst) {
     }
 
-    /** @param rings the first {@link #MAX_LISTED} of {@code count}, by time */
+    /** The outcome of a test. Of {@code count} alarms in total, {@code rings} lists the earliest {@link #MAX_LISTED}. */
     public record Result(List<Ring> rings, long count, long readings, int sensors) {
     }
 
@@ -55,14 +55,15 @@ public final class RuleTrial {
     }
 
     /**
-     * @param from milliseconds since 1970
-     * @throws java.io.UncheckedIOException the record cannot be read
+     * Tests the rule against the readings since {@code from}, in milliseconds since 1970.
+     *
+     * @throws java.io.UncheckedIOException if the history cannot be read
      */
     public static Result run(Rule typed, long from, Lookback lookback, Now now) throws RuleException {
         return run(typed, List.of(), from, lookback, now);
     }
 
-    /** The rules of the group have a say in each sensor's silence limit. */
+    /** Tests the rule against the history. The group's other rules are needed because they affect each sensor's silence limit. */
     public static Result run(Rule typed, List<Rule> others, long from, Lookback lookback, Now now) throws RuleException {
         RuleSubjects subjects = new RuleSubjects(lookback);
         Rule rule = subjects.withWholeName(typed);
@@ -93,10 +94,10 @@ public final class RuleTrial {
     }
 
     /**
-     * For each sensor, a round limit and delay that a healthy month does not break.
+     * Suggests a round limit and a delay for each matching sensor, based on its usual temperatures in the last month.
      *
      * @param sensor an id, a name or a pattern
-     * @throws java.io.UncheckedIOException the record cannot be read
+     * @throws java.io.UncheckedIOException if the history cannot be read
      */
     public static List<RuleSuggestion> suggest(String sensor, TemperatureScale scale, Lookback lookback, Now now) throws RuleException {
         Selector selector = AlarmDesk.selector(sensor);
@@ -113,12 +114,12 @@ public final class RuleTrial {
         rings.subList(Math.min(MAX_LISTED, rings.size()), rings.size()).clear();
     }
 
-    /** The judge of the alarms, for past readings of the rule's quantity. */
+    /** Returns a judge that evaluates the rule on past readings with the same logic as live alarms. */
     public static SeriesJudge judge(Rule rule, LongFunction<SilenceLimit.Terms> terms, Consumer<Episode> found) {
         return new PastJudge(rule, terms, found);
     }
 
-    /** What these rules of a sensor say about the silence limit of that quantity, at each time. */
+    /** Returns how a sensor's rules affect the silence limit of one quantity, as a function of wall time. */
     public static LongFunction<SilenceLimit.Terms> terms(List<Rule> rules, String quantity) {
         List<RuleSet> sets = RuleSet.byQuantity(rules.stream());
         RuleSet own = sets.stream().filter(set -> set.quantity().equals(quantity) || set.quantity().equals(Rule.ANY))
@@ -127,7 +128,7 @@ public final class RuleTrial {
         return own != null && rules.stream().anyMatch(rule -> rule.during() != null) ? time -> own.terms(sets, time) : time -> always;
     }
 
-    /** One column of one id. The rows before the trial only teach its silence limit. */
+    /** Tests the rule on one column of one probe. Rows before the test period are used only to learn the silence limit. */
     private final class SensorTrial implements Predicate<CommittedReading> {
         private final SeriesJudge judge;
         private final HeldState state;
@@ -137,13 +138,13 @@ public final class RuleTrial {
         private long first = OPEN;
         private long last = Long.MIN_VALUE;
 
-        /** @param rules of its sensor, with the one on trial */
+        /** @param rules all rules of the sensor, including the rule under test */
         SensorTrial(String name, String column, List<Rule> rules, long from, long to) {
             this.column = column;
             this.from = from;
             this.to = to;
             state = new HeldState(ColumnMeaning.of(column));
-            // A rule about silence has its own time, whatever other such rules say. Without one, the limit that the sensor has anyway.
+            // A silence rule is tested with its own delay, ignoring other silence rules. If it has none, the learned limit applies.
             SilenceLimit.Terms own = new SilenceLimit.Terms(rule.forMs(), terms(rules, rule.quantity()).apply(0).forMs());
             judge = judge(rule, rule.condition() instanceof Condition.Silent ? time -> own : terms(rules, rule.quantity()),
                     episode -> add(name, episode));
@@ -167,7 +168,7 @@ public final class RuleTrial {
             return true;
         }
 
-        /** @param replaced when another id took its place, or {@link #OPEN} */
+        /** @param replaced the time at which another probe replaced this probe, or {@link #OPEN} */
         void finish(long now, long replaced) {
             long end = Math.min(replaced, to);
             judge.finish(end == OPEN ? now : end, end);

@@ -3,22 +3,22 @@ package sensornet.alarm;
 /**
  * One value of one quantity.
  *
- * @param time on the sensor's clock, which may be wrong
- * @param heard when it was measured, in steady time
- * @param arrived when this host got it, in steady time
- * @param isLive false for a backlog or a row from the past: a newer one may follow at once, and {@code heard} trusts the sensor's clock
+ * @param time the timestamp on the sensor's clock, which may be wrong
+ * @param heard the steady time at which the value was measured
+ * @param arrived the steady time at which this host received the value
+ * @param isLive false for a backlog or an old row: a newer row may follow at once, and {@code heard} relies on the sensor's clock
  */
 record Sample(long sequence, long time, double value, long heard, long arrived, boolean isLive) {
-    /** How long a reading that is not live must stay the newest before it counts. */
+    /** How long to wait for newer rows of a backlog before treating a reading that is not live as the current value. */
     static final long SETTLE_MS = 3_000;
     private static final long JITTER_MS = 2_000;
 
-    /** A row of the record, on the sensor's own clock. */
+    /** Creates a sample for a row of the history, with all three times set to the sensor's timestamp. */
     static Sample at(long time, double value) {
         return new Sample(0, time, value, time, time, false);
     }
 
-    /** False for a reading without this column. */
+    /** Returns false if the reading had no value in this column. */
     boolean hasValue() {
         return !Double.isNaN(value);
     }
@@ -31,7 +31,7 @@ record Sample(long sequence, long time, double value, long heard, long arrived, 
         return isLive ? Now.LONG_AGO : arrived + SETTLE_MS;
     }
 
-    /** Whether it is live, but later than timestamps in whole seconds explain. */
+    /** Returns whether the sample is live, but arrived with more delay than whole-second timestamps can explain. */
     boolean lags() {
         return isLive && arrived - heard > JITTER_MS;
     }

@@ -4,9 +4,9 @@ import sensornet.base.text.SensorPattern;
 import sensornet.base.text.UserText;
 
 /**
- * Chooses sensors or hosts: an id, a name, or a pattern in which {@code *} stands for any text.
+ * Selects sensors or hosts by id, by name, or by a pattern in which {@code *} stands for any text.
  *
- * @param bearer the id that had this name when a rule was added, or empty. Renaming a sensor must not leave it unwatched
+ * @param bearer the id that had this name when the rule was added, or empty. It keeps the sensor monitored after a rename
  */
 public record Selector(String text, String bearer) {
     public Selector {
@@ -17,7 +17,7 @@ public record Selector(String text, String bearer) {
         this(text, "");
     }
 
-    /** Names are kept with composed accents, and a Mac may send a letter and its accent apart. ASCII does not load the tables. */
+    /** Normalizes text to Unicode NFC, the form in which names are stored. A Mac may send a letter and its accent separately. */
     public static String composed(String text) {
         return UserText.composed(text);
     }
@@ -26,12 +26,12 @@ public record Selector(String text, String bearer) {
         return text.indexOf('*') >= 0;
     }
 
-    /** Takes time in proportion to the product of both lengths at worst, whatever the pattern. */
+    /** Returns whether the name matches. For any pattern, the worst-case time is O(pattern length * name length). */
     public boolean matches(String name) {
         return SensorPattern.matches(text, name);
     }
 
-    /** What its sensor is called now; for a pattern or a host, its own text. */
+    /** Returns the current name of the selected sensor, or the selector's own text for a pattern or a host. */
     String presentName(SensorNames names) {
         if (bearer.isEmpty()) {
             return text;
@@ -39,7 +39,7 @@ public record Selector(String text, String bearer) {
         return names.name(names.isName(text) ? text : bearer);
     }
 
-    /** As it stands in a rule. */
+    /** Returns the selector as it is written in a rule, quoted if necessary. */
     @Override
     public String toString() {
         if (text.matches("[A-Za-z0-9._*-]+") && !text.equalsIgnoreCase("host")) {

@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What the logbook keeps of a watched id across restarts, since a CSV file does not say it: above all, which host reads it and whether it
- * uploads in batches. Without this entry its silence is not put down to a dead host or to a slow upload, and so it rings by itself.
+ * Facts about a monitored probe that its CSV file lacks, kept in the logbook across restarts: mainly which host reads the probe and whether
+ * it uploads in batches. Without them, its silence cannot be attributed to a failed host or a slow upload, and raises its own alarm.
  *
- * @param columns the watched ones in which it has given values
- * @param watchedMs for how long it had been watched when this was written
+ * @param columns the monitored columns in which the probe has reported values
+ * @param watchedMs how long the probe had been monitored when this entry was written
  */
 record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing pairing, long watchedMs) {
     static final SensorMetadata NONE = new SensorMetadata("", 0, Set.of(), Pairing.NONE, 0);
-    /** Memos live in the logbook's memory. The probes of a pair get one beyond this number, since they cannot do without. */
+    /** Limits the entries because the logbook holds them in memory. Paired probes need an entry, so they are exempt. */
     static final int MOST = 500;
 
     private static final int MOST_COLUMNS = 16;
@@ -38,7 +38,10 @@ record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing p
         return fields;
     }
 
-    /** A shared sensor changes its host all the time, and some devices their habit. That must not fill the logbook. */
+    /**
+     * Returns whether {@code next} differs enough to replace this entry. Updates are rate-limited so that they do not fill the logbook: a
+     * shared sensor changes hosts constantly, and some devices vary their upload interval.
+     */
     boolean isOutdatedBy(SensorMetadata next, long ageMs, Predicate<String> isInService) {
         boolean hasMoved = !next.host.equals(host) && (!isInService.test(host) || ageMs >= Spans.DAY);
         boolean uploadsOtherwise = Math.max(next.uploadMs, uploadMs) > 2 * Math.min(next.uploadMs, uploadMs)

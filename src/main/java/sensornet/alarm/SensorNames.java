@@ -6,14 +6,14 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.past.Stint;
 
 /**
- * The names that people have given to sensors, which ids belong to each, and which sensors are hidden. A sensor without a name is called by
- * its id. Any thread; must not block.
+ * The names that people have given to sensors, which ids belong to each name, and which sensors are hidden. A sensor without a name is
+ * called by its id. Implementations must be thread-safe and, except for {@link #stints}, must not block.
  */
 public interface SensorNames {
     SensorNames IDS = new SensorNames() {
     };
 
-    /** What people call it. Ids with the same name are one sensor. */
+    /** Returns the sensor name for this id, or the id itself if it has no name. Ids with the same name form one sensor. */
     default String name(String id) {
         return id;
     }
@@ -23,14 +23,14 @@ public interface SensorNames {
         return false;
     }
 
-    /** All ids of the sensor that has this one. */
+    /** Returns all ids of the sensor to which this id belongs. */
     default List<String> ids(String id) {
         return List.of(id);
     }
 
     /**
-     * Whose readings were those of this id's sensor at which time, also of ids that it no longer has. Unlike the other methods it reads
-     * files, and throws {@code UncheckedIOException} if that fails.
+     * Returns which ids supplied the readings of this id's sensor during which periods, including former ids. Unlike the other methods,
+     * this one reads files, and throws {@code UncheckedIOException} if that fails.
      */
     default List<Stint> stints(String id) {
         return ids(id).stream().map(Stint::always).toList();
@@ -53,7 +53,7 @@ public interface SensorNames {
         return false;
     }
 
-    /** The value of a measured or derived quantity; NaN if the reading does not give it. Called for every watched reading. */
+    /** Returns the value of a measured or derived quantity, or NaN if the reading lacks it. Called for every monitored reading. */
     default double value(CommittedReading reading, String quantity) {
         return reading.number(quantity);
     }
@@ -63,27 +63,30 @@ public interface SensorNames {
         return reading.values().stream().map(CommittedReading.Value::quantity).toList();
     }
 
-    /** The columns that had the same claim to be that quantity, and only came later. A rule about it watches them too. */
+    /** Returns the columns that qualified equally for the quantity, but came after the chosen column. Rules monitor them too. */
     default List<String> rivals(String id, String quantity) {
         return List.of();
     }
 
-    /** The column that has the values of that name, which may be another name of a main column. */
+    /** Returns the column that stores this probe's values for {@code name}, which may be an alias of a main column. */
     default String column(String id, String name) {
         return name;
     }
 
-    /** Changes whenever an answer of the other methods does. It is asked after each logbook event. */
+    /** Returns a number that changes whenever the result of another method changes. Polled after each logbook event. */
     default long version() {
         return 0;
     }
 
-    /** Whether the selector means the sensor with that id, by its name, any of its ids, or a former name that is free now. */
+    /** Returns whether the selector matches this id's sensor by its name, any of its ids, or a former name that is not in use. */
     default boolean selects(Selector selector, String id) {
         return !isRetired(id) && selectsEvenIfRetired(selector, id);
     }
 
-    /** Like {@link #selects}, for a command that can bring a retired probe back. {@code RuleIndex} has to know each way to match. */
+    /**
+     * Like {@link #selects}, but also matches retired probes, for commands that restore them. Any new way to match must also be added to
+     * {@code RuleIndex}.
+     */
     @Internal
     default boolean selectsEvenIfRetired(Selector selector, String id) {
         boolean matches = selector.matches(name(id));

@@ -15,7 +15,7 @@ import sensornet.logbook.LogbookEvent;
  * undo can bring them back.
  */
 record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names, String id, String name) {
-    /** The catalog's kind of event. */
+    /** The kind of logbook event with which the catalog hides a sensor. */
     private static final String HIDE = "hide";
     private static final String RULES = "rules";
 
@@ -23,7 +23,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         this(watcher, watcher.book, watcher.lookback.names(), id, watcher.lookback.names().name(id));
     }
 
-    /** The rules go last, so that after a crash in between they can still be found. */
+    /** Returns the edits that retire the sensor. Its rules are removed last, so that a crash between edits does not lose them. */
     AlarmDesk.Accepted retire() {
         List<String> inService = names.ids(id).stream().filter(each -> !names.isRetired(each)).toList();
         List<String> probes = inService.isEmpty() ? hiddenLast() : inService;
@@ -41,7 +41,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
                 + "\nIts readings and past reports are kept." + lines("Removed", own), Set.of(name));
     }
 
-    /** The same with the command that takes it back. */
+    /** Like {@link #retire}, but the response also shows the command that undoes the retirement. */
     AlarmDesk.Accepted retireByCommand() {
         AlarmDesk.Accepted done = retire();
         return new AlarmDesk.Accepted(done.edits(), done.text() + "\nTo monitor it again: peer retire " + new Selector(name) + " --undo",
@@ -71,13 +71,13 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         return hidings.stream().filter(hiding -> hiding.timeMs() == last || !names.isRetired(hiding.key())).map(LogbookEvent::key).toList();
     }
 
-    /** A rule may have been written with a former name. If that name now leads to another sensor, the rule gets the current one. */
+    /** Returns the rule text to restore. If the rule uses a former name that another sensor has taken, it gets the current name. */
     private String restored(String text) {
         try {
             Rule rule = book.rules.has(text) ? book.rules.get(text).value() : RuleParser.parse(text).withBearer(id);
             return names.selectsEvenIfRetired(rule.subject(), id) ? text : rule.forSensor(name).text();
         } catch (RuleException e) {
-            return text; // A later release wrote it.
+            return text; // A later release wrote this rule, in a syntax unknown here.
         }
     }
 
@@ -95,7 +95,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         try {
             return Sentences.quoted(RuleParser.parse(rule), name, watcher.scale());
         } catch (RuleException e) {
-            return "'" + rule + "'"; // of a later release
+            return "'" + rule + "'"; // A later release wrote this rule, in a syntax unknown here.
         }
     }
 }

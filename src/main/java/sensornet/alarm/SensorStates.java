@@ -8,20 +8,20 @@ import java.util.Optional;
 import sensornet.internal.health.Finding;
 
 /**
- * Gives each watched sensor its {@link PresentState}. A rule's delay holds back only the message: a freezer shows as past its limit from
- * its first bad reading on.
+ * Computes the {@link PresentState} of each monitored sensor. A rule's delay postpones only the alarm: a freezer shows as past its limit
+ * from its first out-of-range reading.
  *
- * @param alarms as the board lists them
+ * @param alarms the open alarms, as listed in the {@link AlarmBoard}
  */
 record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> alarms) {
-    /** @param rings in steady time; {@link Now#NEVER} if that is not known, or the rule's hours end before */
+    /** @param rings the steady time at which the alarm is due, or {@link Now#NEVER} if unknown or after the rule's hours end */
     private record PastLimit(WatchedSeries series, Rule rule, long since, long rings) {
         double weight() {
             return rule.weight(series.newest().value());
         }
     }
 
-    /** By name. It lacks the sensors of which no rule watches anything. */
+    /** Returns the states by sensor name. Sensors with neither a monitored column nor an open alarm are omitted. */
     Map<String, PresentState> all() {
         Map<String, PresentState> states = new HashMap<>();
         watched.sensors().stream().filter(sensor -> sensor.series().stream().anyMatch(WatchedSeries::exists))
@@ -41,14 +41,17 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         return series.brokenLimits(result.now).findAny().isPresent() && series.isAlive(result.now);
     }
 
-    /** A sensor with two probes is measured for as long as one of them reports. One that was only imported is not measured at all. */
+    /** Returns whether an expected quantity is missing from all probes of the sensor. A sensor with only imported rows is silent. */
     static boolean isSilent(WatchedSensor sensor, Now now) {
         List<WatchedSeries> expected = sensor.series().stream().filter(WatchedSeries::isExpected).toList();
         return expected.isEmpty() || expected.stream().anyMatch(series -> series.lacksValue(now)
                 && sensor.otherProbes(series).allMatch(other -> other.lacksValue(now)));
     }
 
-    /** The worst first. An alarm about something else, such as the battery, does not hide that a freezer gets warm. */
+    /**
+     * Returns a finding for each sensor that is past a limit but has no alarm for that quantity yet, worst first. An alarm about another
+     * quantity, such as the battery, must not hide a warming freezer.
+     */
     List<Finding> pastLimits() {
         return watched.sensors().stream().flatMap(sensor -> worstWithoutAlarm(sensor).stream())
                 .sorted(Comparator.comparingDouble(past -> -past.weight())).map(this::finding).toList();
@@ -59,7 +62,10 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
                 .flatMap(series -> firstToRing(series).stream()).max(Comparator.comparingDouble(PastLimit::weight));
     }
 
-    /** The owner knows of a lost probe, so this is only advice. Retiring or hiding its id would take the whole sensor. */
+    /**
+     * Returns a finding for each lost probe. It is only advice, because the user already knows. It suggests removing the probe's name,
+     * because retiring or hiding the id would affect the whole sensor.
+     */
     List<Finding> lostProbes() {
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)
                 .sorted(Comparator.comparing(WatchedId::name))
@@ -78,7 +84,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     private PastLimit timed(WatchedSeries series, Rule rule) {
         Judge judge = series.judges.of(rule);
-        if (judge == null || judge.present() == null) { // there was no room for a judge
+        if (judge == null || judge.present() == null) { // This happens when the maximum number of judges is reached.
             return new PastLimit(series, rule, series.newest().heard(), Now.NEVER);
         }
         Excursion excursion = new PairThaw(watched.record, rule, result.now).of(series, judge.present());
@@ -86,7 +92,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
         return new PastLimit(series, rule, excursion.since(), Math.max(excursion.due(rule, result.now), held));
     }
 
-    /** Such as "Freezer 2 is at -4 °C, above -15 °C for 6 min; alarm in 14 min". */
+    /** Builds a finding such as "Freezer 2 is at -4 °C, above -15 °C for 6 min; alarm in 14 min". */
     private Finding finding(PastLimit past) {
         WatchedSeries series = past.series();
         double value = series.newest().value();

@@ -15,29 +15,29 @@ import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
-/** Rules, values and times in words that a half-asleep person understands. */
+/** Formats rules, values and times as plain English for alarm messages. */
 public final class Sentences {
     static final String MOSTLY = " for most of the time";
 
     private static final int MOST_NAMED = 5;
     private static final int MANY_NAMED = 20;
-    /** For the sensors of a missing host. The rest of {@link Notice#MAX_TEXT} is for the words around them, and those of a reminder. */
+    /** The space for listing a missing host's sensors. The rest of {@link Notice#MAX_TEXT} is for the alarm and reminder text. */
     private static final int SENSORS_BYTES = 700;
 
     private Sentences() {
     }
 
-    /** Such as "Alarm when freezer is above -15 °C for 20 min." */
+    /** Describes the rule in a sentence, such as "Alarm when freezer is above -15 °C for 20 min." */
     public static String describe(Rule rule) {
         return describe(rule, rule.subject().text());
     }
 
-    /** The same with another word for its sensor. */
+    /** Describes the rule in a sentence that calls its sensor or host {@code subject}. */
     public static String describe(Rule rule, String subject) {
         return describe(rule, subject, TemperatureScale.C);
     }
 
-    /** The same in that scale. */
+    /** Describes the rule in a sentence about {@code subject}, with temperatures in the given scale. */
     public static String describe(Rule rule, String subject, TemperatureScale scale) {
         String usual = rule.condition() instanceof Condition.Silent ? " for longer than is usual for it" : "";
         String lasting = rule.forMs() == 0 ? usual : " for " + Spans.words(rule.forMs());
@@ -46,12 +46,12 @@ public final class Sentences {
                 + (rule.channel() == null ? "." : "; notify only " + some(rule.channels()) + ".");
     }
 
-    /** For a line about the rule itself, as when it is added. */
+    /** Returns the rule's description in single quotes, for messages such as "Added the rule '...'". */
     static String quoted(Rule rule, String subject, TemperatureScale scale) {
         return "'" + describe(rule, subject, scale).replaceFirst("\\.$", "'");
     }
 
-    /** What the rule calls bad, for a table that has its sensor and its delay in other columns: "humidity above 80 %", or "open". */
+    /** Returns the rule's condition without its sensor and delay, for a table cell: "humidity above 80 %", or "open". */
     @Internal
     public static String limit(Rule rule, TemperatureScale scale) {
         return (ColumnMeaning.of(rule.quantity()).topic() + " " + bad(rule, scale) + until(rule, scale)).strip();
@@ -87,7 +87,7 @@ public final class Sentences {
         return below + (below.isEmpty() || above.isEmpty() ? "" : " or ") + above;
     }
 
-    /** Such as "open", if the rule's limit lies between the two values of a state. */
+    /** Returns the state that breaks the rule, such as "open", or empty unless the limit separates the two values of a state. */
     private static Optional<String> badState(Rule rule) {
         if (rule.condition() instanceof Condition.Limits limits && limits.separateZeroFromOne()) {
             return state(limits.isBad(0) ? 0 : 1, rule.quantity());
@@ -100,7 +100,7 @@ public final class Sentences {
         return meaning.states().flatMap(words -> words.word(value)).map(meaning::afterIs);
     }
 
-    /** What is wrong with this bad value: "above -15 °C", "open" or "unchanged". */
+    /** Describes how the value breaks the rule: "above -15 °C", "open" or "unchanged". */
     static String passed(Rule rule, double value, TemperatureScale scale) {
         if (!(rule.condition() instanceof Condition.Limits limits)) {
             return "unchanged";
@@ -110,7 +110,7 @@ public final class Sentences {
                 ? "above " + meaning.amount(limits.high(), scale) : "below " + meaning.amount(limits.low(), scale));
     }
 
-    /** "at -12.5 °C", or "open". */
+    /** Formats a value to follow "is" in a sentence: "at -12.5 °C", or "open". */
     static String at(double value, String quantity, TemperatureScale scale) {
         return state(value, quantity).orElseGet(() -> "at " + ColumnMeaning.of(quantity).reading(value, scale));
     }
@@ -119,7 +119,7 @@ public final class Sentences {
         return state(value, rule.quantity()).orElseGet(() -> "at " + reading(value, rule, scale));
     }
 
-    /** A value that rounds as its limit does keeps its digits: "at -15 °C, above -15 °C" would look like a mistake. */
+    /** Formats a rounded value, but keeps more digits if it would equal the limit: "at -15 °C, above -15 °C" looks wrong. */
     private static String reading(double value, Rule rule, TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         String rounded = meaning.reading(value, scale);
@@ -127,7 +127,7 @@ public final class Sentences {
                 || rounded.equals(meaning.reading(limits.high(), scale))) ? meaning.amount(value, scale) : rounded;
     }
 
-    /** What stands between the sensor and "since 03:12". */
+    /** Returns the alarm text between the sensor's name and "since 03:12", such as " is at -4 °C, above -15 °C". */
     static Wording breach(Rule rule, double lastBad, boolean isIntermittent, double newest, long measured, TemperatureScale scale) {
         String passed = passed(rule, lastBad, scale);
         if (badState(rule).isPresent()) {
@@ -136,7 +136,7 @@ public final class Sentences {
         return Wording.IS.thenValue(at(newest, rule, scale), measured).then(", " + passed + (isIntermittent ? MOSTLY : ""));
     }
 
-    /** Such as ", rising 4 °C an hour"; empty for NaN, and for anything but a temperature. */
+    /** Returns text such as ", rising 4 °C an hour", or "" if the rate is NaN or the quantity is not a temperature. */
     static String trend(Rule rule, double perHour, TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         double speed = Math.abs(meaning.shown(perHour, scale) - meaning.shown(0, scale));
@@ -147,12 +147,12 @@ public final class Sentences {
         return (perHour > 0 ? ", rising " : ", falling ") + (digits + " " + meaning.symbol(scale)).strip() + " an hour";
     }
 
-    /** What follows the sensor for an excursion that is over. */
+    /** Returns the text after the sensor's name for an excursion that has ended, such as " was above -15 °C ...". */
     static String past(Rule rule, double worst, String when, TemperatureScale scale) {
         return " was " + passed(rule, worst, scale) + when + worst(rule, worst, scale);
     }
 
-    /** What follows the sensor when its alarm clears. */
+    /** Returns the text after the sensor's name in an all-clear, such as " is back at -18 °C after ...". */
     static Wording recovery(Rule rule, double value, long measured, double worst, String lasted, TemperatureScale scale) {
         String at = at(value, rule, scale);
         String after = " after " + lasted + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
@@ -167,13 +167,19 @@ public final class Sentences {
                 ? "; the worst was " + reading(worst, rule, scale) : "";
     }
 
-    /** "Freezer 1" for the temperature, else such as "tank (level)". The word for a state is left to the sentence. */
+    /**
+     * Returns the name with its quantity, such as "tank (level)". The quantity is omitted for the temperature, and for a state that the
+     * rest of the sentence names.
+     */
     static String subject(String name, String quantity) {
         String topic = ColumnMeaning.of(quantity).topic();
         return topic.isEmpty() ? name : name + " (" + topic + ")";
     }
 
-    /** The first sentence stands alone as a headline. The second names all sensors that fit: each may be a freezer that needs a visit. */
+    /**
+     * Returns the message for a missing host. Its first sentence works alone as a headline. The second lists as many of the host's sensors
+     * as fit, because someone may have to check each of them.
+     */
     static Wording missing(String host, String since, List<String> sensors, List<String> travellers) {
         int most = sensors.size();
         int bytes = String.join(", ", sensors).getBytes(StandardCharsets.UTF_8).length;
@@ -189,12 +195,12 @@ public final class Sentences {
                 + some(sensors, most));
     }
 
-    /** With its unit, such as "-12.5 °C". */
+    /** Formats a value with its unit, such as "-12.5 °C". */
     public static String amount(double value, String quantity) {
         return ColumnMeaning.of(quantity).amount(value, TemperatureScale.C);
     }
 
-    /** "03:12", with the day if that is not today. */
+    /** Formats a wall time as "03:12", preceded by the date if it is not today. */
     @Internal
     public static String clock(long time, long now, ZoneId zone) {
         ZonedDateTime then = Instant.ofEpochMilli(time).atZone(zone);
@@ -208,7 +214,7 @@ public final class Sentences {
         return DateTimeFormatter.ofPattern(form, Locale.ENGLISH).format(then);
     }
 
-    /** "a, b and c", or the first few and how many more. */
+    /** Joins names as "a, b and c". A long list is shortened to "a, b, c, d and 3 more". */
     static String some(List<String> names) {
         return some(names, MOST_NAMED);
     }

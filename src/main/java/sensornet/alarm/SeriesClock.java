@@ -3,19 +3,20 @@ package sensornet.alarm;
 import sensornet.feed.SensorClock;
 
 /**
- * Measures the time between two readings of a series. Their timestamps may come from a clock that stands still or is set, and their
- * arrivals say nothing if a logger uploads an hour at once. So it looks at both.
+ * Measures the time between two readings of a series, from both their timestamps and their arrival times. Neither is enough alone: a
+ * sensor's clock may stop or be set, and a logger may upload an hour of readings at once.
  */
 final class SeriesClock {
-    /** A greater step between two readings of one upload is a clock that was set. */
+    /** A larger jump between two timestamps of one upload is taken to mean that the sensor's clock was set. */
     private static final long LONGEST_STEP_MS = 6 * Spans.HOUR;
 
-    /** By how much the arrivals of the present upload or stream have outrun its timestamps. Sums do not suffer from whole seconds. */
+    /** How far the arrival times of the current burst have run ahead of its timestamps. Summing cancels whole-second rounding. */
     private long lag;
 
     /**
-     * Between live readings the arrivals count, since the sensor's clock may stand still or be set. If they come close together, they may
-     * be an upload from a clock that is ahead, so the faster of the two counts. For other readings only the timestamps can tell.
+     * Returns the milliseconds between two samples. Live samples use steady time, since the sensor's clock may stop or be set. Live samples
+     * close together may be an upload from a clock that is ahead, so they use whichever clock advances faster. Other samples use their
+     * timestamps.
      */
     long step(Sample before, Sample sample) {
         long measured = Math.max(0, sample.time() - before.time());

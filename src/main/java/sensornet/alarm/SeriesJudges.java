@@ -6,11 +6,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The judges of one series, one for each rule at most. To save memory, a rule about limits has one only from a bad value on, until that is
- * over and forgotten.
+ * The judges of one series, at most one per rule. To save memory, a limit rule gets a judge only when a value is out of range, and the
+ * judge is removed once it is idle again.
  */
 final class SeriesJudges {
-    /** The judges of all series together. It bounds memory when many rules meet many bad sensors. */
+    /** Counts the judges of all series, to bound memory when many sensors break many rules. */
     static final class Count {
         private static final int MOST = 50_000;
         private int judges;
@@ -39,7 +39,7 @@ final class SeriesJudges {
         return judges.isEmpty();
     }
 
-    /** Null if nothing is going on under that rule. */
+    /** Returns the rule's judge, or null if the rule currently has none. */
     Judge of(Rule rule) {
         for (Judge judge : judges) {
             if (judge.rule.text().equals(rule.text())) {
@@ -49,7 +49,7 @@ final class SeriesJudges {
         return null;
     }
 
-    /** In place of the one for the same rule. */
+    /** Adds and returns the judge, replacing any judge for the same rule. */
     Judge put(Judge judge) {
         ofAllSeries.judges += judges.remove(of(judge.rule)) ? 0 : 1;
         judges.add(judge);
@@ -62,7 +62,7 @@ final class SeriesJudges {
         ofAllSeries.judges += judges.size();
     }
 
-    /** Takes the newest value, and returns the earliest steady time at which that can raise or clear an alarm. */
+    /** Evaluates the newest sample, and returns the earliest steady time at which an alarm may be raised or cleared. */
     long take(Sample sample, RuleSet rules, long standsMs, SpansToRecheck spans, Now now) {
         if (!rules.isCalm(sample.value())) {
             rules.onValues().stream().filter(rule -> !ofAllSeries.isFull() && rule.needsJudge(sample.value()) && of(rule) == null)
@@ -71,7 +71,7 @@ final class SeriesJudges {
         long next = Now.NEVER;
         for (Judge judge : judges) {
             Excursion ended = judge.take(sample, standsMs);
-            if (ended != null) { // it may have been too brief for a step, or held back, or the watcher may have just died
+            if (ended != null) { // It may be unreported: it fell between steps, its alarm was held back, or the watcher just failed.
                 spans.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
                         sample.isLive() ? 0 : Sample.SETTLE_MS);
             }

@@ -15,24 +15,24 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldState;
 import sensornet.internal.series.IntervalEstimator;
 
-/** Reads the past of watched series from the record. A file that cannot be read must not keep new readings, or others, from ringing. */
+/** Reads the history of monitored series. An unreadable file must not block alarms for new readings or other sensors. */
 final class SeriesReader {
     private static final long TROUBLE_MS = Spans.HOUR;
     private static final long RETRY_MS = 2_000;
-    /** The start of an excursion is looked for in ever longer spans, until one holds this many readings. */
+    /** The search for the start of an excursion stops widening its time span once the span holds this many readings. */
     private static final int ENOUGH = 2_000;
     private static final int WIDENINGS = 5;
     private static final int WIDER = 8;
     private static final int MOST_REPLAYED = 500_000;
-    /** So many rows are read to learn silence limits: in one step, of all sensors together, and of each at least. */
+    /** Row budgets for learning silence limits: per step, for all probes together, and the minimum per series. */
     private static final long LEARNED_A_STEP = IntervalEstimator.MOST_ROWS;
     private static final long ALL_LEARNED = 2_000_000;
     private static final long LEAST_LEARNED = 1_000;
 
     final Lookback lookback;
-    /** The series that were filled with less than a week of their rows, and the mean time between those. */
+    /** The series that wait for {@link #learn} to read a week of history, each with the mean time between its rows in ms. */
     private final Map<WatchedSeries, Long> unlearned = new LinkedHashMap<>();
-    /** By id, a read that has failed. A start leaves old rows unread, so the alarms are often the first to meet damage in them. */
+    /** The failed read to retry, by probe id. Startup skips old rows, so the alarm engine is often first to find them damaged. */
     private final Map<String, Supplier<?>> failed = new LinkedHashMap<>();
     private long retryAt = Now.NEVER;
     private String trouble;
@@ -54,7 +54,7 @@ final class SeriesReader {
         }
     }
 
-    /** The same for a read that only looks, and that {@link #repaired} may therefore repeat. */
+    /** Runs a read with a fallback. If the read fails, {@link #repaired} retries it, so it must have no side effects. */
     private <T> T orElse(String id, Supplier<T> fromRecord, Supplier<T> without, Now now) {
         return orElse(fromRecord, () -> {
             failed.putIfAbsent(id, fromRecord);
@@ -63,7 +63,10 @@ final class SeriesReader {
         }, now);
     }
 
-    /** The ids whose past can be read again. Only the very read that failed shows that: the rest of a damaged file may be sound. */
+    /**
+     * Retries the failed reads when due, and returns the ids whose history is readable again. It repeats the exact read that failed,
+     * because other parts of a damaged file may be intact.
+     */
     List<String> repaired(Now now) {
         if (now.steady() < retryAt) {
             return List.of();
@@ -75,27 +78,27 @@ final class SeriesReader {
         return ids;
     }
 
-    /** The steady time at which {@link #repaired} should be asked. */
+    /** Returns the steady time at which {@link #repaired} should be called next. */
     long retryAt() {
         return retryAt;
     }
 
-    /** Null unless reading the record has failed lately. */
+    /** Returns a warning for the user if reading the history failed recently, or null otherwise. */
     String trouble(Now now) {
         return now.steady() < troubleEnds ? trouble : null;
     }
 
-    /** The ids in the record. */
+    /** Returns all probe ids in the history, or an empty list if it cannot be read. */
     List<String> ids(Now now) {
         return orElse(lookback::sensors, List::of, now);
     }
 
-    /** See {@link Lookback#lately}. */
+    /** Returns the probe's recent rows (see {@link Lookback#lately}), or an empty list if they cannot be read. */
     List<CommittedReading> lately(String id, int depth, Now now) {
         return orElse(id, () -> lookback.lately(id, depth, now), List::of, now);
     }
 
-    /** Gives a new series its last rows. They count as having arrived at that steady time. */
+    /** Initializes a new series from its recent rows, as if they had been received at the steady time {@code arrived}. */
     void fill(WatchedSeries series, List<CommittedReading> rows, long arrived, Now now) {
         List<CommittedReading> measured = rows.stream().filter(lookback::isMeasured).toList();
         series.owner.recall(series, measured, arrived, now);
@@ -110,7 +113,10 @@ final class SeriesReader {
         }
     }
 
-    /** Reads the last week of some series of these ids, so that neither a start nor a new rule forgets their routine gaps. */
+    /**
+     * Learns the usual gaps of the next few waiting series from up to about a week of history, so that their silence limits are right after
+     * a restart or a new rule.
+     */
     void learn(Map<String, WatchedId> ids, Now now) {
         long each = Math.max(LEAST_LEARNED, Math.min(LEARNED_A_STEP, ALL_LEARNED / Math.max(1, ids.size())));
         Iterator<Map.Entry<WatchedSeries, Long>> waiting = unlearned.entrySet().iterator();
@@ -131,16 +137,16 @@ final class SeriesReader {
         }
     }
 
-    /** Whether another {@link #learn} has more to read. */
+    /** Returns whether any series is still waiting for {@link #learn}. */
     boolean isLearning() {
         return !unlearned.isEmpty();
     }
 
     /**
-     * Hands over the measured values from that time of the sensor's clock up to the newest, until the sink returns false.
+     * Passes the series' values to the sink in time order, starting at {@code from} on the sensor's clock. Skips imported rows.
      *
-     * @return false if it stopped early, which it also does in a span so full that it would hold up all other alarms
-     * @throws UncheckedIOException the record cannot be read
+     * @return false if the sink returned false, or if the span has so many rows that reading them would delay other alarms
+     * @throws UncheckedIOException if the history cannot be read
      */
     boolean replay(WatchedSeries series, long from, Predicate<Sample> sink) {
         Sample newest = series.newest();
@@ -157,9 +163,9 @@ final class SeriesReader {
     }
 
     /**
-     * The judge that ends with the newest value. At worst it knows nothing before that.
+     * Builds a judge by replaying the history up to the newest value. If that fails, the judge sees only the newest value.
      *
-     * @param alarmFrom on the sensor's clock, when an alarm began that is still open; {@link Now#NEVER} if none is
+     * @param alarmFrom the start of the open alarm on the sensor's clock, or {@link Now#NEVER} if no alarm is open
      */
     Judge judge(WatchedSeries series, Rule rule, long alarmFrom, Now now) {
         return orElse(series.owner.id, () -> replayed(series, rule, alarmFrom, now), Optional::<Judge>empty, now).orElseGet(() -> {

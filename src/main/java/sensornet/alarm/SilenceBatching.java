@@ -3,19 +3,19 @@ package sensornet.alarm;
 import java.util.List;
 
 /**
- * Lets the alarms of sensors that fall silent together become one message. When a receiver dies, each of its sensors rings at its own time,
- * and later each comes back at its own. This says how long such a message to people may wait for the others. The last one does not wait,
- * and all are sent with it.
+ * Batches the alarms of sensors that fall silent together into one message. When a radio receiver fails, its sensors raise their alarms,
+ * and later recover, at different times. This class decides how long each message may wait for the others. The last message does not wait,
+ * and the others are sent with it.
  */
 final class SilenceBatching {
     private static final long LONGEST_MS = 10 * Spans.MINUTE;
-    /** Fewer further sensors may be chance, and must not delay the first word of a silence. */
+    /** How many other sensors must be about to raise an alarm before the first message is delayed. Fewer may be coincidence. */
     private static final int CROWD = 2;
 
     private final WatchList watched;
     private final Assessment result;
     private final Now now;
-    /** Both are made when they are first needed. The series have used up half of their silence limit. */
+    /** The series that are at least halfway to their silence limit, and the open silence alarms. Both are computed lazily. */
     private List<WatchedSeries> overdue;
     private List<LogbookEntry<Alarm>> silent;
 
@@ -25,7 +25,7 @@ final class SilenceBatching {
         this.now = result.now;
     }
 
-    /** For a new alarm: whether other sensors are about to ring. */
+    /** Returns how many ms a new alarm's message may wait for other sensors that are about to raise a silence alarm, or 0. */
     long forAlarm(Alarm alarm) {
         if (!alarm.source().isSilence()) {
             return 0;
@@ -41,14 +41,14 @@ final class SilenceBatching {
                 .count() == needed ? waitMs : 0;
     }
 
-    /** For an all-clear: whether other sensors that fell silent with this one are still to be heard. */
+    /** Returns how many ms an all-clear may wait for other sensors that fell silent at about the same time, or 0. */
     long forAllClear(Alarm ending) {
         return !ending.source().isSilence() ? 0 : silent().stream().map(LogbookEntry::value)
                 .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * LONGEST_MS))
                 .mapToLong(SilenceBatching::share).max().orElse(0);
     }
 
-    /** A silence is raised after two or three of the sensor's intervals, so half of that time holds one. */
+    /** Returns a wait that covers one reporting interval: half of the silence, which had lasted two or three intervals. */
     private static long share(Alarm raised) {
         return Math.min(LONGEST_MS, raised.lastedMs() / 2);
     }

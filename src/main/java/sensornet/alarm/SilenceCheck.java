@@ -14,14 +14,14 @@ import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.ColumnMeaning;
 
 /**
- * Finds sensors that have stopped: by a rule {@code silent}, or because any other rule names them. The sensors of a host that is gone are
- * left to that host's alarm.
+ * Detects sensors that have stopped reporting. It checks every monitored sensor, with or without a {@code silent} rule. The sensors of a
+ * missing host are normally reported in that host's alarm instead.
  */
 final class SilenceCheck {
-    /** A sensor's own limit is worked out this much ahead. Otherwise one that reports each minute would cost a step for each reading. */
+    /** How far ahead a sensor's exact silence limit is computed. This avoids a step per reading for sensors that report every minute. */
     private static final long SOON_MS = 15_000;
 
-    /** A host that is retired while it runs is switched off within this time, or else it is still in service. */
+    /** The time allowed to switch off a host that was retired while running. Sensors that report later are still in service. */
     private static final long SWITCHING_OFF_MS = Spans.HOUR;
 
     private record OnHost(Rule rule, String host) {
@@ -54,35 +54,35 @@ final class SilenceCheck {
         result.open(Alarm.Kind.QUIET).forEach(this::review);
     }
 
-    /** Whether a host that is gone had watched sensors. */
+    /** Returns whether this missing host had monitored sensors. */
     boolean hasSensorsOn(String host) {
         return stranded.containsKey(host);
     }
 
-    /** Their names, but for those that a second probe on a living host still watches. */
+    /** Returns the names of a missing host's sensors, except those that a second probe on a running host still covers. */
     List<String> unwatchedOn(String host) {
         return stranded.getOrDefault(host, Set.of()).stream().filter(sensor -> sensor.series().stream()
                 .anyMatch(series -> series.owner.host().equals(host) && series.isExpected() && watchingInsteadOf(series).isEmpty()))
                 .map(sensor -> sensor.name).toList();
     }
 
-    /** The same quantity of its sensor's other probes, as far as they still give it. */
+    /** Returns the series of the sensor's other probes that still report the same quantity. */
     List<WatchedSeries> watchingInsteadOf(WatchedSeries series) {
         return series.owner.sensor().otherProbes(series).filter(other -> !hasStopped(other)).toList();
     }
 
-    /** A slow probe whose host is gone has not missed three readings yet, but will. */
+    /** Returns whether the series has stopped. A slow probe on a missing host counts as stopped even before it misses a reading. */
     boolean hasStopped(WatchedSeries series) {
         boolean hasPaused = series.newest() == null ? series.lacksValue(now) : !series.isReporting(now);
         return hasPaused || absent.contains(series.owner.host());
     }
 
-    /** Whether one of those would have rung by now. */
+    /** Returns whether a sensor of this missing host has exceeded its learned silence limit. */
     boolean hasOverdueOn(String host) {
         return overdueHosts.contains(host);
     }
 
-    /** When any watched sensor was last heard, in steady time. */
+    /** Returns the steady time at which any monitored sensor last reported. */
     long lastHeard() {
         return lastHeard;
     }
@@ -115,7 +115,7 @@ final class SilenceCheck {
         }
         whenOverdue(series, heard, usual, () -> {
             if (series.rules().settingRules(series.settingSets(), now.wall()).findAny().isPresent()) {
-                return; // a rule "silent" has set another limit
+                return; // A "silent" rule overrides the learned limit.
             }
             if (isStranded) {
                 overdueHosts.add(host);
@@ -125,13 +125,13 @@ final class SilenceCheck {
         });
     }
 
-    /** Runs the action if a silence from that steady time on has passed the limit. */
+    /** Runs the action if a silence that began at the steady time {@code from} has exceeded the limit, or schedules another check. */
     private void whenOverdue(WatchedSeries series, long from, long limitMs, Runnable action) {
         long due = series.overdueAt(from, limitMs);
         result.whenDue(Math.max(due, series.lastSign().countsFrom()), () -> restartWait.whenOver(series, due, limitMs, action));
     }
 
-    /** Whether it went out of service with its host. One that has reported since is back in service. */
+    /** Returns whether the probe was retired together with its host. A probe that has reported since then is back in service. */
     boolean isRetired(WatchedId id) {
         LogbookEntry<String> retired = result.book.retired.get(id.host());
         if (retired == null || presence.isMember(id.host())) {
@@ -144,13 +144,13 @@ final class SilenceCheck {
         return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
     }
 
-    /** Whether a probe was given up while its host was gone, and that host has just returned. Nobody has seen the probe itself fail. */
+    /** Returns whether the probe was marked as lost while its host was missing, and the host is back. The probe may then still work. */
     boolean isBackWithItsHost(WatchedId id) {
         LogbookEntry<Long> gone = result.book.gone.get(id.host());
         return gone != null && presence.isMember(id.host()) && result.book.metadata.get(id.id).event().clock() > gone.event().clock();
     }
 
-    /** Columns that stop together are one alarm. One that stops later is news. */
+    /** Reports a silence without a {@code silent} rule. Columns that stop together share an alarm; one that stops later gets its own. */
     private void foundWithoutRule(WatchedSeries series) {
         WatchedId id = series.owner;
         List<WatchedSeries> ringing = id.series().stream()
@@ -210,7 +210,7 @@ final class SilenceCheck {
                 .then(PairMessageText.whoWatches(series, watchingInsteadOf(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
-        // If the absent host also finds its sensor silent, that is another alarm, which a network outage does not explain.
+        // Use a distinct id: if the absent host also finds its sensor silent, a network outage does not explain that alarm.
         if (!presence.isMember(series.owner.host())) {
             alarm = alarm.withId(result.unused(Notice.idForAbsentHost(alarm.id())));
         }
@@ -247,7 +247,7 @@ final class SilenceCheck {
         } else if (id.hasGivenUp(own)) {
             result.unwatched(open, "it goes on without " + id.id);
         } else {
-            // Of several that could speak for a replaced probe, the one that got the name last does.
+            // If several probes could end a replaced probe's alarm, the one that was named last wins.
             id.sensor().series().stream().filter(series -> series == own || succeeds(series, own))
                     .sorted(Comparator.comparingInt(series -> result.names.ids(id.id).indexOf(series.owner.id)))
                     .forEach(series -> recoverIfHeard(open, series));

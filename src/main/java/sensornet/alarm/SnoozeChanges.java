@@ -61,7 +61,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         }
     }
 
-    /** The logbook holds one snooze for each key, and a host shares its key with the sensor that has its id. */
+    /** Warns about the snoozes that will be replaced. There is one snooze per key, and a host and a sensor with the same id share a key. */
     private String warnOfReplaced(Collection<String> keys) {
         List<String> replaced = book.runningSnoozes(now).stream().map(old -> old.event().key()).filter(keys::contains)
                 .map(this::snoozedWithHost).toList();
@@ -79,7 +79,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
                 + Sentences.many(hosts) + " too, and raises no alarm if that host fails.";
     }
 
-    /** One {@link Defrost} for each sensor, since each recovers at its own time. */
+    /** Starts a maintenance window ({@link Defrost}) per matching sensor, since each recovers separately. A length of 0 ends them. */
     Accepted defrost(String subject, long ms, String comment) throws RuleException {
         watcher.refresh(now);
         Selector selector = AlarmDesk.selector(subject);
@@ -104,7 +104,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
                 + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()), keys.keySet());
     }
 
-    /** Whoever gives a running defrost more time must not have to let the freezer get warm again. */
+    /** Returns a defrost's logbook fields. An extended defrost keeps its progress, so the freezer need not warm up again to end it. */
     private Map<String, String> defrostFields(String key, Selector selector) {
         Map<String, String> fields = new HashMap<>(Map.of(Defrost.UNTIL_RECOVERED, "true", Defrost.PATTERN, selector.text()));
         Defrost.all(book).stream().filter(before -> before.sensor().equals(key) && before.isRunning(now))
@@ -113,7 +113,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         return fields;
     }
 
-    /** Of the sensors that are meant and shown. */
+    /** Returns the snooze key of each visible sensor that the selector matches, by sensor name. */
     private Map<String, String> keysByName(Selector selector) throws RuleException {
         Map<String, String> keys = new TreeMap<>();
         Set<String> known = new TreeSet<>();
@@ -131,7 +131,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         return keys;
     }
 
-    /** A plain snooze is ended only by the word that began it. A pattern ends the defrosts that it has made, or else matches. */
+    /**
+     * Ends the snooze with the selector's exact key, and the defrosts that were started with this selector. If no snooze has that key, it
+     * also ends the defrosts of all matching sensors.
+     */
     private Accepted end(Selector selector) throws RuleException {
         Set<String> keys = new LinkedHashSet<>(List.of(key(selector)));
         keys.retainAll(book.snoozes.keys());
@@ -154,7 +157,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         return AlarmBook.snoozed(book.snoozes.get(key).event(), names);
     }
 
-    /** A sensor is snoozed by an id, which outlasts its name. */
+    /** Returns the logbook key for a snooze. A sensor's name is resolved to an id, so that the snooze survives a rename. */
     private String key(Selector selector) {
         List<String> ids = watcher.lookback.sensors();
         if (ids.contains(selector.text()) || selector.isPattern()) {

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.time.Duration;
 import sensornet.base.text.DurationText;
 
-/** Durations in milliseconds, and their words in rules and messages. */
+/** Parses and formats the durations in rules and messages. Durations are in milliseconds. */
 public final class Spans {
     static final long MINUTE = 60_000;
     static final long HOUR = 60 * MINUTE;
@@ -22,7 +22,7 @@ public final class Spans {
         return DurationText.millis(length);
     }
 
-    /** In at most two units, such as {@code 1 h 20 min}. */
+    /** Formats a duration with at most two units, such as {@code 1 h 20 min}. */
     public static String words(long ms) {
         return DurationText.words(ms);
     }

@@ -3,15 +3,15 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The spans of one series that may hold an excursion which nobody has been told of. They are read from the record. */
+/** The time spans of one series that may contain an unreported excursion, and so must be read again from the history. */
 final class SpansToRecheck {
-    /** A member that takes no part in deciding keeps a span so long, in case the watcher dies. */
+    /** How long a member that is not deciding alarms keeps a span, in case the watcher fails and this member takes over. */
     private static final long KEPT_MS = 3 * Alarm.FLAPPING_MS;
-    /** An upload that never pauses is judged after this time all the same. */
+    /** The longest wait for an upload to finish. After this time, its rows are evaluated even if more keep arriving. */
     private static final long LONGEST_WAIT_MS = Spans.MINUTE;
     private static final int MOST = 5;
 
-    /** From and to on the sensor's clock, and when it was noted in steady time. */
+    /** {@code from} and {@code to} are on the sensor's clock; {@code noted} is the steady time at which the span was added. */
     private record Span(long from, long to, long noted) {
     }
 
@@ -20,7 +20,7 @@ final class SpansToRecheck {
     private long settled;
     private long notBefore = Now.LONG_AGO;
 
-    /** @param settleMs for how long more rows may follow */
+    /** @param settleMs how long to wait for more rows before the span is rechecked */
     void add(long from, long to, long now, long settleMs) {
         waitingSince = all.isEmpty() ? now : waitingSince;
         settled = Math.max(settled, now + settleMs);
@@ -32,7 +32,7 @@ final class SpansToRecheck {
         }
     }
 
-    /** The steady time at which to read them; {@link Now#NEVER} if there is none. */
+    /** Returns the steady time at which to recheck the spans, or {@link Now#NEVER} if there are none. */
     long due() {
         return all.isEmpty() ? Now.NEVER : Math.max(notBefore, Math.min(settled, waitingSince + LONGEST_WAIT_MS));
     }
@@ -41,12 +41,12 @@ final class SpansToRecheck {
         return all.isEmpty();
     }
 
-    /** Whether one ends after that time of the sensor's clock. */
+    /** Returns whether any span ends after the given time on the sensor's clock. */
     boolean reachPast(long time) {
         return !isEmpty() && to() > time;
     }
 
-    /** The steady time at which the oldest was noted. */
+    /** Returns the steady time since which spans have been waiting. */
     long since() {
         return waitingSince;
     }
@@ -63,7 +63,7 @@ final class SpansToRecheck {
         notBefore = until;
     }
 
-    /** Nothing is left to tell before that time of the sensor's clock. */
+    /** Drops everything before the given time on the sensor's clock, because nothing there is left to report. */
     void resolveBefore(long time) {
         all.removeIf(span -> span.to() < time);
         all.replaceAll(span -> new Span(Math.max(time, span.from()), span.to(), span.noted()));

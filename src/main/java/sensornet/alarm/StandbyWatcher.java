@@ -14,15 +14,15 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
 /**
- * Lets a member take over from a watcher that is alive, but raises no alarms. Every member works out which alarms are due. If the logbook
- * still lacks one after a minute or more, a member that is not the watcher writes it.
+ * Lets a member take over from a watcher that is running but raises no alarms. Every member computes which alarms are due. If a due alarm
+ * is still missing from the logbook after a minute or more, another member writes it.
  *
- * <p>The wait begins again for each message. Otherwise two members that disagree could raise and end an alarm in turn, without a pause.
+ * <p>The wait restarts for each message. Otherwise two members that disagree could raise and end an alarm in a tight loop.
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;
     private final StallDetector present = new StallDetector();
-    /** Only for series with spans to recheck. Weak, since a series that is no longer watched keeps them. */
+    /** A takeover timer for each series with spans to recheck. Keys are weak, because a discarded series never empties its spans. */
     private final Map<WatchedSeries, StallDetector> late = new WeakHashMap<>();
     private Roster roster;
 
@@ -30,30 +30,33 @@ final class StandbyWatcher {
         this.degraded = degraded;
     }
 
-    /** Call it first in each step. */
+    /** Updates the roster. Must be called first in each step. */
     void see(Roster next) {
         roster = next;
         late.keySet().removeIf(series -> series.spans.isEmpty());
         if (!takesPart(roster) || roster.isWatcher()) {
             present.clear();
-            late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // a new watcher tells them at once
+            late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // A new watcher must recheck these spans at once.
             late.clear();
         }
     }
 
-    /** Whether this member decides at all in that view, as the watcher or after it. */
+    /** Returns whether this member may decide alarms in the view, either as the watcher or as a standby. */
     boolean takesPart(Roster view) {
-        // Without readings every sensor looks silent. That is told only if nobody knows better and would take over.
+        // A stalled feed makes every sensor look silent, so this member stands back if a healthy member can take over.
         boolean isBlind = degraded.isStalled(view.self(), Part.FEED)
                 && view.deputies().stream().anyMatch(host -> !degraded.isStalled(host, Part.FEED) && !degraded.isStalled(host, Part.ALARM));
         if (isBlind || view.keepers().isEmpty()) {
             return false;
         }
-        // A watcher of release 0.3.0 reaches other findings, and would end what this member raises.
+        // A watcher running release 0.3.0 evaluates rules differently, and would end the alarms that this member raises.
         return view.older().contains(view.keepers().get(0)) == view.older().contains(view.self());
     }
 
-    /** A watcher of 0.4.0 takes a gateway's repeat for a sign of life, and a contact's device for none. It would undo each such word. */
+    /**
+     * Drops the silence decisions that a watcher running release 0.4.0 would undo. That release counts a gateway's repeated row as a sign
+     * of life, and does not count other readings from a contact sensor's device.
+     */
     void yieldSilences(WatchList watched, Assessment result) {
         if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
             Predicate<Alarm> isDisputed = alarm -> alarm.source().isSilence() && watched.series(alarm.source().sensor()).stream()
@@ -71,7 +74,7 @@ final class StandbyWatcher {
         return StallDetector.waitMs(roster.keepers().indexOf(roster.self()));
     }
 
-    /** Whether it is a message, or one waits for it. The rest only tidies up, at times on which members need not agree. */
+    /** Returns whether the edit is a message or a precondition for one. Other edits are cleanup, whose timing may differ by member. */
     static boolean matters(Edit edit) {
         List<String> told = List.of(Notice.KIND, Memo.KIND, AlarmBook.RAISED, AlarmBook.GONE, AlarmBook.HELD);
         return edit.kind().equals(AlarmBook.RULE) || Defrost.isEarlyEnd(edit)
@@ -82,14 +85,14 @@ final class StandbyWatcher {
     long noteOwed(List<Edit> edits, Assessment result) {
         List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::matters)
                 .map(edit -> edit.kind() + " " + edit.key()).toList());
-        if (!owed.isEmpty()) { // short alarms may follow each other, so that none gets old: then any next decision is owed
+        if (!owed.isEmpty()) { // Also time the wait for any new decision, since each of many short alarms may end before its timeout.
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
         }
         return present.at(owed, waitMs(), result.now.steady());
     }
 
-    /** Empties the list of what {@link LateCheck} has found in one series, while the watcher still has time to tell it. */
+    /** Clears the list of excursions that {@link LateCheck} found in the series, if the watcher still has time to report them. */
     void leaveToWatcher(WatchedSeries series, List<Assessment.Late> untold, Now now) {
         if (roster.isWatcher()) {
             return;
@@ -101,7 +104,7 @@ final class StandbyWatcher {
         }
     }
 
-    /** Adds who wrote them in whose place. */
+    /** Returns the edits, plus an entry that says this member wrote them in place of the stalled watcher. */
     List<Edit> signed(List<Edit> edits) {
         // Release 0.9.0 ends a defrost in fewer cases, which does not mean that its host has stalled.
         boolean isExcused = roster.withoutCoverage().contains(watcher()) && edits.stream().anyMatch(Defrost::isEarlyEnd);

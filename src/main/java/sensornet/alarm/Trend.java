@@ -3,12 +3,12 @@ package sensornet.alarm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How fast a value has moved in the last minutes. */
+/** Estimates the recent rate of change of one series, for messages such as "rising 4 °C an hour". */
 final class Trend {
     private static final long STEP_MS = 2 * Spans.MINUTE;
     private static final long SPAN_MS = 20 * Spans.MINUTE;
     private static final long LONGEST_SPAN_MS = 4 * Spans.HOUR;
-    /** Less is the noise of a probe. */
+    /** A smaller change is treated as probe noise. */
     private static final double LEAST_CHANGE = 0.25;
     private static final int POINTS = 3;
 
@@ -31,7 +31,7 @@ final class Trend {
         }
     }
 
-    /** The change in an hour; NaN unless it has moved the same way all the time, since a jump has no speed. */
+    /** Returns the change per hour, or NaN if there are too few points, or the change is tiny or not gradual (such as a jump). */
     double perHour(Sample newest) {
         if (points.size() < POINTS) {
             return Double.NaN;

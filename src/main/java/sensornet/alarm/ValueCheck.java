@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Judges the present under the rules about values: limits, and {@code unchanged}. */
+/** Evaluates limit rules and {@code unchanged} rules against the current values. */
 record ValueCheck(WatchList watched, Assessment result, Now now) {
     void run() {
         for (Alarm.Kind kind : List.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED)) {
             result.open(kind).forEach(this::reviewRecovery);
         }
-        // What a defrost has held back recovers just as an open alarm does.
+        // An alarm that a defrost has suppressed recovers in the same way as an open alarm.
         List<LogbookEntry<Alarm>> held = result.defrosts.stream().flatMap(result::heldBy).toList();
         held.stream().filter(alarm -> !result.book.raised.has(alarm.value().id())).forEach(this::reviewRecovery);
         Set<AlarmKey> heldKeys = held.stream().map(alarm -> result.key(alarm.value())).collect(Collectors.toSet());
@@ -39,7 +39,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         result.book.ruleOf(alarm.value().source()).ifPresent(rule -> new Recovery(watched, result, alarm, rule).review());
     }
 
-    /** The excursion that rings now, or that an open alarm is about. */
+    /** Returns the series' current excursion if its alarm is due or already open, and empty otherwise. */
     private Optional<Breach> breach(AlarmKey key, WatchedSeries series, Judge known) {
         Rule rule = known.rule;
         Sample newest = series.newest();
@@ -53,13 +53,13 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
-            return Optional.empty(); // history; rows from the rule's own time count, since a member that was away gets those in a rush too
+            return Optional.empty(); // This backlog predates the rule. Newer backlogs count: a member that was away catches up with one.
         }
         present = isOpen ? present : new PairThaw(watched.record, rule, now).of(series, present);
         long reached = Math.max(present.since(), result.inForceFrom(rule)) + present.neededMs();
         if (!isOpen && reached > newest.heard() + series.standsMs(now)) {
             series.awaitNextValue();
-            return Optional.empty(); // nobody knows how it is by then, and the silence is told
+            return Optional.empty(); // The value will be stale before the alarm is due, so a silence alarm covers this case.
         }
         long believed = present.believedFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
         long rings = Math.max(reached, Math.max(series.settlesAt(), believed));
@@ -68,7 +68,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         return isDue || isOpen ? Optional.of(new Breach(series, judge, present, isDue)) : Optional.empty();
     }
 
-    /** Of several probes, the worst that still reports speaks. */
+    /** Reports one alarm for a sensor's breaches. It shows the worst value, preferring probes that still report. */
     private void found(AlarmKey key, List<Breach> breaches) {
         if (result.reserveRoom(key)) {
             Breach worst = Collections.max(breaches, Comparator.comparing((Breach one) -> !one.series().isCovered(now))
@@ -80,7 +80,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         }
     }
 
-    /** Gives the present value to an alarm whose newest reading is not bad, but has not cleared it either. */
+    /** Updates an open alarm's current value when the newest reading is within the limit but has not cleared the alarm yet. */
     private void noteUnsettled(LogbookEntry<Alarm> open, Rule rule) {
         Alarm alarm = open.value();
         Optional<WatchedSeries> worst = watched.series(alarm.source().sensor()).stream()

@@ -21,26 +21,26 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.series.IntervalEstimator;
 import sensornet.logbook.Edit;
 
-/** The sensors that rules name, each with its ids and their series. Every member follows their readings, so that each can take over. */
+/** The monitored sensors, each with its probes and their series. Every member tracks them, so that any member can take over. */
 final class WatchList {
     private static final int MAX_ARRIVALS = 20_000;
 
     final SeriesReader record;
     private final SensorNames names;
     private final AlarmBook book;
-    /** Of unwatched sensors too, for a rule that is added later. */
+    /** The arrival statistics by probe id. Unmonitored probes are included, in case a rule is added for them later. */
     private final Map<String, Arrivals> arrivals = new HashMap<>();
     private final Set<String> unwatched = new HashSet<>();
-    /** Of each rule in {@link #rules}. */
+    /** The index of each rule in {@link #rules}. */
     private final Map<Rule, Integer> places = new IdentityHashMap<>();
-    /** By the places of their rules. */
+    /** The rule sets that sensors with the same rules share, keyed by the indexes of those rules. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
     private final SeriesJudges.Count judges = new SeriesJudges.Count();
     private Map<String, WatchedId> byId = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
-    /** Rows from the files count as having arrived then: only after a start may newer ones be just behind them. */
+    /** The steady time of startup. Rows from files use it as their arrival time, so they wait for newer rows only just after startup. */
     private long started = Now.LONG_AGO;
 
     WatchList(Lookback lookback, AlarmBook book) {
@@ -49,7 +49,7 @@ final class WatchList {
         this.book = book;
     }
 
-    /** Takes over the logbook's rules and the present names. Running timers go on; what is new is looked up in the record. */
+    /** Applies the current rules and names. Running timers continue, and new series are initialized from the history. */
     void refresh(Now now) {
         started = started == Now.LONG_AGO ? now.steady() : started;
         List<Rule> next = book.ruleList().stream().filter(rule -> !rule.isAboutHosts()).toList();
@@ -63,14 +63,17 @@ final class WatchList {
         record.learn(byId, now);
     }
 
-    /** Its timers began without its past, so an alarm would come too late. */
+    /** Rebuilds a probe's series once its history is readable again. Timers that began without the history would raise alarms late. */
     private void readAnew(WatchedId id, Now now) {
         id.dropSeries();
         equip(id, Long.MAX_VALUE, Lookback.depth(byId.size()), now);
         judges.recount(series().map(series -> series.judges));
     }
 
-    /** Readings wait meanwhile. So unless names have changed, a known id is matched only with its own rules and the new ones. */
+    /**
+     * Rebuilds the list for new rules or names. Readings wait while this runs, so unless names have changed, a known id is matched only
+     * against its previous rules and the added rules.
+     */
     private void watch(List<Rule> next, boolean hasNewNames, Now now) {
         Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
         ids.addAll(byId.keySet());
@@ -102,7 +105,7 @@ final class WatchList {
         judges.recount(series().map(series -> series.judges));
     }
 
-    /** Null if no rule names it. */
+    /** Adds the probe to its monitored sensor and returns it, or returns null if the probe is retired or no rule selects it. */
     private WatchedId resolve(String id, WatchedId known, Stream<Rule> candidates, Now now) {
         if (names.isRetired(id)) {
             unwatched.add(id);
@@ -131,7 +134,7 @@ final class WatchList {
         return known != null ? known : new Arrivals();
     }
 
-    /** Gives an id the series and judges that its rules need. The record is read up to the number {@code upTo}. */
+    /** Creates the series and judges that a probe's rules need. New series get the rows up to sequence number {@code upTo}. */
     private void equip(WatchedId id, long upTo, int depth, Now now) {
         id.dropSeriesOfMovedColumns();
         List<WatchedSeries> known = id.series();
@@ -154,7 +157,9 @@ final class WatchList {
     }
 
     /**
-     * @param isCatchingUp whether the reading may have waited on another host, so that its arrival is no sign of life
+     * Evaluates a committed reading.
+     *
+     * @param isCatchingUp whether the reading may have been queued on another host, so its arrival does not prove that the sensor works
      * @return the earliest steady time at which this reading can lead to a decision
      */
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
@@ -164,13 +169,13 @@ final class WatchList {
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
-            return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER; // a discarded probe is back
+            return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER; // A discarded probe that reports again needs a step.
         }
         boolean needsMetadata = id.series().isEmpty() && book.metadata.keys().size() < SensorMetadata.MOST;
         return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMetadata ? now.steady() : Now.NEVER);
     }
 
-    /** Brings the metadata up to date. */
+    /** Returns the logbook edits that bring each probe's {@link SensorMetadata} up to date. */
     List<Edit> metadataEdits(Predicate<String> isMember, Now now) {
         List<Edit> edits = new ArrayList<>();
         book.metadata.keys().stream().filter(id -> !byId.containsKey(id) && !staysDiscarded(id, now))
@@ -185,7 +190,7 @@ final class WatchList {
         return edits;
     }
 
-    /** Only its metadata keeps such a probe off the page, although no rule names it. */
+    /** Returns whether a discarded probe is still silent. If so, its metadata must stay, because that hides it from the dashboard. */
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
         return book.isDiscarded(id, names) && record.lately(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
@@ -199,28 +204,28 @@ final class WatchList {
         return byId.values();
     }
 
-    /** Null if no rule names it, or it has no readings. */
+    /** Returns the monitored probe with this id, or null if no rule selects it or it has no readings. */
     WatchedId id(String id) {
         return byId.get(id);
     }
 
-    /** Also those of ids that were replaced. */
+    /** Returns all series, including those of replaced probes. */
     Stream<WatchedSeries> series() {
         return ids().stream().flatMap(id -> id.series().stream());
     }
 
-    /** The series that count of the sensor with that id. */
+    /** Returns the active series (see {@link WatchedSensor#series}) of the sensor to which this id belongs. */
     List<WatchedSeries> series(String id) {
         WatchedSensor sensor = byName.get(names.name(id));
         return sensor == null ? List.of() : sensor.series();
     }
 
-    /** The series that count of all sensors. */
+    /** Returns the active series of all sensors, which excludes those of lost or replaced probes. */
     List<WatchedSeries> counting() {
         return sensors().stream().flatMap(sensor -> sensor.series().stream()).toList();
     }
 
-    /** How long any sensor, watched or not, may be silent after these readings, unless a rule {@code silent} allows more. */
+    /** Returns the silence limit learned from these rows, or a {@code silent} rule's if longer. Also works for unmonitored probes. */
     long allowedSilenceMs(String id, List<CommittedReading> rows) {
         IntervalEstimator estimator = new IntervalEstimator();
         rows.forEach(row -> estimator.take(row.millis()));

@@ -14,11 +14,11 @@ import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SilenceLimit;
 
 /**
- * One probe of a watched sensor, known by the id in its rows. Several ids can have one name, as two probes in one freezer do. Each has
- * timers of its own, so that the good values of one do not reset the delay of the other.
+ * One probe of a monitored sensor, identified by the id in its rows. Several probes can share a name, such as two probes in one freezer.
+ * Each has its own timers, so that one probe's good values do not reset the other's alarm delay.
  */
 final class WatchedId {
-    /** An id that has reported so often after another one of its name runs beside it, and has not just replaced it. */
+    /** How often a probe must alternate with another probe of its sensor to count as a partner rather than a replacement. */
     private static final int TURNS_OF_A_TWIN = 3;
     private static final int MOST_SERIES = 64;
 
@@ -32,12 +32,12 @@ final class WatchedId {
     private long sequence;
     private long heard = Now.LONG_AGO;
     private int turns;
-    /** Whether it has given more than the state of its battery and radio. Known only while a watched column is lacking. */
+    /** Whether the probe has reported more than battery and radio status. Only kept up to date while a monitored column is missing. */
     private boolean measures;
-    /** The steady time of its newest reading when it was found in the files, and when a new name last gave it another rule. */
+    /** The steady times of the probe's newest reading when monitoring began, and when a rename last put it under another rule. */
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
-    /** Null if the logbook has none. */
+    /** The probe's logbook entry, or null if it has none. */
     private LogbookEntry<SensorMetadata> metadata;
 
     WatchedId(String id, Arrivals arrivals, Lookback lookback, SeriesJudges.Count allJudges) {
@@ -52,7 +52,7 @@ final class WatchedId {
         next.add(this);
     }
 
-    /** After a change of rules or names. {@code was} is its sensor until then; null if it was not watched. */
+    /** Updates the probe after a change of rules or names. {@code was} is its previous sensor, or null if it was unmonitored. */
     void noteWatched(WatchedSensor was, boolean hasRuleByNewName) {
         if (was == null) {
             foundAfter = heard;
@@ -70,17 +70,17 @@ final class WatchedId {
         return series;
     }
 
-    /** The number of the last reading taken, so that one which was read from the files does not count again. */
+    /** Returns the highest sequence number processed, which keeps a row loaded from the files from being processed twice. */
     long sequence() {
         return sequence;
     }
 
-    /** A merge gives the readings after that number new ones. */
+    /** Accepts sequence numbers after {@code last} again, because a merge has renumbered those readings. */
     void rewindTo(long last) {
         sequence = Math.min(sequence, last);
     }
 
-    /** When it was last heard, with whatever quantity, in steady time. */
+    /** Returns the steady time of the probe's newest reading of any quantity. */
     long heard() {
         return heard;
     }
@@ -93,12 +93,12 @@ final class WatchedId {
         return repeats.isRepeating();
     }
 
-    /** NaN if the reading lacks it. */
+    /** Returns the reading's value for the series, or NaN if the reading has none. */
     double value(CommittedReading reading, WatchedSeries of) {
         return lookback.value(reading, of.rules().quantity(), of.column);
     }
 
-    /** Gives one of its series these measured rows from the files, as having arrived at that steady time. */
+    /** Loads rows from the history into one of this probe's series, as if received at the steady time {@code arrived}. */
     void recall(WatchedSeries own, List<CommittedReading> rows, long arrived, Now now) {
         for (CommittedReading row : rows) {
             long wall = Math.min(now.wall(), arrivals.toWall(row.millis()));
@@ -109,24 +109,24 @@ final class WatchedId {
         }
         if (!rows.isEmpty()) {
             repeats.take(rows.get(rows.size() - 1), rows.get(rows.size() - 1).millis());
-        } else if (hasMetadata()) { // its rows have expired, or lie behind an import
+        } else if (hasMetadata()) { // The probe has reported before, but its rows have expired or are buried under imported rows.
             own.recall(new Sample(0, metadata.event().timeMs(), Double.NaN, now.steady(), arrived, false), now);
         }
     }
 
-    /** On the sensor's clock, if the reading says it. */
+    /** Returns the reading's timestamp, or the arrival's wall time if the reading has no timestamp. */
     static long time(long millis, Arrival arrival) {
         return millis == CommittedReading.NO_TIME ? arrival.heard() : millis;
     }
 
-    /** See {@link WatchList#take}. */
+    /** Passes a reading to this probe's series. See {@link WatchList#take} for the parameters and the result. */
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
         long millis = reading.millis();
         long time = time(millis, arrival);
         arrivals.take(reading.origin(), time, arrival, isCatchingUp && hasMetadata(), now);
         boolean followsSkip = reading.origin().isEmpty();
         long measured = now.toSteady(arrival.heard());
-        // After a flood the feed hands over a present value that it had skipped.
+        // After an overload, the feed may deliver a current value that it had skipped, with an old sequence number.
         boolean wasSkipped = followsSkip && arrival.isPresent() && isNewerThanAll(millis, measured);
         if (reading.sequence() <= sequence && !wasSkipped) {
             return Now.NEVER;
@@ -143,7 +143,7 @@ final class WatchedId {
             cover(lookback.names().quantities(reading));
         }
         sequence = Math.max(sequence, reading.sequence());
-        long next = turns == turnsBefore ? Now.NEVER : now.steady(); // it may join a pair
+        long next = turns == turnsBefore ? Now.NEVER : now.steady(); // Step at once if the probe may be about to join a pair.
         for (WatchedSeries own : series) {
             Sample sample = new Sample(reading.sequence(), time, value(reading, own), measured, now.steady(),
                     arrival.kind() == Arrival.Kind.LIVE);
@@ -187,12 +187,15 @@ final class WatchedId {
                 || renamedAfter > metadata.seen() - metadata.value().watchedMs();
     }
 
-    /** Readings up to this steady time were not watched when they came, or were judged by a release that told no late excursions. */
+    /**
+     * Returns the steady time after which readings count as monitored. Earlier readings arrived before a rule applied, or were evaluated by
+     * a release that did not report late excursions.
+     */
     long watchedAfter(Now now) {
         return Math.max(renamedAfter, hasMetadata() ? metadata.at(now) - metadata.value().watchedMs() : foundAfter);
     }
 
-    /** Empty if it is not known. It is never guessed, since a host that is gone excuses the silence of its sensors. */
+    /** Returns the probe's host, or "" if unknown. It is never guessed, since a missing host suppresses its probes' silence alarms. */
     String host() {
         return arrivals.host(remembered().host());
     }
@@ -215,12 +218,12 @@ final class WatchedId {
         return pairing().role(series.stream().anyMatch(own -> own.isQuiet(now)), isOutlived);
     }
 
-    /** Whether the probe was given up, and that series of it has had no value since. */
+    /** Returns whether the probe is marked as lost or gone, and the series has had no value since then. */
     boolean hasGivenUp(WatchedSeries own) {
         return pairing().isGivenUp() && hasNoValueSinceGivenUp(own);
     }
 
-    /** Whether the probe is awaited with its host, and that series has had no value since the probe was given up. */
+    /** Returns whether this formerly lost probe is expected again because its host is back, but the series has no new value yet. */
     boolean isExpectedAgain(WatchedSeries own) {
         return isPaired() && pairing().lastTime() != 0 && hasNoValueSinceGivenUp(own);
     }
@@ -229,7 +232,7 @@ final class WatchedId {
         return own.newest() == null || metadata.compare(own.newest(), new Alarm.Mark(pairing().lastTime(), Long.MAX_VALUE)) <= 0;
     }
 
-    /** The steady time at which it was given up, or replaced in a pair; else {@link Now#LONG_AGO}. */
+    /** Returns the steady time at which this probe was marked as lost or gone, or replaced in a pair; otherwise {@link Now#LONG_AGO}. */
     long leftPairAt(Now now) {
         boolean isReplaced = hasMetadata() && !isPaired() && sensor.isPair();
         return pairing().isGivenUp() || isReplaced ? metadata.at(now) : Now.LONG_AGO;
@@ -243,12 +246,12 @@ final class WatchedId {
         return series.stream().anyMatch(own -> own.isAlive(now));
     }
 
-    /** Whether it has reported since any name or rule last changed. */
+    /** Returns whether the probe has reported since the last change to any name or rule. */
     boolean isHeardSinceNaming() {
         return heard >= sensor.rulesSince;
     }
 
-    /** Whether it gives every watched quantity that the other one measured. */
+    /** Returns whether this probe reports every monitored quantity that {@code other} did, ignoring battery and radio status. */
     boolean canReplace(WatchedId other) {
         return other.series.stream().filter(old -> old.newest() != null && !ColumnMeaning.of(old.column).isHousekeeping())
                 .allMatch(old -> series.stream().anyMatch(own -> own.rules() == old.rules() && own.newest() != null));
@@ -258,19 +261,19 @@ final class WatchedId {
         return sensor.isPair() ? sensor.name + " (" + id + ")" : sensor.name;
     }
 
-    /** Whether a column without any value is a broken probe, and not one that this kind of sensor does not have. */
+    /** Returns whether the probe should report this column, so that missing values mean a failure and not another type of sensor. */
     boolean owes(String column) {
         return remembered().columns().contains(column) || (!measures && !ColumnMeaning.of(column).isHousekeeping());
     }
 
-    /** Beside a battery, a voltage is that battery's, as Zigbee devices send it. */
+    /** Returns whether any column is more than device status. A voltage beside a battery column is status, as Zigbee devices send it. */
     static boolean measures(Collection<String> columns) {
         boolean hasBattery = columns.stream().anyMatch(column -> ColumnMeaning.of(column).isBattery());
         return columns.stream().map(ColumnMeaning::of)
                 .anyMatch(meaning -> !meaning.isHousekeeping() && !(hasBattery && meaning.label().equals("voltage")));
     }
 
-    /** Gives each set of rules a series for each column that it watches, now that the sensor is known to have these. */
+    /** Gives each rule set a series for each column that it monitors, choosing from the known columns and {@code more}. */
     void cover(Collection<String> more) {
         Set<String> columns = new TreeSet<>(more);
         columns.addAll(givenColumns());
@@ -293,12 +296,15 @@ final class WatchedId {
         series = List.of();
     }
 
-    /** After a merge, rows can come before the logbook says which column has a quantity. A series that took them has to begin anew. */
+    /**
+     * Drops each series whose quantity has moved to another column, so that it is rebuilt. After a merge, rows can arrive before the
+     * logbook entry that says which column holds the quantity.
+     */
     void dropSeriesOfMovedColumns() {
         series = series.stream().filter(own -> own.recordedIn.equals(lookback.names().column(id, own.column))).toList();
     }
 
-    /** Whether each set of rules has found its own column, so that no reading can change the series. */
+    /** Returns whether every series has a value in exactly the column that its rules name, so no reading can change the series list. */
     private boolean isCovered() {
         for (WatchedSeries own : series) {
             if (own.newest() == null || !own.column.equals(own.rules().quantity())) {
@@ -308,7 +314,7 @@ final class WatchedId {
         return !series.isEmpty();
     }
 
-    /** The watched columns in which it has ever given a value. */
+    /** Returns the monitored columns in which the probe has ever reported a value. */
     private Set<String> givenColumns() {
         Set<String> columns = new TreeSet<>(remembered().columns());
         series.stream().filter(own -> own.newest() != null && !own.column.isEmpty()).forEach(own -> columns.add(own.column));

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import sensornet.internal.quantity.ColumnMeaning;
 
-/** A sensor that at least one rule names, with all its ids. */
+/** A sensor that at least one rule selects, with all its probes. */
 final class WatchedSensor {
     final String name;
-    /** One for each quantity. */
+    /** The sensor's rules, in one set per quantity. */
     final List<RuleSet> sets;
-    /** In steady time. Readings from before may have had other rules. */
+    /** The steady time since which these rules are known to apply. Earlier readings may have had other rules. */
     final long rulesSince;
     private final List<WatchedId> ids = new ArrayList<>(1);
-    /** The id that reported last; null until one has. */
+    /** The probe that reported last, or null before the first reading. */
     private WatchedId speaker;
 
     WatchedSensor(String name, List<RuleSet> sets, long rulesSince) {
@@ -30,19 +30,19 @@ final class WatchedSensor {
         return ids;
     }
 
-    /** Returns whether another of its ids had reported last. */
+    /** Notes that the probe has reported, and returns whether the previous reading came from a different probe. */
     boolean noteReportFrom(WatchedId id) {
         boolean takesTurn = speaker != null && speaker != id;
         speaker = id;
         return takesTurn;
     }
 
-    /** Whether it should have two probes or more. One of them may be lost. */
+    /** Returns whether the sensor has two or more paired probes, counting lost probes. */
     boolean isPair() {
         return ids.size() > 1 && ids.stream().filter(id -> id.isPaired() || id.pairing().state() == Pairing.State.LOST).count() > 1;
     }
 
-    /** Those that count: not those of a probe that was given up, or that another one has replaced. */
+    /** Returns the active series, which excludes the series of probes that are lost, gone or replaced. */
     List<WatchedSeries> series() {
         if (ids.size() == 1 && !ids.get(0).pairing().isGivenUp()) {
             return ids.get(0).series();
@@ -73,7 +73,7 @@ final class WatchedSensor {
         return series.newest() == null || next.newest().heard() > series.newest().heard();
     }
 
-    /** Whether further values are due. Outside a pair they are not, once another id has given that quantity since. */
+    /** Returns whether more values are expected. For an unpaired probe, that ends once another probe has a newer value of the quantity. */
     boolean expects(WatchedSeries series) {
         if (series.owner.pairing().isMember()) {
             return counts(series);
@@ -81,12 +81,12 @@ final class WatchedSensor {
         return ids.size() == 1 || allSeries().noneMatch(other -> follows(other, series));
     }
 
-    /** The series of its other ids that run beside that one, under the same rules. */
+    /** Returns the series of this sensor's other probes that have the same rules and are still expected to report. */
     Stream<WatchedSeries> otherProbes(WatchedSeries of) {
         return series().stream().filter(other -> other.owner != of.owner && other.rules() == of.rules() && other.isExpected());
     }
 
-    /** A rule about its battery or its silence does not say that a fridge is cold. */
+    /** Returns whether a measured quantity has a limit. Battery and silence rules do not count: they cannot detect a warm fridge. */
     boolean hasLimits() {
         return series().stream().anyMatch(series -> series.exists() && !ColumnMeaning.of(series.column).isHousekeeping()
                 && !series.rules().limits().isEmpty());

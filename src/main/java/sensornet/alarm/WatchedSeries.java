@@ -11,42 +11,42 @@ import sensornet.internal.series.HeldState;
 import sensornet.internal.series.IntervalEstimator;
 import sensornet.internal.series.SilenceLimit;
 
-/** One watched column of one probe: its newest value, how often it reports, and the excursions that are under way. */
+/** One monitored column of one probe: its newest value, how often it reports, and its ongoing excursions. */
 final class WatchedSeries {
-    /** Below it, readings with one timestamp are parts of one measurement. */
+    /** Readings with the same timestamp that arrive within twice this time count as parts of one measurement. */
     private static final long LEAST_WAIT_MS = 250;
-    /** The rows of one upload follow each other within this time. */
+    /** How long to wait for the remaining rows of an upload. */
     private static final long UPLOAD_MS = 1_000;
-    /** How far back rows are looked for that the feed has skipped, if their times are not known. */
+    /** How far back to search for rows that the feed has skipped, if their times are unknown. */
     private static final long SKIPPED_MS = 31 * Spans.DAY;
 
     final WatchedId owner;
-    /** The quantity of its rules, or one that stands in for it. */
+    /** The monitored column: the quantity that the rules name, or a column that substitutes for it. */
     final String column;
-    /** The column of the record that had these values when the series began. It differs if {@link #column} is only another name. */
+    /** The CSV column that held these values when the series was created. It differs from {@link #column} if that is an alias. */
     final String recordedIn;
     final SeriesJudges judges;
     final SpansToRecheck spans = new SpansToRecheck();
     private final Trend trend = new Trend();
     private final HeldState state;
-    /** By the id of an open alarm. */
+    /** Tracks whether each open alarm is getting worse, by alarm id. */
     private final Map<String, Worsening> worsenings = new HashMap<>(0);
-    /** This is null except during a defrost. */
+    /** Tracks when the series was in range during a defrost; null at other times. */
     private RangeHistory rangeHistory;
     private RuleSet rules;
     private IntervalEstimator estimator = new IntervalEstimator();
     private Sample newest;
-    /** Until there is a value: the first reading that is known to lack one, or null. */
+    /** The reading without a value from which silence is timed until the first value arrives, or null. */
     private Sample lacking;
-    /** Whether the newest value has the time of the one before it. */
+    /** Whether the newest value has the same timestamp as the previous value. */
     private boolean repeatsTime;
-    /** When the sensor last handed in a value, in steady time. The value may be much older. */
+    /** The steady time at which the sensor last delivered a value, which it may have measured much earlier. */
     private long delivered = Now.LONG_AGO;
     private long resumed = Now.LONG_AGO;
     private boolean isAwaited;
-    /** Its file has values, but none that was measured live. */
+    /** Whether the recent history had only imported values for this series. */
     private boolean isImportedOnly;
-    /** The last rows of an upload each pass for live, but lag. */
+    /** The steady time until which an upload may continue. An upload's last rows look live, and only their lag reveals it. */
     private long uploadEnds = Now.LONG_AGO;
 
     WatchedSeries(WatchedId owner, String column, String recordedIn, SeriesJudges judges) {
@@ -65,12 +65,12 @@ final class WatchedSeries {
         return rules;
     }
 
-    /** Null until the sensor gives a value. */
+    /** Returns the newest sample that has a value, or null if there is none yet. */
     Sample newest() {
         return newest;
     }
 
-    /** Returns the time of day at which the newest value was measured. */
+    /** Returns the wall time at which the newest value was measured. */
     long measuredAt() {
         return owner.arrivals.toWall(newest().time());
     }
@@ -79,12 +79,12 @@ final class WatchedSeries {
         return newest != null && rules.onValues().contains(rule);
     }
 
-    /** The value with which a probe was given up does not count again when its host returns. */
+    /** Returns whether there is a value to evaluate. A lost probe's last value does not count again when its host returns. */
     boolean hasValueToJudge() {
         return newest != null && !owner.isExpectedAgain(this);
     }
 
-    /** The time on the sensor's clock at that steady time. It needs a value, as does {@link #toSteady}. */
+    /** Converts a steady time to the sensor's clock. Like {@link #toSteady}, it requires that the series has a value. */
     long toSensorTime(long steady) {
         return steady + newest.time() - newest.heard();
     }
@@ -93,7 +93,7 @@ final class WatchedSeries {
         return sensorTime - newest.time() + newest.heard();
     }
 
-    /** Takes a row from the files. All hosts may have died before they had judged it, so a bad one is checked again. */
+    /** Loads a row from the history. An out-of-range row is rechecked, since all hosts may have failed before evaluating it. */
     void recall(Sample row, Now now) {
         Sample sample = row.withValue(state.next(row.time(), row.value()));
         note(sample);
@@ -111,17 +111,17 @@ final class WatchedSeries {
     }
 
     /**
-     * Takes a reading from the feed.
+     * Evaluates a reading from the feed.
      *
-     * @param isPresent false if the sensor has a newer one, perhaps of another quantity
-     * @param followsSkip whether the feed has left out rows before it
-     * @param mayHaveWaited on another host, so that its arrival is no sign of life
-     * @return the earliest steady time at which it can lead to a decision
+     * @param isPresent false if the probe has a newer reading, perhaps of another quantity
+     * @param followsSkip whether the feed has skipped rows before this reading
+     * @param mayHaveWaited whether the reading may have been queued on another host, so its arrival does not prove that the probe works
+     * @return the earliest steady time at which the reading can lead to a decision
      */
     long take(Sample reading, boolean isPresent, boolean followsSkip, boolean mayHaveWaited, Now now) {
         Sample sample = isPresent ? reading.withValue(state.next(reading.time(), reading.value())) : reading;
         recheckIfLate(sample, followsSkip);
-        // A device may report its battery now, and then hand in the temperatures of the last hour.
+        // A device may report its current battery level first, and then upload the temperatures of the last hour.
         boolean isNewest = isPresent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
         if (rangeHistory != null && (followsSkip || !isNewest)) {
             rangeHistory.noteMissedRows();
@@ -129,11 +129,11 @@ final class WatchedSeries {
         return Math.min(isNewest ? advance(sample, mayHaveWaited, now) : Now.NEVER, spans.due());
     }
 
-    /** A row in order only extends what the judges have found. After any other, they read the record again once all have come. */
+    /** Schedules a recheck of the history after late or skipped rows, because judges can only process rows in time order. */
     private void recheckIfLate(Sample sample, boolean followsSkip) {
         long known = newest == null ? sample.time() : newest.time();
         if (followsSkip && !rules.onValues().isEmpty()) {
-            // A flood skips rows all the time, and must not have each open alarm read from its beginning for that.
+            // An overloaded feed skips rows constantly, so avoid replaying each open alarm from its start every time.
             judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::doubt);
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
@@ -143,7 +143,7 @@ final class WatchedSeries {
         }
     }
 
-    /** A late row that is good, in a time in which all was good, tells nothing new. But an older rule may have called it bad. */
+    /** Returns false for a late row that is in range during a period without excursions, unless older rules may have applied to it. */
     private boolean mayChangeAVerdict(Sample late) {
         return !rules.isCalm(late.value()) || !judges.isEmpty() || !spans.isEmpty() || late.heard() < owner.sensor().rulesSince;
     }
@@ -168,7 +168,7 @@ final class WatchedSeries {
         return Math.min(next, judges.take(sample, rules, standsMs, spans, now));
     }
 
-    /** Makes it the newest, if it has a value. */
+    /** Updates the interval estimate and the newest sample. Samples without a value only count until the first value arrives. */
     private void note(Sample sample) {
         if (!sample.hasValue()) {
             if (newest == null) {
@@ -182,12 +182,13 @@ final class WatchedSeries {
         } else {
             long step = sample.time() - newest.time();
             long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
-            estimator.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time()); // its clock may crawl
+            // Use the steady clock instead if the sensor's clock has stopped or runs far too slowly.
+            estimator.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time());
         }
         if (!sample.lags()) {
             uploadEnds = Now.LONG_AGO;
         } else if (newest == null || !newest.lags() || sample.arrived() - newest.arrived() > Sample.SETTLE_MS) {
-            uploadEnds = sample.arrived() + UPLOAD_MS; // only once: a clock that is a little behind lags for ever
+            uploadEnds = sample.arrived() + UPLOAD_MS; // Set only once per burst, because a clock that is slightly behind always lags.
         }
         repeatsTime = newest != null && sample.time() == newest.time();
         newest = sample;
@@ -195,12 +196,12 @@ final class WatchedSeries {
         worsenings.values().forEach(course -> course.take(sample));
     }
 
-    /** Its next value leads to a step at once, since it may end a silence or be news. */
+    /** Makes the next value trigger a step immediately, because it may raise or end an alarm. */
     void awaitNextValue() {
         isAwaited = true;
     }
 
-    /** How that alarm has gone on since. The series feeds it from now on. */
+    /** Returns the tracker of how much worse the alarm has got since {@code seen}, creating it if needed. New samples update it. */
     Worsening worsening(LogbookEntry<Alarm> seen, Rule rule, Supplier<Worsening> fromRecord) {
         return worsenings.compute(seen.value().id(), (id, known) -> known != null && known.isOf(seen, rule) ? known : fromRecord.get());
     }
@@ -209,7 +210,7 @@ final class WatchedSeries {
         worsenings.keySet().retainAll(alarms);
     }
 
-    /** Returns the history since that steady time, which new readings extend until {@link #dropRangeHistory}. */
+    /** Returns the range history since the given steady time. New readings extend it until {@link #dropRangeHistory} is called. */
     RangeHistory rangeHistory(long since, SeriesReader record, Now now) {
         if (rangeHistory == null || rangeHistory.needsRebuild(this, since, now)) {
             rangeHistory = new RangeHistory(this, since, record, now);
@@ -225,55 +226,55 @@ final class WatchedSeries {
         return trend.perHour(newest);
     }
 
-    /** From when its silence counts; null if no value is expected of it. */
+    /** Returns the last sign of life, from which silence is timed, or null if no value is expected in this column. */
     Sample lastSign() {
         return newest != null || !owner.owes(column) ? newest : lacking;
     }
 
-    /** Whether it gives readings, but this column is none of its kind. */
+    /** Returns whether the probe reports readings, but is a type of sensor that does not have this column. */
     boolean measuresSomethingElse() {
         return lastSign() == null && lacking != null;
     }
 
-    /** Whether the sensor has this column, if only from an import. */
+    /** Returns whether the probe has this column, even if only in imported rows. */
     boolean exists() {
         return lastSign() != null || isImportedOnly;
     }
 
-    /** Whether its sign of life may be another than an earlier release sees. */
+    /** Returns whether the value is a carried-over state or a gateway's repeat, for which release 0.4.0 detects silence differently. */
     boolean isHeldOrRepeated() {
         return state.isHeld() || owner.isRepeating();
     }
 
     /**
-     * Whether its newest value is another reading than that. A merge gives a reading a new number, and the other side may take it for
-     * live. So one of the same time is another only if this host has seen the clock stand still.
+     * Returns whether the newest value is a different reading from {@code last}. After a merge, the same reading may arrive with a new
+     * sequence number and look live. An equal timestamp therefore counts as new only if this host has seen the sensor repeat timestamps.
      */
     boolean hasOtherThan(Alarm.Mark last) {
         return newest != null && (newest.time() != last.time() || (newest.isLive() && repeatsTime));
     }
 
-    /** What it has learned, and what the {@code for} of its rules adds. */
+    /** Returns the learned silence limit, allowing for the delays of limit rules but ignoring {@code silent} rules. */
     SilenceLimit silence() {
         return owner.silence(estimator).under(rules.learning(owner.sensor().sets));
     }
 
-    /** Its limit at present, which a rule {@code silent} may set. */
+    /** Returns the silence limit that currently applies, which a {@code silent} rule may set. */
     SilenceLimit silence(Now now) {
         return owner.silence(estimator).under(rules.terms(settingSets(), now.wall()));
     }
 
-    /** A rule about the silence of the whole sensor does not excuse a single column that stops. */
+    /** Returns the rule sets that can set the silence limit. Rules for the whole sensor do not apply if only this column has stopped. */
     List<RuleSet> settingSets() {
         return isPartial() ? List.of(rules) : owner.sensor().sets;
     }
 
-    /** For how long a value stands if no other comes. */
+    /** Returns how long a value stays valid for the rules if no newer value arrives. */
     long standsMs(Now now) {
         return owner.silence(estimator).under(rules.terms(owner.sensor().sets, now.wall())).millis();
     }
 
-    /** When a silence from that steady time on is too long. The last value may have come late, or from a clock that is behind. */
+    /** Returns the steady time at which a silence since {@code from} is overdue, allowing for a late value or a clock that is behind. */
     long overdueAt(long from, long limitMs) {
         return Math.max(from + limitMs, delivered + Math.min(limitMs, silence().paceMs()));
     }
@@ -282,12 +283,12 @@ final class WatchedSeries {
         return lastSign() != null && owner.sensor().expects(this);
     }
 
-    /** The one test for silence in all that is shown. Its limit may allow more before the phone rings. */
+    /** Returns whether the series is shown as silent. All displays use this test; the silence alarm may come later. */
     boolean isQuiet(Now now) {
         return isExpected() && now.steady() - lastSign().heard() > quietMs(now);
     }
 
-    /** A contact that reports only its changes has no pace, and neither has the battery that it reports with them. */
+    /** Returns whether the series has no usual interval: it is a contact that reports only changes, or that device's status. */
     private boolean hasNoPace() {
         return state.isHeld() || ((column.isEmpty() || ColumnMeaning.of(column).isHousekeeping())
                 && owner.series().stream().anyMatch(other -> other.state.isHeld()));
@@ -297,48 +298,48 @@ final class WatchedSeries {
         return hasNoPace() ? silence(now).millis() : silence(now).quietMs();
     }
 
-    /** A contact that reports only its changes owes no value. */
+    /** Returns whether the series is silent or has no value yet. A contact that reports only changes needs no first value. */
     boolean lacksValue(Now now) {
         return isQuiet(now) || (newest == null && !state.isHeld());
     }
 
-    /** Whether it has a value, and keeps its usual pace. A rule that allows a long silence does not make a dead probe watch. */
+    /** Returns whether values arrive at the usual interval. A rule that allows a long silence does not extend that interval. */
     boolean isReporting(Now now) {
         long usualPauseMs = hasNoPace() ? Long.MAX_VALUE : Math.max(silence().missedMs(), silence().routineMs());
         return newest != null && now.steady() - newest.heard() <= Math.min(quietMs(now), usualPauseMs);
     }
 
-    /** For a probe of a pair, when its last silence ended, in steady time. */
+    /** Returns the steady time at which the last silence ended. It is tracked only for paired probes. */
     long resumed() {
         return resumed;
     }
 
-    /** Whether it is quiet while another probe of its pair still gives this quantity. */
+    /** Returns whether this series is silent while another probe of the pair still reports the quantity. */
     boolean isCovered(Now now) {
         return isQuiet(now) && owner.sensor().otherProbes(this).anyMatch(other -> !other.lacksValue(now));
     }
 
-    /** Whether its newest value still stands for its rules. */
+    /** Returns whether there is a value younger than the silence limit. */
     boolean isAlive(Now now) {
         return newest != null && now.steady() - newest.heard() < silence(now).millis();
     }
 
-    /** The steady time until which newer readings may be just behind the newest. */
+    /** Returns the steady time until which more rows of the same upload or backlog may arrive. */
     long settlesAt() {
         return Math.max(newest.countsFrom(), uploadEnds);
     }
 
-    /** Whether the sensor has gone on without this column. */
+    /** Returns whether this column has no value yet, or has stopped while the probe kept reporting other columns. */
     boolean isPartial() {
         return newest == null || owner.heard() - newest.heard() >= silence().paceMs() / 2;
     }
 
-    /** Its sensor's name, and what tells it from that sensor's other probes. */
+    /** Returns the name for messages: the sensor's name, plus the probe id and the quantity where needed. */
     String subject() {
         return Sentences.subject(owner.name(), rules.quantity().equals(Rule.TEMPERATURE) ? column : rules.quantity());
     }
 
-    /** The rules that apply now, and whose limit the newest value has passed. */
+    /** Returns the rules that currently apply and whose limit the newest value breaks. */
     Stream<Rule> brokenLimits(Now now) {
         return !hasValueToJudge() || rules.isCalm(newest.value()) ? Stream.empty()
                 : rules.onValues().stream().filter(rule -> rule.isBad(newest.value()) && rule.appliesAt(now.wall()));

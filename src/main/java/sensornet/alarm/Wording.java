@@ -8,8 +8,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A sentence together with its past tense, which people get if a message has waited. Both are built from the same parts, so no code has to
- * search a finished sentence for its verbs.
+ * A sentence together with its past tense, which is used if the message is delivered late. Both are built from the same parts, so no code
+ * has to search a finished sentence for its verbs.
  *
  * @param valueEnd the index in {@code past} after the first measured value, where its time can be inserted; 0 if there is no such value
  * @param measured when that value was measured, in milliseconds since 1970
@@ -32,14 +32,14 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return new Wording(text, past, 0, 0);
     }
 
-    /** Reads {@link #fields} back. Returns null for an event that has none. */
+    /** Returns the wording stored in the event by {@link #fields}, or null if the event lacks those fields. */
     static Wording storedIn(LogbookEvent event) {
         String text = event.field(Edit.SUMMARY);
         return event.field(VALUE_END).isEmpty() ? null : new Wording(text, event.fields().getOrDefault("past", text),
                 (int) Alarm.whole(event, VALUE_END), Alarm.whole(event, "value_time"));
     }
 
-    /** Guesses the past tense where only the text is known, as from a released constructor or a host of release 0.9.0. */
+    /** Guesses the past tense from plain text, which is all that older public constructors and hosts running release 0.9.0 supply. */
     static Wording parse(String text, long measured) {
         String past = PRESENT_VERB.matcher(text).replaceAll("$1 was ");
         if (past.equals(text)) {
@@ -48,7 +48,7 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return new Wording(text, past, OWN_VALUE.matcher(past).results().mapToInt(MatchResult::end).max().orElse(0), measured);
     }
 
-    /** Returns what an event needs beside its summary, which is the text. */
+    /** Returns the logbook fields that store this wording. The text itself is stored separately, as the event's summary. */
     Map<String, String> fields() {
         return equals(of(text)) ? Map.of(VALUE_END, "0")
                 : Map.of(VALUE_END, Integer.toString(valueEnd), "value_time", Long.toString(measured), "past", past);
@@ -65,7 +65,7 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return new Wording(text + more.text, past + more.past, past.length() + more.valueEnd, more.measured);
     }
 
-    /** Appends a value, such as "at 8 °C", that was measured at that time of day. */
+    /** Appends a value, such as "at 8 °C", that was measured at the given wall time. */
     Wording thenValue(String value, long wallMs) {
         return then(new Wording(value, value, value.length(), wallMs));
     }
@@ -74,7 +74,7 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return valueEnd > 0 && valueEnd <= past.length();
     }
 
-    /** Returns whether the text gives its value as the current one. It does not for a probe that has failed. */
+    /** Returns whether the text states its value in the present tense. A failed probe's value is in the past tense. */
     boolean hasCurrentValue() {
         return hasValue() && !text.regionMatches(0, past, 0, valueEnd);
     }

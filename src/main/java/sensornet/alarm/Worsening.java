@@ -4,20 +4,21 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * Says when the probe of an open alarm has got so much worse that it must ring again. A freezer that was reported at -14 °C does so at once
- * when it reaches -9 °C.
+ * Decides when the value of an open alarm has got so much worse that the alarm must be raised again. For a freezer that was reported at
+ * -14 °C, that happens as soon as it reaches -9 °C.
  *
- * <p>An acknowledged alarm gets no reminders, so there the best value since the acknowledgement counts too. A freezer that was acknowledged
- * at -5 °C and came down to -14 °C rings again at -9 °C. That has to last for the rule's delay, so that a short peak does not ring.
+ * <p>An acknowledged alarm gets no reminders, so its value is also compared with the best value since the acknowledgement. A freezer that
+ * was acknowledged at -5 °C and cooled to -14 °C raises a new alarm at -9 °C. That value must last for the rule's delay, so that short
+ * peaks are ignored.
  */
 final class Worsening {
-    /** The field of an acknowledgement with the value at that moment, which may be better than the one that the person saw. */
+    /** The logbook field for the value at the time of an acknowledgement, which may be better than the value that the person saw. */
     static final String PRESENT = "present";
-    /** The logbook counts the steps of an alarm in this unit, because release 0.4.0 reads them as °C. */
+    /** The logbook stores {@link #steps(LogbookEntry)} multiplied by this factor, because release 0.4.0 reads the field as °C. */
     static final long STEP = 5;
     private static final long MOST_STEPS = 1_024;
 
-    /** A run of readings that are worse, and count if they last. */
+    /** Times a run of consecutive worse readings, which becomes due once it has lasted {@code neededMs}. */
     private static final class WorseRun {
         private final long neededMs;
         private long due = Now.NEVER;
@@ -26,7 +27,7 @@ final class Worsening {
             this.neededMs = neededMs;
         }
 
-        /** One that has lasted stays, for it may lie inside an upload. */
+        /** Extends or ends the run. A run that has lasted long enough stays due, because it may begin and end within one upload. */
         void take(boolean isWorse, Sample sample) {
             if (isWorse) {
                 due = Math.min(due, sample.heard() + neededMs);
@@ -42,7 +43,7 @@ final class Worsening {
     private final double seen;
     private final WorseRun beyondSeen = new WorseRun(0);
     private final WorseRun beyondBest;
-    /** Doubled steps must not hide a thaw: a single one does, if it lasts for longer than any defrost. */
+    /** Catches a slow thaw after the required steps have doubled: one step worse is enough if it outlasts any defrost. */
     private final WorseRun lasting;
     private double best;
     private double newest = Double.NaN;
@@ -60,7 +61,10 @@ final class Worsening {
         improve(Alarm.number(told.event(), PRESENT));
     }
 
-    /** By how many of its rule's steps the alarm must get worse to ring anew. They double each time, so that no peak rings for ever. */
+    /**
+     * Returns by how many steps (see {@link Rule#isWorseBy}) the value must worsen to raise the alarm again. The number doubles each time,
+     * so that peaks cannot raise new alarms indefinitely.
+     */
     static long steps(LogbookEntry<Alarm> open) {
         return Math.max(1, Math.min(MOST_STEPS, Alarm.whole(open.event(), "step") / STEP));
     }
@@ -74,7 +78,7 @@ final class Worsening {
         return told.event().kind().equals(AlarmBook.ACK);
     }
 
-    /** Takes the next reading, and wants more. */
+    /** Processes the next sample. Always returns true, so that it can be the sink of {@link SeriesReader#replay}. */
     boolean take(Sample sample) {
         newest = sample.value();
         beyondSeen.take(rule.isWorseBy(steps, newest, seen), sample);
@@ -94,12 +98,12 @@ final class Worsening {
         }
     }
 
-    /** The steady time from which it is worse, unless a reading says otherwise before; {@link Now#NEVER} if it is not. */
+    /** Returns the steady time at which to raise the alarm again unless the value improves first, or {@link Now#NEVER}. */
     long due() {
         return Math.min(beyondSeen.due, Math.min(beyondBest.due, lasting.due));
     }
 
-    /** What the new alarm adds to its sentence. */
+    /** Returns the text to append to the new alarm, such as "; it was reported at -14 °C". */
     String remark(TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         return (isAcknowledged() ? "; it was acknowledged at " : "; it was reported at ") + meaning.reading(seen, scale)

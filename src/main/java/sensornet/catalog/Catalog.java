@@ -25,7 +25,7 @@ import sensornet.query.NaturalOrder;
 import sensornet.query.Selection;
 import sensornet.query.SensorTable.Last;
 
-/** The names, places, hidings and notes that are in force at one moment. Ids with the same name are one sensor. Immutable. */
+/** An immutable snapshot of sensor names, places, hidden sensors and notes. Ids with the same name form one sensor. */
 public final class Catalog {
     public static final Catalog EMPTY = new Catalog(Map.of(), List.of(), List.of());
     static final String NAME = "name";
@@ -37,11 +37,11 @@ public final class Catalog {
     private final SensorTexts places;
     private final SensorTexts instructions;
     private final Map<String, List<ChosenTitle>> titles;
-    /** Null if it was not read from one. */
+    /** The logbook that this catalog was read from, or null if the catalog was constructed directly. */
     private final Logbook logbook;
     private final Set<String> retired;
 
-    /** @param names by id, in the order in which they were given */
+    /** @param names the name of each id, in the order in which the names were assigned */
     public Catalog(Map<String, String> names, List<Hiding> hidings, List<Note> notes) {
         this(names, hidings, notes, SensorTexts.NONE, SensorTexts.NONE, Map.of(), null);
     }
@@ -63,7 +63,7 @@ public final class Catalog {
         return logbook == null ? Set.of() : new RetiredProbes(logbook, this::name, this::ids).all();
     }
 
-    /** Returns whether a later rule or view has changed which probes are retired. */
+    /** Returns whether a change of rules or group members since this snapshot has changed which probes are retired. */
     boolean hasOutdatedRetirements() {
         return !retired.equals(readRetired());
     }
@@ -81,17 +81,17 @@ public final class Catalog {
                 FirstChoices.titles(logbook), logbook);
     }
 
-    /** The one that it was read from, which also knows what held earlier. */
+    /** Returns the logbook that this catalog was read from, if any. The logbook also holds the earlier values. */
     public Optional<Logbook> logbook() {
         return Optional.ofNullable(logbook);
     }
 
-    /** What people call the sensor: its id, unless it has a name. */
+    /** Returns the sensor's name, or the id if it has no name. */
     public String name(String id) {
         return names.getOrDefault(id, id);
     }
 
-    /** Where the sensor with that id is, if somebody has said so. */
+    /** Returns the place assigned to the sensor, if any. */
     public Optional<String> place(String id) {
         return Optional.of(places.of(ids(id), name(id))).filter(place -> !place.isEmpty());
     }
@@ -100,7 +100,7 @@ public final class Catalog {
         return places;
     }
 
-    /** What to do at an alarm of the sensor with that id, if somebody has said so. */
+    /** Returns the "What to do" text for the sensor's alarms, if one is set. */
     @Internal
     public Optional<String> instruction(String id) {
         return Optional.of(instructions.of(ids(id), name(id))).filter(text -> !text.isEmpty());
@@ -110,12 +110,15 @@ public final class Catalog {
         return instructions;
     }
 
-    /** The names that were given, by id. */
+    /** Returns the assigned names, keyed by id. */
     public Map<String, String> names() {
         return Collections.unmodifiableMap(names);
     }
 
-    /** All ids of the sensor that has this one, in the order in which they got its name. A new id that is a name continues that sensor. */
+    /**
+     * Returns all ids of the sensor that {@code id} belongs to, in the order in which they were named. If {@code id} is unnamed but equals
+     * a sensor's name, it counts as that sensor's last id.
+     */
     public List<String> ids(String id) {
         String name = names.get(id);
         if (name != null) {
@@ -125,9 +128,9 @@ public final class Catalog {
     }
 
     /**
-     * The ids of the sensor that a user means by a name or an id; empty if there is none.
+     * Returns all ids of the sensor with the given name or id, or an empty list if there is no such sensor.
      *
-     * @param recorded the ids in the record
+     * @param recorded the ids that have readings in the history
      */
     public List<String> resolve(String nameOrId, Collection<String> recorded) {
         if (recorded.contains(nameOrId) || names.containsKey(nameOrId)) {
@@ -140,7 +143,7 @@ public final class Catalog {
         return hidings;
     }
 
-    /** Whether {@code retire} has made it. */
+    /** Returns whether the {@code retire} command created the hiding. */
     @Internal
     public boolean isRetirement(Hiding hiding) {
         return retirement(hiding.pattern().text()).isPresent();
@@ -150,17 +153,17 @@ public final class Catalog {
         return logbook().flatMap(all -> all.get(Hiding.KIND, id)).filter(RetiredProbes::isRetirement);
     }
 
-    /** See {@link RetiredProbes}. */
+    /** Returns whether the probe is out of service, as defined by {@link RetiredProbes}. */
     boolean isRetired(String id) {
         return retired.contains(id);
     }
 
-    /** Returns whether the probe is retired, and a probe that is in service has its name now. */
+    /** Returns whether the probe is retired and shares its name with a probe that is in service. */
     boolean isSuperseded(String id) {
         return isRetired(id) && !retired.containsAll(ids(id));
     }
 
-    /** A sensor with several ids is hidden by its name, or when all its ids are. A retired probe is hidden by itself. */
+    /** Returns whether this probe is retired, or its sensor is hidden either by name or by every one of its ids. */
     public boolean isHidden(String id) {
         if (isRetired(id)) {
             return true;
@@ -168,7 +171,7 @@ public final class Catalog {
         return !hidings.isEmpty() && ids(id).stream().allMatch(each -> hidings.stream().anyMatch(hiding -> hides(hiding, each)));
     }
 
-    /** Whether peers refuse the readings of that id. */
+    /** Returns whether peers refuse to record the id's readings. */
     public boolean isStopped(String id) {
         return hidings.stream().anyMatch(hiding -> hiding.stopsRecording() && hides(hiding, id));
     }
@@ -181,18 +184,18 @@ public final class Catalog {
         return selector.matches(id) || selector.matches(name(id));
     }
 
-    /** All notes, in the order of time. */
+    /** Returns all notes, sorted by start time. */
     public List<Note> notes() {
         return notes;
     }
 
-    /** Those on the sensor with that id, in the order of time. */
+    /** Returns the notes on the sensor that the id belongs to, sorted by start time. */
     public List<Note> notes(String id) {
         List<String> ids = ids(id);
         return notes.stream().filter(note -> ids.stream().anyMatch(each -> matches(note.selector(), each))).toList();
     }
 
-    /** The rows of that sensor by the names of today, as if they had always held. */
+    /** Returns the selection of the sensor's rows, treating the current names as if they had always applied. */
     public Selection selection(String id) {
         Map<String, DoubleBinaryOperator> derived = new HashMap<>();
         for (Derived each : Derived.values()) {
@@ -202,21 +205,22 @@ public final class Catalog {
                 titles(ids(id)), List.of());
     }
 
-    /** The fields that fill main columns of these ids, by the names under which they are found too. */
+    /** Returns the input fields that fill a differently named main column of these ids, keyed by the field's own name. */
     public Map<String, ChosenTitle> titles(List<String> ids) {
         return ids.stream().flatMap(id -> titles(id).stream()).filter(each -> !each.name().equals(each.column()))
                 .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
     }
 
-    /** All fields that fill main columns of that id. */
+    /** Returns the input fields that fill the id's main columns, such as its temperature. */
     public List<ChosenTitle> titles(String id) {
         return titles.getOrDefault(id, List.of());
     }
 
     /**
-     * The sensors as people see them: of several ids with one name only the one that was heard last, in the order of their names.
+     * Returns the sensors to display. Ids that share a name are represented by the one that reported last. The result is sorted by name,
+     * unless nothing is named or hidden.
      *
-     * @param withHidden whether hidden ones, and probes that were given up and separated, are among them
+     * @param withHidden whether to include hidden sensors, and lost probes that were given up and have no name any more
      */
     public List<Last> listed(List<Last> recorded, boolean withHidden) {
         List<Last> all = withHidden ? recorded : recorded.stream().filter(last -> !isDiscarded(last.id())).toList();
@@ -238,7 +242,7 @@ public final class Catalog {
         return logbook != null && Pairing.of(logbook, id).isDiscarded(idsByName.containsKey(name(id)));
     }
 
-    /** Those of its notes that leave readings out. They may overlap. */
+    /** Returns the sensor's notes that exclude readings. Their periods may overlap. */
     public List<Note> exclusions(String id) {
         return notes(id).stream().filter(Note::excludes).toList();
     }

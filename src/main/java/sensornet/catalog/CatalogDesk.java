@@ -23,11 +23,11 @@ import sensornet.internal.choice.GroupSetting;
 import sensornet.logbook.Edit;
 
 /**
- * Checks what a user asks for, and turns it into edits of the logbook. Pure. Every method throws IllegalArgumentException with one
- * line for a request that it refuses.
+ * Validates a user's requests to change the catalog, and turns them into logbook edits. It has no side effects. Every method rejects an
+ * invalid request with an IllegalArgumentException that has a one-line message.
  */
 public final class CatalogDesk {
-    /** Characters of a name or a pattern. */
+    /** The maximum length of a name or pattern, in characters. */
     public static final int MAX_NAME = 100;
     public static final int MAX_NOTE = 1_000;
     @Internal
@@ -35,7 +35,7 @@ public final class CatalogDesk {
     private static final int MAX_LISTED = 5;
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("d MMM uuuu HH:mm z", Locale.ENGLISH);
 
-    /** @param text what has happened, for people */
+    /** The result of an accepted request: the response for the user, and the logbook edits to apply. */
     public record Decision(String text, List<Edit> edits) {
     }
 
@@ -47,21 +47,21 @@ public final class CatalogDesk {
     private final Function<List<Edit>, String> ruleWarnings;
     private final ZoneId zone;
 
-    /** @param recorded the ids in the record */
+    /** @param recorded the ids that have readings in the history */
     public CatalogDesk(Catalog catalog, Set<String> recorded) {
         this(catalog, recorded, ZoneOffset.UTC);
     }
 
-    /** @param zone of the times in answers */
+    /** @param zone the time zone for times in responses */
     @Internal
     public CatalogDesk(Catalog catalog, Set<String> recorded, ZoneId zone) {
         this(catalog, recorded, zone, edits -> "");
     }
 
     /**
-     * @param rules the answer warns if one of them loses a sensor
-     * @param zone of the times in answers
-     * @deprecated as in release 0.9.0; a peer compares what is monitored before and after each change instead
+     * @param rules the alarm rules; the response warns if a change removes a sensor from one of them
+     * @param zone the time zone for times in responses
+     * @deprecated kept for compatibility with release 0.9.0; a peer compares what is monitored before and after each change instead
      */
     @Deprecated
     public CatalogDesk(Catalog catalog, Set<String> recorded, List<Rule> rules, ZoneId zone) {
@@ -75,20 +75,20 @@ public final class CatalogDesk {
         this.recorded = recorded;
     }
 
-    /** An id names only itself, so that it can leave a sensor with several ids; a name renames all that have it. */
+    /** Renames all probes of a sensor that is given by name. Given an id, renames only that probe, so that it can be split off. */
     public Decision name(String sensor, String typed) {
         String name = text("the name", typed, MAX_NAME);
         if (name.contains("*")) {
             throw new IllegalArgumentException("the name '" + name + "' contains *, which is a wildcard in rules: leave it out");
         }
-        // After a nameless probe was replaced, its id is also the name of its successor, which must not be left behind.
+        // When an unnamed probe is replaced, its id becomes its successor's name, so both probes must be renamed.
         List<String> ids = catalog.name(sensor).equals(sensor) ? existing(sensor) : idsMeantBy(sensor);
         if (recorded.contains(name) && !ids.contains(name) && !catalog.name(name).equals(name)) {
             throw new IllegalArgumentException("'" + name + "' is the id of " + catalog.name(name) + ": choose another name");
         }
         List<String> all = new ArrayList<>(ids);
         if (recorded.contains(name) && !all.contains(name)) {
-            all.add(name); // an id is its sensor's name until it has another, so the two become one sensor
+            all.add(name); // An unnamed probe's id serves as its name, so taking that name merges the two sensors.
         }
         List<String> others = Stream.concat(catalog.resolve(name, Set.of()).stream(), all.stream()).distinct()
                 .filter(id -> !ids.contains(id)).toList();
@@ -113,7 +113,7 @@ public final class CatalogDesk {
         return ids.size() == 1 ? ids.get(0) + " is" : "The sensor with the ids " + listed(ids) + " is";
     }
 
-    /** A pattern may be meant for sensors that are yet to come. A single sensor is hidden by its ids, which outlast its name. */
+    /** Hides sensors. A pattern need not match any sensor yet. A single sensor is hidden by its ids, which survive a rename. */
     public Decision hide(String typed, boolean stopRecording) {
         SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
         if (stopRecording && pattern.text().matches("\\*+")) {
@@ -129,7 +129,7 @@ public final class CatalogDesk {
                 keys.stream().map(key -> hiding(key, stopRecording, label(key) + " is " + what)).toList());
     }
 
-    /** Hiding or showing a freezer must not touch the retired probe whose name it has taken over. */
+    /** Returns the ids to hide or show. A retired probe whose name was taken over is included only if given by its own id. */
     private List<String> currentIds(String sensor) {
         if (isEarlierProbe(sensor)) {
             return List.of(sensor);
@@ -159,12 +159,12 @@ public final class CatalogDesk {
         return isStopped(keys) ? "hidden, but its readings are recorded again" : "hidden";
     }
 
-    /** Only its hiding remembers the rules of a retired sensor, so no other command may drop them. */
+    /** Returns the rules that retiring the sensor removed, or "". Only its hiding stores them, so other commands must keep them. */
     private String retiredRules(String key) {
         return catalog.retirement(key).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
     }
 
-    /** The end of an answer: the sensors that a pattern stands for. */
+    /** Returns a response suffix that lists the matching sensors, or "" if the pattern has no wildcard. */
     private String which(SensorPattern pattern) {
         if (!pattern.isPattern()) {
             return "";
@@ -174,7 +174,7 @@ public final class CatalogDesk {
         return matching.isEmpty() ? "; it matches no sensor yet" : ": " + listed(matching);
     }
 
-    /** @param typedPlace null undoes what was said of that pattern; if nothing was, its sensors leave their places */
+    /** Assigns a place. A null place removes the pattern's own assignment or, if it has none, assigns "no place" to its sensors. */
     public Decision place(String typed, String typedPlace) {
         SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
         List<String> keys = keys(pattern);
@@ -187,7 +187,7 @@ public final class CatalogDesk {
         return new Decision(summary + which(pattern), putText(SensorTexts.PLACE, keys, place, summary));
     }
 
-    /** @param typedText null undoes, as for {@link #place} */
+    /** Sets the "What to do" text for the matching sensors' alarms. A null text removes it, as in {@link #place}. */
     @Internal
     public Decision instruct(String typed, String typedText) {
         SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
@@ -201,7 +201,7 @@ public final class CatalogDesk {
         return new Decision(summary + which(pattern), putText(SensorTexts.INSTRUCTION, keys, instruction, summary));
     }
 
-    /** A single sensor gets a text by its ids, which outlast its name. */
+    /** Returns the logbook keys for a place or instruction: the pattern, or a single sensor's ids, which survive a rename. */
     private List<String> keys(SensorPattern pattern) {
         return pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
     }
@@ -214,7 +214,7 @@ public final class CatalogDesk {
         return new Decision(summary, keys.stream().map(key -> Edit.remove(kind, key, Map.of(Edit.SUMMARY, summary))).toList());
     }
 
-    /** @param value null for the default */
+    /** Changes a group setting. A null value restores the default. */
     public Decision set(String setting, String value) {
         GroupSetting chosen = GroupSetting.withKey(setting).orElseThrow(() -> new IllegalArgumentException("there is no setting '"
                 + text("the setting", setting, MAX_NAME) + "': set " + GroupSetting.listed(GroupSetting::key, " or ")));
@@ -253,7 +253,7 @@ public final class CatalogDesk {
                         Map.of(Edit.SUMMARY, catalog.name(key) + " is no longer hidden"))).toList());
     }
 
-    /** @param wider the patterns that hide the sensor, among {@code all} that hide any */
+    /** Returns the error for a failed unhide. {@code all} holds every hide pattern, and {@code wider} those matching the sensor. */
     private String whyNotShown(String pattern, List<String> wider, List<String> all) {
         if (!wider.isEmpty()) {
             return pattern + " is hidden by the pattern " + listed(wider) + ": unhide that pattern instead";
@@ -272,8 +272,8 @@ public final class CatalogDesk {
     }
 
     /**
-     * @param from null: now
-     * @param to null: a note on one moment, or with {@code exclude} up to now
+     * @param from the start of the note's period, or null for now
+     * @param to the end of the period; null means a single moment, or "until now" with {@code exclude}
      */
     public Decision note(String sensor, String typed, Long from, Long to, boolean exclude, long now) {
         String text = text("the note", typed, MAX_NOTE);
@@ -304,7 +304,7 @@ public final class CatalogDesk {
         return new Stretch(start, end);
     }
 
-    /** Removes the notes with that text; with {@code from} or {@code to} only those with that time. An empty text stands for any. */
+    /** Removes the note with the given text and times; exactly one must match. A blank text or null time matches any note. */
     public Decision removeNote(String sensor, String typed, Long from, Long to) {
         List<String> ids = catalog.resolve(UserText.line(sensor), recorded);
         List<Note> own = catalog.notes().stream()

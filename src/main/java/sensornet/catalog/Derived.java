@@ -6,8 +6,8 @@ import java.util.Optional;
 import sensornet.feed.CommittedReading;
 
 /**
- * Quantities that follow from the temperature and the humidity of one reading. Both use the Magnus formula over water, with the
- * coefficients of Alduchov and Eskridge (1996), which is good from -40 to 50 °C. A sensor's own column of that name comes first.
+ * Quantities computed from the temperature and humidity of one reading. Both use the Magnus formula over water, with the coefficients of
+ * Alduchov and Eskridge (1996), valid from -40 to 50 °C. A measured column with the same name takes precedence.
  */
 public enum Derived {
     DEW_POINT("dew_point_c") {
@@ -17,7 +17,7 @@ public enum Derived {
             return C * gamma / (B - gamma);
         }
     },
-    /** The vapour pressure deficit of the air; leaves are usually a little cooler. */
+    /** The vapour pressure deficit at air temperature, not at leaf temperature, which is usually a little lower. */
     VPD("vpd_kpa") {
         @Override
         double exact(double celsius, double fraction) {
@@ -44,7 +44,7 @@ public enum Derived {
         return B * celsius / (C + celsius);
     }
 
-    /** Its name, as of a column. */
+    /** Returns the column name, such as {@code dew_point_c}. */
     public String quantity() {
         return quantity;
     }
@@ -53,13 +53,13 @@ public enum Derived {
         return Arrays.stream(values()).filter(derived -> derived.quantity.equals(quantity)).findFirst();
     }
 
-    /** To two decimals; NaN if a value is missing or impossible. */
+    /** Returns the quantity rounded to two decimals, or NaN if an input is missing or impossible. */
     public double of(double celsius, double humidityPct) {
         double value = celsius > -C && humidityPct >= 0 && humidityPct <= 100 ? exact(celsius, humidityPct / 100) : Double.NaN;
         return Double.isFinite(value) ? Math.round(value * 100) / 100.0 : Double.NaN;
     }
 
-    /** A measured or derived value; NaN if the reading does not give it. */
+    /** Returns the quantity's measured value, or else its derived value, or NaN if the reading provides neither. */
     public static double value(CommittedReading reading, String quantity) {
         double measured = reading.number(quantity);
         for (int i = 0; Double.isNaN(measured) && i < ALL.size(); i++) {

@@ -4,23 +4,23 @@ import sensornet.alarm.Selector;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * One {@code peer hide} that is in force: the sensors that match its pattern are kept out of sight.
+ * An active {@code peer hide} entry, which hides the sensors that match its pattern.
  *
  * @param pattern matches ids and names
- * @param stopsRecording whether peers refuse their readings too
- * @param since milliseconds since 1970
+ * @param stopsRecording whether peers also refuse the sensors' readings
+ * @param since when the entry was written, in milliseconds since the epoch
  */
 public record Hiding(Selector pattern, boolean stopsRecording, String author, long since) {
     static final String KIND = "hide";
     static final String STOPS = "stop-recording";
-    /** Those that {@code retire} has removed. */
+    /** The logbook field that stores the rules that {@code retire} removed. */
     static final String RULES = "rules";
 
     static Hiding of(LogbookEvent event) {
         return new Hiding(new Selector(event.key()), event.field(STOPS).equals("true"), event.author(), event.timeMs());
     }
 
-    /** One whose author and time do not matter. */
+    /** Creates a hiding without an author or time. */
     public static Hiding of(String pattern, boolean stopsRecording) {
         return new Hiding(new Selector(pattern), stopsRecording, "", 0);
     }

@@ -18,7 +18,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
-/** The present {@link Catalog}. It is built on demand, so that a joiner does not build one for each event. Any thread. */
+/** Supplies the current {@link Catalog}. Builds it lazily, so that a joining peer does not build one per event. Thread-safe. */
 public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     private static final Set<String> KINDS = Set.of(Catalog.NAME, Hiding.KIND, Note.KIND, SensorTexts.PLACE, SensorTexts.INSTRUCTION,
             FirstChoices.KIND);
@@ -38,12 +38,12 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         this.stopRecording = stopRecording;
     }
 
-    /** @param stopRecording is told which ids to refuse, now and whenever that may have changed */
+    /** @param stopRecording receives a predicate for the ids to refuse, immediately and whenever they may have changed */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
         return following(logbook, stopRecording, null);
     }
 
-    /** @param stints answers {@link #stints}, which takes the record; null if there is none */
+    /** @param stints implements {@link #stints}, which needs the history; null if no history is available */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
         LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {
@@ -65,7 +65,7 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         return live;
     }
 
-    /** Returns whether a new event of that kind requires {@link #changed}. A rule may, since it can bring a retired probe back. */
+    /** Returns whether a new event of this kind requires {@link #changed}. A rule event does if it changes which probes are retired. */
     @Internal
     public boolean isOutdatedBy(String kind) {
         return KINDS.contains(kind) || (kind.equals(RetiredProbes.RULE) && hasOutdatedRetirements());
@@ -75,7 +75,7 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         return logbook.all(Hiding.KIND).stream().anyMatch(RetiredProbes::isRetirement) && get().hasOutdatedRetirements();
     }
 
-    /** The logbook tells its listeners a moment later, and whoever has just appended should see the effect at once. */
+    /** Invalidates the cached catalog. Call it after an edit to see the effect at once, as the logbook notifies listeners later. */
     public void changed() {
         version.incrementAndGet();
         stopRecording.accept(id -> get().isStopped(id));
@@ -84,7 +84,7 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     @Override
     public Catalog get() {
         Built known = built;
-        long now = version.get(); // before the logbook is read: a change in between makes the next call read it again
+        long now = version.get(); // Read the version first, so that a concurrent change makes the next call rebuild.
         if (known.version() != now) {
             known = new Built(now, Catalog.of(logbook));
             built = known;

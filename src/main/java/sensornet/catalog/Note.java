@@ -7,20 +7,20 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A remark on a sensor's record. Times are milliseconds since 1970.
+ * A user's note on a moment or period of a sensor's history. Times are in milliseconds since the epoch.
  *
- * @param sensor an id, or a pattern
- * @param to exclusive; equal to {@code from} for a note on one moment
- * @param excludes whether the readings of that stretch are left out of charts and means
- * @param written when it was made
+ * @param sensor an id or a pattern
+ * @param to the exclusive end, or the same as {@code from} for a note on a single moment
+ * @param excludes whether the period's readings are left out of charts and averages
+ * @param written when the note was written
  */
 public record Note(String sensor, long from, long to, String text, boolean excludes, String author, long written) {
-    /** The field that is "true" if a name was typed, for which the id in {@code sensor} only stands. */
+    /** The logbook field that is "true" if the user gave the sensor by name, so the stored id stands for the whole sensor. */
     public static final String BY_NAME = "by-name";
 
     static final String KIND = "note";
 
-    /** Empty if a later release or a damaged event has made it unreadable. */
+    /** Parses a note from the logbook. Returns empty if the event is damaged or uses a newer release's format. */
     public static Optional<Note> of(LogbookEvent event) {
         try {
             return Optional.of(new Note(event.field("sensor"), Long.parseLong(event.field("from")), Long.parseLong(event.field("to")),
@@ -30,7 +30,7 @@ public record Note(String sensor, long from, long to, String text, boolean exclu
         }
     }
 
-    /** The same note twice is one note, so a command can be repeated. */
+    /** Returns the logbook key. Identical notes share a key, so repeating a command creates no duplicate. */
     public String key() {
         return sensor + " " + from + " " + to + " " + Integer.toHexString(text.hashCode());
     }
@@ -44,12 +44,12 @@ public record Note(String sensor, long from, long to, String text, boolean exclu
         return new SensorPattern(sensor);
     }
 
-    /** Whether it concerns any moment from {@code start} to {@code end}, exclusive. */
+    /** Returns whether the note overlaps the period from {@code start} (inclusive) to {@code end} (exclusive). */
     public boolean touches(long start, long end) {
         return from < end && (to > start || from >= start);
     }
 
-    /** Whether it leaves out a reading of that time. */
+    /** Returns whether the note excludes a reading with the given timestamp. */
     public boolean leavesOut(long millis) {
         return excludes && millis >= from && millis < to;
     }

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import sensornet.logbook.Edit;
 
 /**
- * Gives some probes a new name, and words what else that changes.
+ * Builds the logbook edits that rename probes, and the warnings about the side effects.
  *
- * @param renamed the ids that the user means
- * @param others the ids that have the name already
+ * @param renamed the ids that the user selected
+ * @param others the ids that already have the new name
  */
 record Renaming(Catalog catalog, List<String> renamed, List<String> others, String name) {
     Edit edit(String id) {
@@ -23,13 +23,13 @@ record Renaming(Catalog catalog, List<String> renamed, List<String> others, Stri
         return Edit.put(Catalog.NAME, id, fields);
     }
 
-    /** A retired probe is renamed along with its successor, since they share a history. Only naming it on its own brings it back. */
+    /** A retired probe stays retired when renamed with its successor, whose history it shares. Naming it alone reactivates it. */
     private boolean staysRetired(String id) {
         boolean isNamedItself = renamed.contains(id) && renamed.stream().allMatch(catalog::isRetired);
         return catalog.isRetired(id) && !isNamedItself;
     }
 
-    /** Returns lines for the response, each after a line feed. */
+    /** Returns the warnings to append to the response, each preceded by a line feed. */
     String sideEffects() {
         return Stream.concat(retiredNamesakes(), lostInstructions()).map(line -> "\n" + line).collect(Collectors.joining());
     }

@@ -12,29 +12,29 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Finds the retired probes, which stay out of alarms and findings even if a new freezer gets their name. A probe that was itself named or
- * given a rule after its retirement is in use again. The logbook's logical clock decides what came after, so all hosts agree.
+ * Finds the retired probes, which stay out of alarms and findings even if a new probe gets their name. A probe is back in service if it is
+ * itself named or given a rule after its retirement. The logbook's logical clock orders these events, so all hosts agree.
  */
 record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<String, List<String>> idsOf) {
     static final String RULE = "rule";
-    /** This field marks a hiding as a retirement. On a name, it says that the probe was only renamed along with its successor. */
+    /** The field that marks a hiding as a retirement. In a name entry, it means that the probe stays retired despite the rename. */
     static final String RETIRED = "retired";
-    /** If {@code hide} rewrites a retirement, this field keeps the retirement's logical clock. */
+    /** The field that preserves a retirement's original logical time when {@code hide} overwrites its entry. */
     private static final String SINCE = "retired-since";
 
-    /** Before release 0.9.0, only the rules that it had removed distinguished a retirement. */
+    /** Returns whether {@code retire} wrote the hiding. Entries from before release 0.9.0 are recognized by their removed rules. */
     static boolean isRetirement(LogbookEvent hiding) {
         return hiding.field(RETIRED).equals("true") || !hiding.field(Hiding.RULES).isEmpty();
     }
 
-    /** Returns the fields that a new hiding has to take over from a retirement of the same id. */
+    /** Returns the fields that a new hiding must copy from the retirement that it overwrites. */
     static Map<String, String> fieldsToKeep(LogbookEvent retirement) {
         return Map.of(RETIRED, "true", SINCE, Long.toString(clock(retirement, SINCE)), Hiding.RULES, retirement.field(Hiding.RULES));
     }
 
     Set<String> all() {
         if (!logbook.roster().withoutCoverage().isEmpty()) {
-            return Set.of(); // An older member would keep raising the alarms that this host ends.
+            return Set.of(); // A member with an older release would keep raising the alarms that this host ends.
         }
         Map<String, Long> since = retiredAndNotRenamed();
         Set<String> retired = new HashSet<>(since.keySet());
@@ -47,7 +47,7 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return retired;
     }
 
-    /** Returns, by id, the last logical time at which each such probe is known to have been retired. */
+    /** Maps each retired probe that no rename has reactivated to the last logical time at which it was known to be retired. */
     private Map<String, Long> retiredAndNotRenamed() {
         Map<String, Long> since = new HashMap<>();
         for (LogbookEvent hiding : logbook.all(Hiding.KIND).stream().filter(RetiredProbes::isRetirement).toList()) {
@@ -61,7 +61,10 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return since;
     }
 
-    /** Release 0.9.0 may have stored the retired probe as the bearer of a rule that was meant for its successor. */
+    /**
+     * Returns the ids that a rule added after the retirement puts back in service. If the probe already had a successor, the rule must name
+     * the probe's id, since release 0.9.0 could attach a successor's rule to the retired probe.
+     */
     private List<String> revivedBy(LogbookEvent rule, String probe, Set<String> retired) {
         List<String> sameName = idsOf.apply(probe);
         long firstAdded = clock(rule, "place");
@@ -78,7 +81,7 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return logbook.get(Catalog.NAME, id).map(LogbookEvent::clock).orElse(0L);
     }
 
-    /** Returns the logical time that a rewritten entry has kept in that field, or else the entry's own. */
+    /** Returns the original logical time that a rewritten entry stores in {@code field}, or else the event's own logical time. */
     private static long clock(LogbookEvent event, String field) {
         return event.field(field).matches("\\d{1,18}") ? Long.parseLong(event.field(field)) : event.clock();
     }

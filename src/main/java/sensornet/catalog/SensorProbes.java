@@ -14,23 +14,23 @@ import sensornet.internal.series.UsualInterval;
 import sensornet.query.SensorTable.Last;
 
 /**
- * The probes that each sensor has at present. {@link Catalog#listed} has one id for each sensor, and this finds the others: a second probe
- * in the same freezer counts, whatever its {@link ProbeRole} is, and one that was replaced does not.
+ * Finds all current probes of a sensor, since {@link Catalog#listed} returns only one id per sensor. A second probe in the same freezer is
+ * included whatever its {@link ProbeRole}, but a replaced probe is not.
  */
 @Internal
 public final class SensorProbes {
     private final Catalog catalog;
     private final Map<String, ProbeRole> judged;
     private final Instant now = Instant.now();
-    /** Only the ids that share their name with another. */
+    /** The latest values of the probes that share their name with another probe, keyed by id. */
     private final Map<String, Last> byId = new HashMap<>();
 
-    /** @param all the present values of all ids */
+    /** @param all the latest values of all ids */
     public SensorProbes(Catalog catalog, List<Last> all) {
         this(catalog, all, Map.of());
     }
 
-    /** @param judged by id, what the alarms say. Any other probe is silent when it has missed three readings */
+    /** @param judged the alarm engine's roles, by id. A probe without an entry counts as silent after three missed readings */
     public SensorProbes(Catalog catalog, List<Last> all, Map<String, ProbeRole> judged) {
         this.catalog = catalog;
         this.judged = judged;
@@ -39,15 +39,15 @@ public final class SensorProbes {
     }
 
     /**
-     * In the order in which they got the sensor's name.
+     * Returns the sensor's current probes, in the order in which they got its name.
      *
-     * @param listed the sensor's id that was heard last
+     * @param listed the sensor's probe that reported last
      */
     public List<Last> of(Last listed) {
         return withSameName(listed).filter(probe -> pairing(probe).isMember() || !isOutlived(probe)).toList();
     }
 
-    /** Those of {@link #of} that are not gone, unless the sensor has no other. */
+    /** Returns the probes from {@link #of} whose role is not {@code GONE}, or just {@code listed} if none remains. */
     public List<Last> expected(Last listed) {
         List<Last> expected = of(listed).stream().filter(probe -> role(probe) != ProbeRole.GONE).toList();
         return expected.isEmpty() ? List.of(listed) : expected;
@@ -75,7 +75,7 @@ public final class SensorProbes {
         return catalog.logbook().map(logbook -> Pairing.of(logbook, probe.id())).orElse(Pairing.NONE);
     }
 
-    /** As the alarms call a probe: "Freezer 1 (lab2)" for one of several, and else by its sensor's name. */
+    /** Returns the probe's label as alarms show it: "Freezer 1 (lab2)" if the sensor has several probes, otherwise "Freezer 1". */
     public static String label(String sensor, String id, int probes) {
         return probes > 1 ? sensor + " (" + id + ")" : sensor;
     }

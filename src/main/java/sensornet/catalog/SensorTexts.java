@@ -12,11 +12,11 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * One kind of text that is given to sensors by an id or a pattern: their places, or what to do at their alarms. Of the entries that fit a
- * sensor, the newest holds: so each command does what it says. Immutable.
+ * The places, or the alarm instructions, that are assigned to sensors by id or pattern. If several entries match a sensor, the newest wins,
+ * so the latest command always takes effect. Immutable.
  */
 final class SensorTexts {
-    /** Each is a kind of the logbook, and the name of the field with the text. */
+    /** This constant and {@code INSTRUCTION} each name both a logbook kind and the field that holds its text. */
     static final String PLACE = "place";
     static final String INSTRUCTION = "instruction";
     static final SensorTexts NONE = new SensorTexts(List.of());
@@ -27,25 +27,25 @@ final class SensorTexts {
     private final Map<String, Entry> byKey = new HashMap<>();
     private final List<Entry> patterns;
 
-    /** @param events of one kind, oldest first */
+    /** @param events the logbook entries of one kind, oldest first */
     SensorTexts(List<LogbookEvent> events) {
         events.forEach(event -> byKey.put(event.key(), new Entry(byKey.size(), new SensorPattern(event.key()), event.field(event.kind()))));
         patterns = byKey.values().stream().filter(entry -> entry.key().isPattern()).toList();
     }
 
-    /** Empty if the sensor has none. */
+    /** Returns the text of the newest entry that matches the sensor, or "" if there is none. */
     String of(Collection<String> ids, String name) {
         return Stream.concat(ids.stream().map(byKey::get).filter(Objects::nonNull),
                         patterns.stream().filter(entry -> entry.key().matches(name) || ids.stream().anyMatch(entry.key()::matches)))
                 .max(Comparator.comparingInt(Entry::order)).map(Entry::text).orElse("");
     }
 
-    /** Whether a text was given to exactly this id or pattern. */
+    /** Returns whether a text is assigned to exactly this id or pattern. */
     boolean has(String key) {
         return byKey.containsKey(key) && !byKey.get(key).text().isEmpty();
     }
 
-    /** @param text empty takes from these sensors the text that an older entry gives them */
+    /** Returns the edit that assigns a text. An empty text overrides older entries, leaving the matching sensors without one. */
     static Edit put(String kind, String key, String text, String summary) {
         return Edit.put(kind, key, Map.of(kind, text, Edit.SUMMARY, summary));
     }

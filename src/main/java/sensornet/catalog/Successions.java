@@ -9,18 +9,18 @@ import java.util.stream.Collectors;
 import sensornet.query.SensorTable.Last;
 
 /**
- * Finds sensors that seem to go on under a new id. A radio thermometer draws a new id with each battery, so a new id of the same model that
- * began when a named one fell silent is likely the same device.
+ * Finds sensors that appear to continue under a new id. A radio thermometer picks a new id at each battery change, so a new id of the same
+ * model that appears after a named one falls silent is probably the same device.
  */
 public final class Successions {
-    /** A flat battery may be noticed after a holiday. */
+    /** The longest gap between the old and the new id. It is generous, since a flat battery may go unnoticed during a holiday. */
     private static final long MAX_GAP_MS = 30 * 24 * 3_600_000L;
-    /** The clocks of two receivers may differ. */
+    /** The longest overlap of the old and the new id, which allows for clock skew between two receivers. */
     private static final long MAX_OVERLAP_MS = 60_000;
-    /** Each costs a look into a file, and beside a road there are thousands of ids of one model. */
+    /** With more candidates, nothing is suggested. Each costs a file read, and passing cars can produce thousands of ids. */
     private static final int MAX_CANDIDATES = 8;
 
-    /** The sensor {@code id} is probably the one that is called {@code name}, and had the id {@code before}. */
+    /** A suggestion that {@code id} is the new id of the sensor {@code name}, whose previous id is {@code before}. */
     public record Suggestion(String id, String name, String before) {
     }
 
@@ -28,8 +28,8 @@ public final class Successions {
     }
 
     /**
-     * @param sensors one entry for each sensor, with the id that spoke last
-     * @param firstHeard the time of an id's first reading, in milliseconds since 1970
+     * @param sensors one entry per sensor, with the id that reported last
+     * @param firstHeard returns the time of an id's first reading, in milliseconds since the epoch
      */
     public static List<Suggestion> of(Catalog catalog, List<Last> sensors, ToLongFunction<String> firstHeard, Instant now) {
         List<Last> silent = sensors.stream().filter(s -> catalog.names().containsKey(s.id()) && s.quietSince(now) != null).toList();
@@ -51,7 +51,7 @@ public final class Successions {
         return found;
     }
 
-    /** The id without its numbers: {@code Nexus-TH-1-181} and {@code Nexus-TH-1-42} are of one model. */
+    /** Masks the numbers in an id, so that {@code Nexus-TH-1-181} and {@code Nexus-TH-1-42} give the same model. */
     static String model(String id) {
         return id.replaceAll("(?<=[-_.])(?=\\p{XDigit}*\\d)\\p{XDigit}+(?=[-_.]|$)", "#");
     }

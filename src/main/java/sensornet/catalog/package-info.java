@@ -1,6 +1,5 @@
 /**
- * What people have said about sensors: names, hidden sensors, notes and excluded stretches, and the quantities that are derived from
- * measured ones. All of it is kept in the logbook and applied when reading. No row ever changes. Start with
- * {@link sensornet.catalog.Catalog}.
+ * Manages sensor metadata (names, places, hidden sensors, notes and excluded periods) and derived quantities such as the dew point. The
+ * metadata is stored in the logbook and applied at query time, so recorded rows never change. Start with {@link sensornet.catalog.Catalog}.
  */
 package sensornet.catalog;
