@@ -10,19 +10,19 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendProblem;
 
 /**
- * One channel of the group, for the page and {@code status}. Holds no secret.
+ * The status of one notification channel, for the dashboard and the {@code status} command. It contains no secrets.
  *
- * @param name as given; {@code anna#2} for the second destination of a name, and such as {@code ntfy-1a2b3c} without one
+ * @param name the configured name; {@code anna#2} for a name's second destination, or an id such as {@code ntfy-1a2b3c} if unnamed
  * @param kind the service, such as ntfy, mail, slack, webhook, run or ping
- * @param afterMs above 0 for an escalation
- * @param hosts the members of the present view that have it
- * @param waiting how many messages it has not got yet
- * @param problem why the last try failed, or empty if it did not
+ * @param afterMs the escalation delay, or 0 if there is none
+ * @param hosts the members of the current view that have the channel
+ * @param waiting the number of messages that are due but not sent yet
+ * @param problem why the last attempt failed, or empty if it did not fail
  * @param broken whether waiting will not help: the service refuses, or no running host has the channel
- * @param darkMs its {@code dark=}, or 0
- * @param faults by host: why it cannot send on this channel
- * @param isBeingChecked whether it has only just begun to fail, and neither a test nor a waiting message depends on it
- * @param person her name if the logbook has this channel as a person; empty for an option
+ * @param darkMs the channel's {@code dark=} delay, or 0 if there is none
+ * @param faults the error of each host that cannot send on this channel
+ * @param isBeingChecked whether the channel has only just begun to fail, and neither a test nor a waiting message depends on it
+ * @param person the person's name if the channel belongs to a person in the logbook; empty if it comes from an option
  */
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
         long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,
@@ -48,7 +48,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         this(name, kind, afterMs, hosts, waiting, problem, broken, 0);
     }
 
-    /** What people should know about it in one line, or empty if all is well. */
+    /** Returns a one-line warning about the channel, or "" if there is nothing to report. */
     public String warning() {
         return cause().map(found -> hosts.isEmpty() || problem.isEmpty() ? found.line() : found.text()).orElse("");
     }
@@ -57,7 +57,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         return cause().map(found -> found.meaning(meaning()));
     }
 
-    /** Whom its messages are for, in the owner's words. */
+    /** Returns a user-facing name for the channel's recipient. */
     @Internal
     public String receiver() {
         if (kind.equals("ping")) {
@@ -91,7 +91,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
             return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy())
                     .withCommand(person.isEmpty() ? Finding.TEST_COMMAND : ""));
         }
-        boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // her base gets it
+        boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // For a person, the owner's channel already gets this advice.
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
                 "only " + hosts.get(0) + " has " + what, "add its --" + option() + " option to a second host"));
     }
@@ -99,13 +99,13 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
     private String remedy() {
         String usual = person.isEmpty() ? "check the service and its --" + option() + " option, and then try it with peer alarm test"
                 : "check the ntfy server, and then try it with peer person test " + person;
-        // A proxy that buffers passes messages on, but holds back the stream of taps, which never ends.
+        // A buffering proxy forwards messages, but holds back the stream of button taps, because that response never ends.
         SendProblem failure = SendProblem.parse(problem);
         boolean lacksStream = failure.task().equals(SendProblem.LISTENING) && failure.detail().startsWith(Problems.TIMEOUT);
         return lacksStream ? "if ntfy is behind nginx, set proxy_buffering off there; otherwise " + usual : usual;
     }
 
-    /** What helps a person whose base no running host has. */
+    /** Returns the advice for when no running host has the ntfy channel from which the person's topic is derived. */
     static String newCode(String person) {
         return "start a host that has the owner's ntfy channel. A new QR code is needed only if the owner's topic was replaced:"
                 + " in that case, press 'New code' on the dashboard, or run peer person set " + person + " --new-code";

@@ -24,11 +24,11 @@ import sensornet.notify.channel.Sender;
 import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult;
 
-/** One request of a {@link Notifier}, on a thread of its own. */
+/** One request to a notification service. {@link Notifier} runs each request on its own thread. */
 final class ChannelRequest implements Errand.Context {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRequest.class);
     private static final long ATTACHMENT_SECONDS = 300;
-    /** Well beyond the senders' own time limits, which do not cover everything: the lookup of a name has none. */
+    /** The time after which a request counts as hung. It is well above the senders' own timeouts, which do not cover DNS lookups. */
     private static final long HUNG_MS = 90_000;
     private static final long HUNG_REPORT_MS = 600_000;
 
@@ -37,10 +37,10 @@ final class ChannelRequest implements Errand.Context {
     private final Surroundings around;
     private Closeable connection;
     private boolean isAborted;
-    /** Since when it does something that has to end, in {@link System#nanoTime}; null while it waits for taps. */
+    /** The {@link System#nanoTime} at which the current operation began, or null while the request waits for button taps. */
     private volatile Long busySince;
 
-    /** What all requests of a notifier share. */
+    /** The dependencies that all of a notifier's requests share. */
     record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
             Function<String, SensorLabel> labels, Supplier<List<Notice>> ringing, Supplier<List<String>> lastValues,
             Supplier<String> title) {
@@ -53,14 +53,14 @@ final class ChannelRequest implements Errand.Context {
         busySince = System.nanoTime();
     }
 
-    /** @param nanos as {@link System#nanoTime} */
+    /** @param nanos the current {@link System#nanoTime} */
     boolean hangs(long nanos) {
         Long since = busySince;
         boolean hasReport = send.errand() instanceof Errand.Tell tell && !tell.memo().attachment().isEmpty();
         return since != null && (nanos - since) / 1_000_000 > (hasReport ? HUNG_REPORT_MS : HUNG_MS);
     }
 
-    /** An open stream has a time limit of its own. */
+    /** Suspends hang detection while listening for button taps, because the open stream has its own timeout. */
     private void restIfListening() {
         if (send.errand() instanceof Errand.Listen) {
             busySince = null;
@@ -76,10 +76,11 @@ final class ChannelRequest implements Errand.Context {
                 return sender.tell(Stream.concat(send.notices().stream(), send.stillOpen().stream()).toList(), this);
             }
             SendResult result = sender.send(send.notices(), link());
-            // If the reminder fails, both come again: a siren must not stay off.
+            // If the reminder of a still open alarm fails, both messages are retried, so that a siren does not stay switched off.
             return result.isSent() && !send.stillOpen().isEmpty() ? sender.send(send.stillOpen().subList(0, 1), link()) : result;
         } catch (RuntimeException e) {
-            return SendResult.failed("internal error, " + e.getClass().getSimpleName()); // its message may quote the URL
+            // The exception's message may contain the secret URL.
+            return SendResult.failed("internal error, " + e.getClass().getSimpleName());
         }
     }
 
@@ -160,7 +161,7 @@ final class ChannelRequest implements Errand.Context {
                 connection.close();
             }
         } catch (IOException e) {
-            // It is closed as far as possible.
+            // Nothing more can be done to close the connection.
         }
     }
 }

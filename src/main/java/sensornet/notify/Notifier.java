@@ -43,13 +43,13 @@ import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
 /**
- * Runs {@link Delivery} on the thread {@code notify}, and each request on a thread {@code notify-<channel>} of its own, so that a
- * channel that hangs delays no other. Any thread may call it. Every peer runs one, also without channels: it may be the one that
- * removes old messages from the logbook.
+ * Sends notifications. It runs {@link Delivery} on the {@code notify} thread, and each request on its own {@code notify-<channel>} thread,
+ * so that a hung channel does not delay the others. Even a peer without channels runs a notifier, because it may have to remove old
+ * messages from the logbook. Thread-safe.
  */
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
-    /** How long a stop waits for requests under way. One that is not recorded is sent again by the next host. */
+    /** How long shutdown waits for requests in progress. If a send is not recorded by then, the next host repeats it. */
     private static final long STOP_MS = 2_000;
     private static final long AFTER_FAULT_MS = 5_000;
     private static final int MAX_HUNG = 16;
@@ -61,14 +61,14 @@ public final class Notifier implements AutoCloseable {
     private final ChannelRequest.Surroundings around;
     private final NotifySettings settings;
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
-    /** At most one for each channel and task. */
+    /** The finished requests that {@link Delivery} has not seen yet; at most one for each channel and task. */
     private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
-    /** The threads of requests that were given up. */
+    /** The threads of requests that were abandoned because they hung. */
     private final Queue<Thread> hung = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final Semaphore work = new Semaphore(0);
     private final long origin = System.nanoTime();
-    /** By channel id. The map is replaced when people change. */
+    /** The senders by channel id. The map is replaced when the people in the logbook change. */
     private volatile Map<String, Sender> senders = Map.of();
     private volatile DeliveryState state = DeliveryState.empty();
     private volatile SummaryHooks summaries;
@@ -79,17 +79,17 @@ public final class Notifier implements AutoCloseable {
     }
 
     /**
-     * The three functions are called with no lock held.
+     * Creates a notifier. The three callbacks are invoked with no lock held.
      *
-     * @param hushed whether the alarm with that id is acknowledged or snoozed now
-     * @param link the address of this peer's page, or empty if other machines cannot reach it
-     * @param recording false while the group has its quorum and still records nothing; then there is no ping
+     * @param hushed whether the alarm with the given id is currently acknowledged or snoozed
+     * @param link the URL of this peer's dashboard, or empty if other machines cannot reach it
+     * @param recording false while the group has its quorum but still records nothing; no ping is sent then
      */
     public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording) {
         this(settings, logbook, hushed, link, recording, null);
     }
 
-    /** With a site it also serves buttons, {@code dark=} and memos. */
+    /** Creates a notifier that also supports buttons, {@code dark=} and memos, unless {@code site} is null. */
     public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording,
             WatchedSite site) {
         this.logbook = logbook;
@@ -104,17 +104,17 @@ public final class Notifier implements AutoCloseable {
         delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, hushed, recording);
     }
 
-    /** Gives summaries their attachment and their button. */
+    /** Sets the hooks that build a summary's attachment and handle its button. */
     public void serve(SummaryHooks hooks) {
         summaries = hooks;
     }
 
-    /** Nothing is sent while this is false. Call this before {@link #start}, and {@link #wake} when it has become true. */
+    /** Suspends sending while the condition is false. Call this before {@link #start}, and call {@link #wake} when it turns true. */
     public void sendOnlyIf(BooleanSupplier condition) {
         delivery.sendOnlyIf(condition);
     }
 
-    /** See {@link Delivery#repeatIf}. Call this before {@link #start}. */
+    /** Enables the repeat after five minutes for the alarms whose id passes the test. Call this before {@link #start}. */
     @Internal
     public void repeatIf(Predicate<String> needsAnswer) {
         delivery.repeatIf(needsAnswer);
@@ -122,7 +122,7 @@ public final class Notifier implements AutoCloseable {
 
     public void start() {
         logbook.addListener(new Logbook.Listener() {
-            // Also for events of other kinds: the end of a snooze makes an escalation due.
+            // Wake on every kind of event: for example, the end of a snooze can make an escalation due.
             @Override
             public void onEvent(LogbookEvent event) {
                 wake();
@@ -139,86 +139,90 @@ public final class Notifier implements AutoCloseable {
         thread = Threads.start("notify", this::run);
     }
 
-    /** Looks again at what is due. For a change of {@code hushed} that comes without an event, such as a snooze that runs out. */
+    /** Triggers a check for due messages. Call this after a change that has no logbook event, such as a snooze expiring. */
     public void wake() {
         if (work.availablePermits() == 0) {
             work.release();
         }
     }
 
-    /** Whether a step has succeeded since the last call, and requests still end. Asks for another step. */
+    /** Returns whether a step has succeeded since the last call, and not too many requests are hung. Also triggers another step. */
     public boolean makesProgress() {
         boolean stepped = hasStepped.getAndSet(false);
         wake();
         return stepped && hung.size() < MAX_HUNG;
     }
 
-    /** What a rule may say after {@code to}, in the whole group; empty if no host has a channel. */
+    /** Returns the group's channel names that a rule may use after {@code to}; empty if there are no channels. */
     public Set<String> channelNames() {
         Set<String> names = state.channelNames();
-        Person.all(logbook).forEach(person -> names.add(person.name())); // her test may come before the next step
+        // A new person may be tested before the next step updates the state.
+        Person.all(logbook).forEach(person -> names.add(person.name()));
         return names;
     }
 
-    /** The channels and pings of the whole group. */
+    /** Returns the status of every channel and ping in the group. */
     public List<ChannelHealth> channels() {
         return state.health(hushed, now());
     }
 
-    /** Those of the group's channels that have buttons. */
+    /** Returns a {@link Phone} for each of the group's channels that has buttons. */
     @Internal
     public List<Phone> phones() {
         return state.phones(logbook);
     }
 
-    /** Whether an alarm waits for its acknowledgement. */
+    /** Returns whether any open alarm is neither acknowledged nor snoozed. */
     @Internal
     public boolean isAnyRinging() {
         return state.isAnyRinging(hushed);
     }
 
-    /** See {@link DeliveryState#told}. */
+    /** Returns, for each open alarm's id, which channels have been notified and which are next. */
     @Internal
     public Map<String, List<Told>> told() {
         return state.told(hushed, now(), System.currentTimeMillis());
     }
 
-    /** See {@link DeliveryState#differences}. */
+    /** Returns a finding for each channel name under which hosts send to different ntfy topics. */
     @Internal
     public List<Finding> differences() {
         return state.differences();
     }
 
-    /** See {@link DeliveryState#firstDelayMs}. */
+    /** Returns the delay before the first channel is notified for a rule with this {@code to}, or 0 if no channel matches. */
     @Internal
     public long firstDelayMs(String to) {
         return state.firstDelayMs(to);
     }
 
-    /** What is wrong with the channels of this host. It does not block, and a text stays the same while its fault lasts. */
+    /** Returns the problems with this host's channels, without blocking. A finding's text is stable while its cause lasts. */
     public List<Finding> channelFindings() {
-        boolean pings = state.hasPing(); // the service of the ping notices the power cut that a local server misses
+        boolean pings = state.hasPing(); // The ping service detects a power failure that a local ntfy server cannot report.
         return Stream.concat(state.findings().stream(),
                 senders.entrySet().stream().flatMap(channel -> channel.getValue().findings(channel.getKey()).stream()))
                 .filter(finding -> !(pings && finding.kind().equals(Finding.DARK_LOCAL))).toList();
     }
 
-    /** What has become of the message with that key, on each channel. Empty for a moment after it was handed over. */
+    /** Returns the message's delivery status on each channel. For a new message, the list is empty until the next step. */
     public List<Receipt> receipts(String key) {
         return state.receipts(key);
     }
 
     /**
-     * The last word of a host that is about to exit and cannot write: sends to each of its channels at once, escalations too, without
-     * the logbook and without a second try. Also works after {@link #close}.
+     * Sends a final notice from a host that is about to exit and cannot write to disk. It goes to all of the host's channels at once,
+     * including escalations, without the logbook and without retries. Also works after {@link #close}.
      *
-     * @param waitMs the longest that this call blocks
+     * @param waitMs the maximum time that this call blocks
      */
     public void sendDirectly(Notice notice, long waitMs) {
         sendDirectly(notice, waitMs, (channel, send) -> send.getAsBoolean());
     }
 
-    /** The gate gets the id of each channel and may run the sending, which says whether it worked. */
+    /**
+     * Sends a final notice through {@code gate}, which gets each channel's id and a send action. The gate may skip the action, or run it
+     * and learn whether it succeeded.
+     */
     public void sendDirectly(Notice notice, long waitMs, BiConsumer<String, BooleanSupplier> gate) {
         Thread[] sending = senders.entrySet().stream().filter(channel -> channel.getValue().kind() != ChannelSpec.Kind.PING)
                 .map(channel -> Threads.start("notify-" + channel.getKey(),
@@ -279,13 +283,16 @@ public final class Notifier implements AutoCloseable {
             hasStepped.set(true);
             return step.wakeAt();
         } catch (RuntimeException e) {
-            // If this thread ended, the host would keep its turn and send nothing.
+            // Keep this thread alive. Otherwise the host would stay responsible for its channels but send nothing.
             limited.warn("fault", "Messages are delayed by an internal error: " + e);
             return now() + AFTER_FAULT_MS;
         }
     }
 
-    /** A person keeps her sender while her topic stays, since it remembers the quota and what the server has refused. */
+    /**
+     * Returns the senders for these people and for this host's options. A person's sender is reused while the topic is unchanged, because
+     * it tracks the quota and what the server has refused.
+     */
     private Map<String, Sender> sendersWith(Map<String, Person> people) {
         Map<String, Sender> next = new TreeMap<>();
         people.forEach((id, person) -> {
@@ -298,13 +305,13 @@ public final class Notifier implements AutoCloseable {
 
     private void record() {
         for (Ended next = ended.poll(); next != null; next = ended.poll()) {
-            if (requests.remove(next.request()) != null) { // else it was given up
+            if (requests.remove(next.request()) != null) { // A request that was abandoned as hung is already reported.
                 delivery.finished(next.request().send, next.result(), now());
             }
         }
     }
 
-    /** A request that never ends would block its channel on this host for good. */
+    /** Aborts hung requests, which would otherwise block their channels on this host forever. */
     private void giveUpHung() {
         hung.removeIf(given -> !given.isAlive());
         requests.forEach((request, running) -> {
@@ -324,7 +331,7 @@ public final class Notifier implements AutoCloseable {
         try {
             result = request.run();
             if (request.isAborted() && request.send.errand() instanceof Errand.Listen) {
-                result = SendResult.SENT; // we have closed it ourselves
+                result = SendResult.SENT; // This peer closed the stream itself, so that is not a failure.
             }
         } finally {
             ended.add(new Ended(request, result));
@@ -336,7 +343,8 @@ public final class Notifier implements AutoCloseable {
     private void log(Send send, SendResult result) {
         String id = send.channel().id();
         if (!result.isSent()) {
-            String key = send.errand() instanceof Errand.Prove ? "proof " + id : id; // a failed check must not hide the line of an alarm
+            // Connection checks have their own rate limit, so that they cannot suppress the warning about an unsent alarm.
+            String key = send.errand() instanceof Errand.Prove ? "proof " + id : id;
             limited.warn(key, whatFailed(send.errand()) + id + ": " + result.problem());
         } else if (send.errand() instanceof Errand.Tell tell) {
             LOG.info("Sent to {}: {}", id, tell.memo().title());
@@ -348,7 +356,7 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** @param errand null for a message about alarms */
+    /** Returns the start of the log line for a failed request. {@code errand} is null for an ordinary alarm message or a ping. */
     private static String whatFailed(Errand errand) {
         if (errand instanceof Errand.Listen) {
             return "Could not listen for the buttons of ";
@@ -356,7 +364,7 @@ public final class Notifier implements AutoCloseable {
         return errand instanceof Errand.Prove ? "Could not reach " : "Could not send to ";
     }
 
-    /** Begins nothing new, and records what ends within two seconds. Call it while the logbook still works. */
+    /** Stops sending, and records the requests that finish within two seconds. Call this before the logbook is closed. */
     @Override
     public void close() {
         stopping = true;

@@ -17,13 +17,13 @@ import sensornet.notify.channel.WebhookSender;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 
-/** The channels of this host: {@code --notify} and {@code --ping}. They never leave it; the group learns only their specs. */
+/** This host's channels, from {@code --notify} and {@code --ping}. Their URLs stay on the host; the group sees only their specs. */
 public record NotifySettings(List<Destination> destinations) {
     public static final NotifySettings NONE = new NotifySettings(List.of());
-    /** With the ping, they fit into one event of the logbook. */
+    /** The limit per host, chosen so that all destinations and the ping fit into one logbook event. */
     public static final int MAX_DESTINATIONS = 24;
 
-    /** What the group knows of a channel, and what only this host knows. */
+    /** A channel's spec, which is shared with the group, and its sender, which holds the secrets and stays on this host. */
     public record Destination(ChannelSpec spec, Sender sender) {
     }
 
@@ -32,14 +32,14 @@ public record NotifySettings(List<Destination> destinations) {
     }
 
     /**
-     * Reads the options.
+     * Parses the values of {@code --notify} and {@code --ping}.
      *
-     * @param ping null if there is none
-     * @param durations reads the value of {@code after=}
-     * @throws IllegalArgumentException with one line, which quotes no secret
+     * @param ping the ping URL, or null if there is none
+     * @param durations parses the value of {@code after=}
+     * @throws IllegalArgumentException if an option is invalid; the message is one line and contains no secret
      */
     public static NotifySettings parse(List<String> notify, String ping, Duration pingInterval, Function<String, Duration> durations) {
-        // Sorted, so that hosts agree on the ids of a name's destinations, in whatever order their options stand.
+        // Sorting makes hosts agree on the ids of a name's destinations (anna, anna#2), whatever the order of their options.
         Map<String, Destination> sorted = new TreeMap<>();
         Map<List<?>, MailLogin> logins = new HashMap<>();
         for (String text : notify) {
@@ -47,7 +47,7 @@ public record NotifySettings(List<Destination> destinations) {
             long afterMs = option.afterMs(durations);
             for (Sender sender : option.senders()) {
                 String identity = sender.kind() + " " + sender.destination() + " " + afterMs;
-                // The plain URL of a chat keeps the name that it had as a webhook, which a rule may say.
+                // A chat given by its https:// URL keeps the name "webhook", because existing rules may refer to that name.
                 String word = text.strip().matches("(?is)http.*") ? sender.kind().word() : sender.traits().service();
                 ChannelSpec spec = option.name().isEmpty() ? unnamed(word, sender, identity, afterMs)
                         : ChannelSpec.of(option.name(), sender.kind(), afterMs);
@@ -73,7 +73,7 @@ public record NotifySettings(List<Destination> destinations) {
         return new NotifySettings(all);
     }
 
-    /** Hosts with the same destination get the same id, and six digits are too few to tell what the destination is. */
+    /** Derives the id from a hash of the destination, so that hosts agree on it. Six digits are too few to reveal the destination. */
     private static ChannelSpec unnamed(String word, Sender sender, String identity, long delayMs) {
         return new ChannelSpec(word + "-" + Notice.digest(identity).substring(0, 6), word, sender.kind(), delayMs);
     }
@@ -82,18 +82,18 @@ public record NotifySettings(List<Destination> destinations) {
         return destinations.stream().map(Destination::spec).toList();
     }
 
-    /** Empty if this host does not have her base. */
+    /** Returns the person's sender, or empty if this host lacks the ntfy channel from which the person's topic is derived. */
     Optional<Sender> senderOf(Person person) {
         return destinations.stream().flatMap(option -> option.sender().forPerson(person).stream()).findFirst();
     }
 
-    /** The values in one line of the environment. A comma separates them only before the next URL, since URLs hold commas too. */
+    /** Splits an environment variable into option values. URLs can contain commas, so it splits only before another URL or command. */
     public static List<String> split(String line) {
         return List.of(line.strip()
                 .split(",\\s*(?=(?:[^=:/,]{1,32}=)?(?:[A-Za-z]{1,16}://|" + NotificationService.anyCommandPrefix() + "))"));
     }
 
-    /** A value of {@code --notify} or {@code --ping}, valid or not, without its secrets. */
+    /** Returns a {@code --notify} or {@code --ping} value with its secrets hidden. The value need not be valid. */
     public static String redact(String value) {
         return ChannelOption.redact(value);
     }

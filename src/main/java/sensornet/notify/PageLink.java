@@ -2,18 +2,18 @@ package sensornet.notify;
 
 import java.util.regex.Pattern;
 
-/** The link in a message. */
+/** Builds the dashboard link that notifications include. */
 public final class PageLink {
-    /** On a phone these addresses would mean the phone itself, or nothing. */
+    /** Matches loopback, wildcard and interface-scoped addresses, through which a phone cannot reach this host. */
     private static final Pattern LOCAL = Pattern.compile("https?://(127\\.[\\d.]+|0\\.0\\.0\\.0|localhost|\\[[0:]*1?]|\\[.*%.*]):\\d+");
 
     private PageLink() {
     }
 
     /**
-     * The URL of a peer's page, or empty if other machines cannot reach it.
+     * Returns the URL of a peer's dashboard, or "" if other machines cannot reach it.
      *
-     * @param address {@code HOST:PORT} or {@code https://HOST:PORT}; empty without a page
+     * @param address {@code HOST:PORT} or {@code https://HOST:PORT}; empty if the peer serves no dashboard
      */
     public static String of(String address) {
         String url = address.contains("://") ? address : "http://" + address;

@@ -23,14 +23,14 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 
 /**
- * Turns what the owner asks about people into edits of the logbook, which the caller appends. A refusal is an IllegalArgumentException with
- * one line.
+ * Turns requests to add, change or remove people (alarm recipients) into logbook edits, which the caller appends. An invalid request throws
+ * an IllegalArgumentException with a one-line message.
  */
 @Internal
 public final class PeopleDesk {
-    /** Each has a stream for her buttons, and ntfy allows an address only 30. */
+    /** The limit exists because each person needs a stream for button taps, and ntfy allows only 30 streams per IP address. */
     private static final int MAX_PEOPLE = 12;
-    /** A second topic that is told at once can use up the quota of ntfy.sh in one power cut. */
+    /** People get a delay by default, because notifying a second topic at once can exhaust the ntfy.sh quota in one power failure. */
     private static final Duration USUAL_DELAY = Duration.ofMinutes(30);
 
     private final Logbook logbook;
@@ -38,11 +38,11 @@ public final class PeopleDesk {
     private final PersonBases bases;
     private final Supplier<String> salts;
 
-    /** @param topic what her phone has to subscribe to; empty if it need do nothing */
+    /** The result of a request. {@code topic} is what the person's phone must subscribe to, or empty if the phone needs no change. */
     public record Decision(String name, String text, List<Edit> edits, Optional<NtfyTopic> topic) {
     }
 
-    /** @param salts gives a text that it has never given before, on any host */
+    /** @param salts supplies the salts for new topics; no salt may ever repeat, even on another host */
     public PeopleDesk(Logbook logbook, NotifySettings settings, Supplier<String> salts) {
         this.logbook = logbook;
         this.settings = settings;
@@ -50,14 +50,14 @@ public final class PeopleDesk {
         bases = new PersonBases(logbook, settings);
     }
 
-    /** One entry for each name, in the order of the names. */
+    /** Returns the newest entry for each person, sorted by name. */
     public List<Person> people() {
         Map<String, Person> newest = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Person.all(logbook).forEach(person -> newest.put(person.name(), person));
         return List.copyOf(newest.values());
     }
 
-    /** The ids of the channels that could be the owner's. */
+    /** Returns the ids of the ntfy channels that could be the owner's. A person's topic is derived from such a base channel. */
     public List<String> bases() {
         return PersonBases.ids(bases.candidates());
     }
@@ -67,7 +67,7 @@ public final class PeopleDesk {
         return bases.candidates().stream().anyMatch(base -> base.sender().server().equals(NtfyTopic.PUBLIC_SERVER));
     }
 
-    /** Why {@link #add} would refuse everybody, or empty. */
+    /** Returns the reason why nobody can be added on this host (an old release, or no ntfy channel), or "" if neither applies. */
     public String obstacle() {
         try {
             checkReleases();
@@ -103,7 +103,7 @@ public final class PeopleDesk {
         return new Decision(person.name(), explained(summary, person), edits, Optional.empty());
     }
 
-    /** Gives her a new topic. The new entry is written first, so that a crash between the edits does not remove her. */
+    /** Gives the person a new topic. The new entry is written first, so that a crash between the edits does not remove the person. */
     public Decision newCode(String typed, Optional<Duration> after, String base) {
         checkReleases();
         List<Person> entries = entries(typed);
@@ -125,14 +125,14 @@ public final class PeopleDesk {
         return new Decision(name, text, edits, Optional.empty());
     }
 
-    /** Changes nothing. */
+    /** Returns the person's delay and topic, without any edits. */
     public Decision show(String typed) {
         Person person = newest(entries(typed));
         String text = person.name() + " is notified " + PersonText.when(person.afterMs()) + ".";
         return new Decision(person.name(), text, List.of(), Optional.of(bases.topic(person)));
     }
 
-    /** At least one, and several if both sides of a cut have added the name. */
+    /** Returns the person's logbook entries: at least one, and several if both sides of a partition added the same name. */
     private List<Person> entries(String typed) {
         String name = PersonText.name(typed);
         List<Person> found = Person.all(logbook).stream().filter(person -> person.name().equalsIgnoreCase(name)).toList();
@@ -165,7 +165,7 @@ public final class PeopleDesk {
         }
     }
 
-    /** An older release takes the turns of a channel that it does not know for litter, and removes them. */
+    /** Refuses changes while a member runs a release before 0.8.0, which would delete the turns of a person's channel as stale. */
     private void checkReleases() {
         List<String> older = logbook.roster().withoutPeople();
         if (!older.isEmpty()) {
@@ -174,7 +174,7 @@ public final class PeopleDesk {
         }
     }
 
-    /** About the members of an older release that have joined since people were added. */
+    /** Returns a finding for each member whose release does not support people, if the group has any people. */
     public static List<Finding> findings(Logbook logbook) {
         List<String> older = logbook.all(Person.KIND).isEmpty() ? List.of() : logbook.roster().withoutPeople();
         return older.stream().map(host -> Finding.trouble("old_release", host, host + " runs a release before 0.8.0, which does not support"
@@ -189,7 +189,7 @@ public final class PeopleDesk {
         return text + PersonText.quotaWarning(before, after).map(warning -> "\n" + warning).orElse("");
     }
 
-    /** How many topics of these options and people are on ntfy.sh, and told at once. */
+    /** Counts the topics, from these options and people, that are on ntfy.sh and are notified without a delay. */
     public static long immediateOnPublicServer(NotifySettings settings, List<Person> people) {
         Stream<Sender> ofOptions = settings.destinations().stream().filter(option -> option.spec().delayMs() == 0)
                 .map(NotifySettings.Destination::sender);

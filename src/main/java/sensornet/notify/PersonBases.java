@@ -11,11 +11,14 @@ import sensornet.notify.delivery.ChannelOffer;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 
-/** Finds the base for a person's topic: the owner's ntfy channel. Only a host that has it as an option can work her topic out. */
+/**
+ * Finds the <i>base</i> of a person's topic: the owner's ntfy channel, from which the topic is derived. Only a host that has the base as a
+ * {@code --notify} option can compute the topic.
+ */
 record PersonBases(Logbook logbook, NotifySettings settings) {
     /**
-     * The options that could be the owner's. One that other people have is not asked for again. Otherwise the owner's is taken to be the
-     * one with {@code dark=}, or one that is told at once, as setup makes it.
+     * Returns the ntfy options that could be the owner's. It prefers an existing person's base, so that the user chooses only once. Next it
+     * prefers options with {@code dark=}, and then options without a delay, because setup configures the owner's channel that way.
      */
     List<Destination> candidates() {
         List<String> inUse = Person.all(logbook).stream().map(Person::base).toList();
@@ -30,10 +33,10 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
     }
 
     /**
-     * Returns its target.
+     * Selects the base channel, and returns its target (the fingerprint of its destination).
      *
-     * @param chosen the id of an option, or empty
-     * @throws IllegalArgumentException with one line
+     * @param chosen the id of an ntfy option, or empty to use the only candidate
+     * @throws IllegalArgumentException with a one-line message, unless exactly one option matches
      */
     String choose(String chosen) {
         List<Destination> options = ntfyOptions();
@@ -53,7 +56,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
         return target(found.get(0));
     }
 
-    /** @throws IllegalArgumentException with one line, if this host does not have her base */
+    /** @throws IllegalArgumentException with a one-line message, if this host does not have the person's base channel */
     NtfyTopic topic(Person person) {
         String gone = "no running host has channel " + person.name() + ": " + ChannelHealth.newCode(person.name());
         return settings.senderOf(person).map(NtfyTopic::of)

@@ -8,7 +8,7 @@ import sensornet.base.text.DurationText;
 import sensornet.base.text.UserText;
 import sensornet.notify.channel.ChannelOption;
 
-/** Reads what the owner types about a person, and words what follows from it. The page, the command and setup share it. */
+/** Parses a person's name and delay, and builds the texts that explain them. Used by the dashboard, the command line and setup. */
 @Internal
 public final class PersonText {
     private static final int MAX_QUOTED = 40;
@@ -17,9 +17,9 @@ public final class PersonText {
     }
 
     /**
-     * A rule names a channel in one word, so "Mary O'Neil" becomes {@code Mary-ONeil}.
+     * Converts a name to one word, so that rules can refer to it: "Mary O'Neil" becomes {@code Mary-ONeil}.
      *
-     * @throws IllegalArgumentException with one line
+     * @throws IllegalArgumentException with a one-line message, if the result is not a valid channel name
      */
     public static String name(String typed) {
         String name = UserText.composed(typed.strip().replaceAll("['’\\p{Cf}]", "").replaceAll("[\\h・·]+", "-"));
@@ -30,9 +30,9 @@ public final class PersonText {
     }
 
     /**
-     * A bare 30 is refused, since it would be seconds in an option and minutes to its owner.
+     * Parses a delay. A bare number such as 30 is refused, because options read it as seconds but the user probably means minutes.
      *
-     * @throws IllegalArgumentException with one line
+     * @throws IllegalArgumentException with a one-line message, if the text is not a duration below one year
      */
     public static Duration delay(String typed) {
         String text = typed.strip().replaceFirst("^after ", "");
@@ -47,7 +47,7 @@ public final class PersonText {
         return "'" + Notice.line(typed, MAX_QUOTED) + "'";
     }
 
-    /** Continues "Anna is told". */
+    /** Returns the phrase that follows "Anna is notified", such as "at once". */
     public static String when(long afterMs) {
         return afterMs == 0 ? "at once" : "if nobody acknowledges an alarm within " + DurationText.words(afterMs);
     }
@@ -60,7 +60,7 @@ public final class PersonText {
                 + ". If all of a rule's recipients are people, the person with the shortest delay is notified at once.";
     }
 
-    /** Takes the numbers of topics on ntfy.sh that are told at once, before and after a change. */
+    /** Returns a warning if a change raises the number of ntfy.sh topics without a delay to two or more. */
     public static Optional<String> quotaWarning(long before, long after) {
         if (after <= Math.max(1, before)) {
             return Optional.empty();

@@ -16,18 +16,18 @@ import sensornet.notify.delivery.DrillSent;
 import sensornet.notify.delivery.PhoneAnswer;
 
 /**
- * What is known of the phone behind a channel with buttons. A server that takes a message proves nothing about it; only a tap does.
- * Times are milliseconds since 1970.
+ * The evidence that alarms reach the phone behind a channel with buttons. Only a button tap proves this; the server accepting a message
+ * does not. Times are milliseconds since 1970.
  *
  * @param name the id of the channel
- * @param asked its last drill
+ * @param asked the last drill (test alarm) sent to the phone
  */
 @Internal
 public record Phone(String name, boolean isPerson, String target, Optional<DrillSent> asked, Optional<PhoneAnswer> answer) {
     private static final String FINDING = "phone_unanswered";
-    /** More findings than this would crowd all other advice out of a summary. */
+    /** Above this number, overdue phones share one finding, so that they do not crowd all other advice out of a summary. */
     private static final int MAX_SINGLE = 3;
-    /** A long weekend. */
+    /** How long a drill may stay unanswered before it is overdue. Three days cover a long weekend. */
     private static final long PATIENCE_MS = Duration.ofDays(3).toMillis();
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
 
@@ -35,7 +35,7 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
         return new Phone(name, isPerson, target, DrillSent.last(logbook, target), PhoneAnswer.last(logbook, target));
     }
 
-    /** Its last drill, unless it has been heard from since. */
+    /** Returns the last drill, unless the phone has answered since it was sent. */
     public Optional<DrillSent> unanswered() {
         return asked.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
     }
@@ -44,19 +44,19 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
         return unanswered().filter(drill -> now - drill.waitsSince() >= PATIENCE_MS).isPresent();
     }
 
-    /** Whether it has answered, and has not since left a drill unanswered for days. */
+    /** Returns whether the phone has answered at some time, and has no overdue drill. */
     public boolean isConfirmed(long now) {
         return answer.isPresent() && !isOverdue(now);
     }
 
-    /** Such as "answered on 3 May". */
+    /** Returns the phone's status for display, such as "answered on 3 May". */
     public String text(long now, ZoneId zone) {
         String known = answer.map(last -> "answered on " + day(last.at(), now, zone)).orElse("not confirmed yet");
         String but = answer.isPresent() ? ", but not the drill of " : "; no answer to the drill of ";
         return known + unanswered().map(drill -> but + day(drill.waitsSince(), now, zone)).orElse("");
     }
 
-    /** They are a trouble only if no other phone is known to work. */
+    /** Returns the findings about overdue phones. Their severity is ADVICE if another phone is confirmed, and TROUBLE otherwise. */
     public static List<Finding> findings(List<Phone> phones, long now, ZoneId zone) {
         boolean isAnyHeard = phones.stream().anyMatch(phone -> phone.isConfirmed(now));
         Finding.Severity severity = isAnyHeard ? Finding.Severity.ADVICE : Finding.Severity.TROUBLE;

@@ -22,16 +22,16 @@ import sensornet.notify.delivery.DoneMark;
 import sensornet.notify.delivery.PhoneAnswer;
 
 /**
- * Acts when somebody taps a button of a message on their phone. This class then acknowledges an alarm, answers a test or a request for the
- * status, or marks a summary as checked. It also records that the phone is heard.
+ * Handles taps on a notification's buttons: acknowledges an alarm, answers a test or a status request, or marks a summary as checked. It
+ * also records the tap as proof that alarms reach the phone.
  *
- * <p>A tap cannot be trusted. The push service ntfy delivers taps through a topic, a named mailbox to which anybody who knows the name can
- * post, and ntfy also delivers old taps again. So each tap takes effect at most once. A tap that is repeated, is unreadable or concerns
- * nothing open is ignored, and adds one to the counter {@code replies_ignored}.
+ * <p>A tap cannot be trusted. The push service ntfy delivers taps through a topic, to which anybody who knows its name can post, and ntfy
+ * also redelivers old taps. So each tap takes effect at most once. A tap that is repeated, is unreadable or concerns nothing open is
+ * ignored, and increments the counter {@code replies_ignored}.
  */
 final class TapHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TapHandler.class);
-    /** Answers use the quota of alarms: they are this far apart, and after a dozen there is one more each half hour. */
+    /** Answers to taps share the alarms' quota, so they are limited: a minimum gap, a burst of 12, and then one per half hour. */
     private static final long ANSWER_GAP_MS = 10_000;
     private static final long ANSWER_COST_MS = 1_800_000;
     private static final int ANSWER_BURST = 12;
@@ -40,10 +40,10 @@ final class TapHandler {
     private final Logbook logbook;
     private final WatchedSite site;
     private final Supplier<SummaryHooks> summaries;
-    /** By channel: the time at which it may have a whole burst again. Each answer moves it ahead by {@link #ANSWER_COST_MS}. */
+    /** The time at which each channel may send a full burst again. Each answer advances it by {@link #ANSWER_COST_MS}. */
     private final Map<String, Long> paidAt = new HashMap<>();
 
-    /** @param summaries may give null */
+    /** @param summaries supplies the summary hooks, or null while there are none */
     TapHandler(Logbook logbook, WatchedSite site, Supplier<SummaryHooks> summaries) {
         this.logbook = logbook;
         this.site = site;
@@ -51,16 +51,16 @@ final class TapHandler {
     }
 
     /**
-     * Any thread.
+     * Handles one button tap. Any thread may call this.
      *
-     * @throws sensornet.logbook.LogbookFullException the errand then fails, and the service gives the tap again
+     * @throws sensornet.logbook.LogbookFullException if the logbook is full; listening then fails, and the service redelivers the tap
      */
     void tapped(ChannelSpec channel, ChannelTraits traits, ButtonTap tap) {
         String by = tap.device().isEmpty() ? channel.id() : tap.device() + " (" + channel.id() + ")";
         SummaryHooks hooks = summaries.get();
         boolean isOfTest = !tap.ids().isEmpty() && wasSent(tap.ids().get(0), State.TEST);
         boolean taken = switch (tap.button()) {
-            // The test of a host before 0.9.0 has Acknowledge.
+            // Hosts before release 0.9.0 put an Acknowledge button on their test messages.
             case ACKNOWLEDGE -> isOfTest ? answerTest(channel, tap) : acknowledge(tap, by);
             case HEARD -> isOfTest && answerTest(channel, tap);
             case STATUS -> answer(channel, tap, "Status", site::status);
@@ -76,7 +76,10 @@ final class TapHandler {
         }
     }
 
-    /** Any old message has Status. A tap on a recent alarm counts, also if a colleague was faster. */
+    /**
+     * Returns whether the tap proves that alarms reach the phone. Acknowledging a recent alarm does, even if a colleague was faster. The
+     * Status button does not, because it can be tapped on any old message.
+     */
     private boolean showsThatItIsHeard(ButtonTap tap, boolean isOfTest) {
         return switch (tap.button()) {
             case HEARD -> true;
@@ -104,8 +107,8 @@ final class TapHandler {
     }
 
     /**
-     * A button that gives no value covers that of the alarm's first message. A snooze may have lifted the acknowledgement, and a replay of
-     * the old tap must not bring it back.
+     * Acknowledges the tapped alarms at the values that the button carries, or else at the value in each alarm's first message. A replayed
+     * tap is ignored, so that it cannot restore an acknowledgement that a snooze has lifted.
      */
     private boolean acknowledge(ButtonTap tap, String by) {
         Map<String, Double> shown = new HashMap<>();
@@ -135,7 +138,7 @@ final class TapHandler {
         return true;
     }
 
-    /** Counts one more answer against the limit of the channel; false if that is used up. */
+    /** Counts one answer against the channel's rate limit, or returns false if the limit is reached. */
     private synchronized boolean tryToPay(String channel, long now) {
         long paid = Math.max(now, paidAt.getOrDefault(channel, now)) + ANSWER_COST_MS;
         if (paid > now + ANSWER_BURST * ANSWER_COST_MS) {

@@ -4,20 +4,20 @@ import java.util.Locale;
 import sensornet.base.Internal;
 
 /**
- * What one channel has heard of an open alarm, or when it will.
+ * Whether and when one channel is notified of an open alarm.
  *
- * @param channel the name that people see
- * @param at when it was told, or is or was due, in milliseconds since 1970; 0 if it is stopped
+ * @param channel the channel's display name
+ * @param at when the notification was sent, or else its due time, in milliseconds since 1970; 0 in the state {@code STOPPED}
  */
 @Internal
 public record Told(String channel, State state, long at) {
-    /** See docs/reference/http-api.md. */
+    /** The notification's state, as documented in docs/reference/http-api.md. */
     public enum State {
         SENT,
-        /** It is overdue, and the channel fails or has no running host. */
+        /** The notification is overdue, and the channel is failing or has no running host. */
         FAILING,
         DUE,
-        /** The alarm was acknowledged or snoozed before its delay was over. */
+        /** The alarm was acknowledged or snoozed before the channel's delay had passed. */
         STOPPED;
 
         public String word() {

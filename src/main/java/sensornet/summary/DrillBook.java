@@ -20,20 +20,20 @@ import sensornet.notify.Phone;
 import sensornet.notify.delivery.Drill;
 
 /**
- * The group's schedule of drills, and whether one is owed. Pure. The {@link SummaryTimer} asks it each day at the drill's time, so one that
- * was put off, missed, or did not reach a phone comes on a later day, and never at another hour. Times are milliseconds
- * since 1970.
+ * Manages the group's schedule of drills (test alarms sent to phones), and decides whether a drill is due. The {@link SummaryTimer} checks
+ * daily at the scheduled time. A drill that was postponed, missed or undelivered is therefore retried on a later day, never at another
+ * hour. Does no I/O. Times are milliseconds since 1970.
  *
- * @param isAnyRinging whether an alarm waits for its acknowledgement
+ * @param isAnyRinging whether any alarm is waiting to be acknowledged
  */
 @Internal
 public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSupplier isAnyRinging) {
     static final String KIND = "drill";
     private static final String KEY = "schedule";
-    /** Time enough to replace a host that has died just then. */
+    /** How late a drill may start. This leaves time for another host to take over from one that has just failed. */
     private static final long LATE_MS = 10 * 60_000;
 
-    /** @param since when it was set */
+    /** @param since when the schedule was set */
     public record Plan(DrillSchedule schedule, long since) {
     }
 
@@ -53,11 +53,11 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         try {
             return Optional.of(new Plan(DrillSchedule.parse(event.field("schedule")), Long.parseLong(event.field("since"))));
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // of a later release, or with a zone that is newer than this Java: the hosts that know it serve it
+            return Optional.empty(); // The syntax or time zone is too new for this host, so leave the drill to newer hosts.
         }
     }
 
-    /** In which days are named: that of the schedule, or else this host's. */
+    /** Returns the time zone for displaying dates: the schedule's zone, or this host's if there is no schedule. */
     public ZoneId zone() {
         return plan().map(plan -> plan.schedule().days().zone()).orElse(ZoneId.systemDefault());
     }
@@ -66,7 +66,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return Phone.findings(phones.get(), now, zone());
     }
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message, if the schedule is invalid */
     public Decision set(String typed, long now) {
         DrillSchedule schedule = DrillSchedule.parse(typed);
         Plan plan = plan().filter(old -> old.schedule().equals(schedule)).orElse(new Plan(schedule, now));
@@ -85,7 +85,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary)), Drill.callOff()));
     }
 
-    /** The phones that still have to get the last drill that was due. One that was added since has just had its test. */
+    /** Returns the phones that still need the last due drill. Omits phones added since it was attempted, as they were just tested. */
     private List<Phone> outstanding(Plan plan, long now) {
         long dueAt = plan.schedule().last(now);
         if (dueAt <= plan.since()) {
@@ -96,7 +96,10 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
                 .filter(phone -> phone.asked().filter(asked -> isBetween(asked.at(), dueAt, now)).isEmpty()).toList();
     }
 
-    /** The clock of its host may be a little ahead of ours. If it is far ahead, it was wrong, and must not hold off later drills. */
+    /**
+     * Returns whether the drill's time is between {@code from} and an hour after {@code now}. The margin allows for clock skew between
+     * hosts. A time beyond it comes from a wrong clock, and must not suppress later drills.
+     */
     private static boolean isBetween(long drillAt, long from, long now) {
         return drillAt >= from && drillAt < now + 6 * LATE_MS;
     }
@@ -105,14 +108,14 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return outstanding(plan, now).isEmpty() ? plan.schedule().next(now) : plan.schedule().daily().next(now);
     }
 
-    /** Whether the time of that day has only just come, and no host has acted on it. */
+    /** Returns whether to start that day's drill: it is not too late, no host has handled it, and a phone still needs it. */
     boolean isOwed(Plan plan, LocalDate day, long now) {
         long time = plan.schedule().daily().dueAt(day);
         boolean isDecided = Drill.newest(logbook).filter(drill -> drill.key().equals(key(plan, day))).isPresent();
         return now - time < LATE_MS && !isDecided && !outstanding(plan, now).isEmpty();
     }
 
-    /** Holds the drill of that day, or puts it off. */
+    /** Returns the logbook edit that starts that day's drill, or records why it is postponed. */
     Edit begin(Plan plan, LocalDate day, long now) {
         String obstacle = lastingObstacle().orElse(isAnyRinging.getAsBoolean() ? "an alarm was not acknowledged" : "");
         Map<String, String> names = new HashMap<>();
@@ -124,7 +127,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return Notice.digest("drill " + plan.schedule().text() + "\n" + day);
     }
 
-    /** An older release would listen for the taps, and not understand them. */
+    /** Returns why drills are paused, if they are. An older release pauses them, as it would not understand their button taps. */
     private Optional<String> lastingObstacle() {
         List<String> older = logbook.roster().withoutDrills();
         if (!older.isEmpty()) {
@@ -133,7 +136,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return phones.get().isEmpty() ? Optional.of("no channel has buttons (ntfy with reply=yes)") : Optional.empty();
     }
 
-    /** Why drills wait, or why the last one has not come; empty if neither is so. */
+    /** Returns a message that says why drills are paused or the last drill is outstanding, or an empty string if neither applies. */
     String delay(Plan plan, long now) {
         Optional<String> obstacle = lastingObstacle();
         if (obstacle.isPresent()) {

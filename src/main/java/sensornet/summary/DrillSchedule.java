@@ -9,15 +9,16 @@ import java.util.Locale;
 import sensornet.base.Internal;
 
 /**
- * When drills are held: as summaries are sent, or on the first Monday of each month, say. Times are milliseconds since 1970.
+ * The schedule for drills (test alarms). It supports the forms of a {@link SummarySchedule}, and also a monthly weekday such as the first
+ * Monday. Times are milliseconds since 1970.
  *
- * @param isOnlyFirst whether only the first day of each month counts, of those that the weekly {@code days} have
+ * @param isOnlyFirst whether the weekly schedule {@code days} is limited to its first occurrence in each month
  */
 @Internal
 public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
     private static final String FORMS = "'monthly Mon 12:00 ZONE' for the first Monday, 'weekly Mon 12:00 ZONE' or 'daily 12:00 ZONE'";
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message, if the schedule is invalid */
     public static DrillSchedule parse(String typed) {
         String text = SummarySchedule.tidy(typed);
         boolean isOnlyFirst = text.toLowerCase(Locale.ROOT).matches("monthly (?!at )[a-z].*");
@@ -30,17 +31,17 @@ public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
         return new DrillSchedule(days, isOnlyFirst);
     }
 
-    /** One spelling for all that mean the same. */
+    /** Returns the canonical text, which is the same for equivalent schedules. */
     public String text() {
         return isOnlyFirst ? days.text().replaceFirst("weekly", "monthly") : days.text();
     }
 
-    /** Its time on every day, at which a drill that was put off is tried again. */
+    /** Returns a daily schedule with the same time of day, used to retry a postponed drill. */
     SummarySchedule daily() {
         return new SummarySchedule(SummarySchedule.Frequency.DAILY, DayOfWeek.MONDAY, days.time(), days.zone(), List.of());
     }
 
-    /** When the last drill was due, at or before that time. */
+    /** Returns the latest scheduled time at or before {@code now}. */
     long last(long now) {
         LocalDate day = days.lastDay(now);
         return days.dueAt(isOnlyFirst ? firstIn(YearMonth.from(day)) : day);

@@ -9,7 +9,7 @@ import sensornet.base.Internal;
 import sensornet.json.JsonWriter;
 import sensornet.notify.Phone;
 
-/** The answer of {@code GET /drill}. */
+/** Builds the JSON response for {@code GET /drill}. */
 @Internal
 public final class DrillStatus {
     private DrillStatus() {

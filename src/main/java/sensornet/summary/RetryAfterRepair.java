@@ -6,8 +6,8 @@ import sensornet.base.Threads;
 import sensornet.csvfile.DamagedFile;
 
 /**
- * Tries again to read the record while one of its files is being rebuilt. A person can repeat a command that has failed, but a scheduled
- * summary or its report would be lost.
+ * Retries a read of the history while a damaged file is being rebuilt. A user can repeat a failed command, but a scheduled summary or its
+ * report would be lost.
  */
 final class RetryAfterRepair {
     static final int TRIES = 30;
@@ -19,7 +19,7 @@ final class RetryAfterRepair {
     private RetryAfterRepair() {
     }
 
-    /** @throws IOException that of the last try */
+    /** @throws IOException the error of the last attempt */
     static <T> T read(long pauseMs, Work<T> work) throws IOException {
         for (int tries = 1; ; tries++) {
             try {

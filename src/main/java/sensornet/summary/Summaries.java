@@ -35,13 +35,13 @@ import sensornet.report.ReportRequest;
 import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
 
-/** Runs the {@link SummaryTimer} on the thread {@code summary}, so that reading a month of the record holds up no alarm. */
+/** Runs the {@link SummaryTimer} on the {@code summary} thread, so that reading a month of history does not delay alarms. */
 @Internal
 public class Summaries implements SummaryHooks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Summaries.class);
     private static final long RETRY_MS = 5_000;
     private static final long REPAIR_MS = 2_000;
-    /** Encoded for mail, this stays below the 10 MB that many servers allow. */
+    /** After encoding for email, a report of this size stays below the 10 MB limit of many servers. */
     private static final int MAX_REPORT_BYTES = 7 << 20;
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
@@ -52,7 +52,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
     private final Notifier notifier;
     private volatile boolean stopping;
 
-    /** @param record as it is now */
+    /** @param record supplies an up-to-date view of the history on each call */
     public Summaries(Logbook logbook, Supplier<ReportSource> record, Supplier<FindingList> findings, Notifier notifier) {
         this.logbook = logbook;
         this.record = record;
@@ -60,7 +60,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
         this.notifier = notifier;
     }
 
-    /** Call it before the notifier starts. */
+    /** Starts the summary thread. Call this before the notifier starts. */
     public void start() {
         notifier.serve(this);
         logbook.addListener(new Logbook.Listener() {
@@ -97,13 +97,13 @@ public class Summaries implements SummaryHooks, AutoCloseable {
             return timer.step(new Now(System.nanoTime() / 1_000_000, System.currentTimeMillis()));
         } catch (CancellationException e) {
             return 0;
-        } catch (RuntimeException e) { // such as a full logbook; a thread that ends would stop the peer
+        } catch (RuntimeException e) { // The logbook may be full, for example. An uncaught exception would stop the peer.
             limited.warn("fault", "Summaries are delayed: " + e);
             return RETRY_MS;
         }
     }
 
-    /** A morning without a message could be overlooked, so a record that cannot be read is told too. */
+    /** Composes the summary, or an error message if the history is unreadable, since a missing summary could go unnoticed. */
     private SummaryText compose(SummarySchedule schedule, LocalDate day) {
         String heading = switch (schedule.frequency()) {
             case DAILY -> "Daily summary";
@@ -121,7 +121,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
         }
     }
 
-    /** In the zone of the first schedule, or else in this host's. */
+    /** Summarizes the last 24 hours, in the first schedule's time zone, or in this host's if there is no schedule. */
     public SummaryText lastDay() throws IOException {
         long now = System.currentTimeMillis();
         return text("Last 24 hours", now - Duration.ofDays(1).toMillis(), now,
@@ -147,7 +147,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
         return book().add(schedule, notifier.channelNames(), notifier.channels(), System.currentTimeMillis());
     }
 
-    /** @param token a month, a blank and a zone */
+    /** @param token the report's month and time zone, separated by a space */
     @Override
     public Attachment attachment(String token) throws IOException {
         return RetryAfterRepair.read(REPAIR_MS, () -> report(token));

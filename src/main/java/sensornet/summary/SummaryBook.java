@@ -23,27 +23,30 @@ import sensornet.notify.ChannelHealth;
 import sensornet.report.DailyCheck;
 
 /**
- * Schedules, sent periods and checks, as the logbook keeps them. Pure. A request that is refused throws IllegalArgumentException with one
- * line.
+ * Manages the logbook entries for summary schedules, sent summaries and users' daily checks. Does no I/O. An invalid request throws
+ * IllegalArgumentException with a one-line message.
  */
 @Internal
 public record SummaryBook(Logbook logbook) {
     static final String SCHEDULE = "summary";
-    /** For each schedule, the days whose summary was handed over. A list and no high-water mark, since a wrong clock adds any day. */
+    /**
+     * The logbook kind that lists, for each schedule, the days whose summary was queued for delivery. A high-water mark would not work,
+     * since a wrong clock can add a day far in the future.
+     */
     private static final String SENT = "summary.sent";
-    /** For each summary, when its button was last tapped. */
+    /** The logbook kind that records when each summary's "Checked" button was last tapped. */
     private static final String TAPS = "summary.taps";
     private static final int MAX_SCHEDULES = 20;
     private static final int REMEMBERED = 31;
     private static final int MAX_NAME = 80;
-    /** An iPhone shows nothing after a tap, so people tap again. */
+    /** Taps within this interval count as one. An iPhone gives no feedback after a tap, so people tap again. */
     private static final long SAME_TAP_MS = 10 * 60_000;
 
-    /** @param after the last day that was already due when it was added */
+    /** @param after the last day that was already due when the schedule was added */
     public record Scheduled(SummarySchedule schedule, String author, LocalDate after) {
     }
 
-    /** In the order in which they are numbered. */
+    /** Returns the schedules in the order in which {@code peer summary list} numbers them. */
     public List<Scheduled> schedules() {
         return parse(logbook.all(SCHEDULE));
     }
@@ -54,13 +57,13 @@ public record SummaryBook(Logbook logbook) {
             try {
                 all.add(new Scheduled(SummarySchedule.parse(event.key()), event.author(), LocalDate.parse(event.field("after"))));
             } catch (IllegalArgumentException | DateTimeException e) {
-                // Of a later release, or with a zone that is newer than this Java: the hosts that know it serve it.
+                // The syntax or time zone is too new for this host, so leave the schedule to newer hosts.
             }
         }
         return all;
     }
 
-    /** @param names what may stand after {@code to} */
+    /** @param names the channel names that the schedule may list after {@code to} */
     public Decision add(String typed, Set<String> names, List<ChannelHealth> channels, long now) {
         SummarySchedule schedule = SummarySchedule.parse(typed);
         String text = schedule.text();
@@ -86,7 +89,7 @@ public record SummaryBook(Logbook logbook) {
                         Map.of("after", schedule.lastDay(now).toString(), Edit.SUMMARY, "Added the summary " + text))));
     }
 
-    /** @param which its number in the list, or the schedule itself */
+    /** @param which the schedule's number in the list, counted from 1, or its text */
     public Decision remove(String which) {
         List<String> all = schedules().stream().map(each -> each.schedule().text()).toList();
         int index = which.strip().matches("-?\\d{1,9}") ? Integer.parseInt(which.strip()) - 1
@@ -109,7 +112,7 @@ public record SummaryBook(Logbook logbook) {
         return new Decision("Checked by " + by + ".", List.of(new DailyCheck(now, by).edit()));
     }
 
-    /** What a tap on {@code Checked} records: nothing for a key that no summary had, or for a tap that comes again. */
+    /** Returns the edits that record a tap on a summary's "Checked" button, or no edits for an unknown key or a repeated tap. */
     List<Edit> tap(String key, String by, long at) {
         Map<String, Long> taps = new HashMap<>();
         logbook.get(TAPS, "").ifPresent(event -> event.fields().forEach((summary, time) -> taps.put(summary, Long.valueOf(time))));
@@ -125,12 +128,12 @@ public record SummaryBook(Logbook logbook) {
                         .collect(Collectors.toMap(Map.Entry::getKey, tap -> tap.getValue().toString()))));
     }
 
-    /** The same on every host, so a channel gets a period once even if two hosts write it. */
+    /** Returns a summary's deduplication key. All hosts compute the same key, so a channel gets one copy even if two write it. */
     static String key(SummarySchedule schedule, LocalDate day) {
         return Notice.digest(schedule.text() + "\n" + day);
     }
 
-    /** The last one sent comes first. */
+    /** Returns the days whose summaries were recently sent for this schedule, most recently sent first. */
     List<LocalDate> sent(SummarySchedule schedule) {
         return logbook.get(SENT, schedule.text()).stream().flatMap(event -> Stream.of(event.field("days").split(" ")))
                 .map(LocalDate::parse).toList();

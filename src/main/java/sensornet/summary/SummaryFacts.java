@@ -7,27 +7,27 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.Figures;
 
 /**
- * What a summary tells. Times are milliseconds since 1970, and sensors go by their names.
+ * The data that a summary reports. Times are milliseconds since 1970, and sensors are identified by name.
  *
- * @param ended the alarms that ended in the period, and earlier excursions that nobody has looked at
- * @param findings the group's list at present
+ * @param ended the alarms that ended since {@code from}, plus recent earlier limit alarms that nobody has acknowledged or checked
+ * @param findings the group's current findings
  */
 record SummaryFacts(long from, long to, List<Watched> watched, List<String> unwatched, List<AlarmRecords.PastAlarm> ended,
         FindingList findings) {
 
-    /** One quantity that a rule watches. */
+    /** The statistics of one monitored quantity of a sensor. */
     record Watched(String sensor, ColumnMeaning quantity, Figures figures) {
-        /** Not those within its silence limit, which a radio sensor has on most days. */
+        /** Returns whether a gap exceeded the sensor's silence limit. Radio sensors have shorter gaps on most days. */
         boolean hasGaps() {
             return figures.hasLongGap();
         }
 
-        /** Also without an alarm: in imported rows, or during a snooze. */
+        /** Returns whether the values broke a rule, even if no alarm was raised, as with imported rows or during a snooze. */
         boolean wasOutOfRange() {
             return figures.hasBrokenRule();
         }
 
-        /** An excursion that is not over may still break a rule. */
+        /** Returns whether no rule was broken and no excursion is ongoing. An ongoing excursion may still break a rule. */
         boolean hasOnlyToleratedPeaks() {
             return !figures.hasBrokenRule() && !figures.endsOutOfRange();
         }

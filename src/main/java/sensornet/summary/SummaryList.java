@@ -11,10 +11,10 @@ import sensornet.base.Internal;
 import sensornet.json.JsonWriter;
 import sensornet.report.DailyCheck;
 
-/** The answer of {@code GET /summary}, for the peer and for the command. */
+/** The response to {@code GET /summary}, which the peer writes and the command-line client parses. */
 @Internal
 public record SummaryList(List<Listed> schedules, Optional<DailyCheck> checked) {
-    /** @param next in the schedule's own zone */
+    /** @param next when the next summary is due, in the schedule's time zone */
     public record Listed(int number, String schedule, String by, OffsetDateTime next) {
     }
 
@@ -37,7 +37,7 @@ public record SummaryList(List<Listed> schedules, Optional<DailyCheck> checked) 
         return json.endObject().toString();
     }
 
-    /** @throws RuntimeException of several kinds, if {@link #json} has not written it */
+    /** @throws RuntimeException of various types, if the input is not in the format that {@link #json} writes */
     public static SummaryList read(Map<?, ?> json) {
         List<Listed> schedules = ((List<?>) json.get("schedules")).stream().map(each -> (Map<?, ?>) each)
                 .map(each -> new Listed(((Number) each.get("number")).intValue(), (String) each.get("schedule"), (String) each.get("by"),

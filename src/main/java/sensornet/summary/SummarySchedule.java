@@ -20,11 +20,11 @@ import sensornet.base.text.Weekdays;
 import sensornet.base.text.ZoneNames;
 
 /**
- * When a summary is sent, and to whom. Times are milliseconds since 1970. A time of day that daylight saving skips comes an hour later,
- * and one that it repeats counts the first time, so each day has exactly one.
+ * Specifies when a summary is sent, and to which channels. Times are milliseconds since 1970. If daylight saving skips the time of day, the
+ * summary is due an hour later. If the time occurs twice, the first occurrence counts.
  *
- * @param weekday matters only for a weekly one
- * @param channels empty for all that people read
+ * @param weekday the day of a weekly schedule; otherwise ignored
+ * @param channels the channel names, or empty for the default, which omits webhooks, commands, pings and escalation channels
  */
 @Internal
 public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime time, ZoneId zone, List<String> channels) {
@@ -32,7 +32,7 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
     private static final Pattern FORM = Pattern.compile(
             "(?i)(?<how>daily|monthly|weekly (?<day>[a-z]+)) (?:at )?(?<time>\\d\\S*)(?: (?!to\\b)(?<zone>\\S+))?(?: to (?<to>\\S+))?");
 
-    /** A monthly one comes on the first day of the month. */
+    /** How often a summary is sent. A monthly summary is sent on the first day of the month. */
     public enum Frequency {
         DAILY(Period.ofDays(1)), WEEKLY(Period.ofWeeks(1)), MONTHLY(Period.ofMonths(1));
 
@@ -51,7 +51,7 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
         channels = channels.stream().distinct().sorted().toList();
     }
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message, if the schedule is invalid */
     public static SummarySchedule parse(String typed) {
         String text = tidy(typed);
         return read(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a valid schedule: use 'daily 08:00 ZONE',"
@@ -65,7 +65,11 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
         return UserText.line(typed).replaceAll("\\h+", " ").replaceAll(" ?, ?", ",");
     }
 
-    /** Empty if the text does not have the form of a schedule. A wrong word in it is an IllegalArgumentException with one line. */
+    /**
+     * Parses a schedule, or returns empty if the text does not match the syntax.
+     *
+     * @throws IllegalArgumentException with a one-line message, if the weekday, time, zone or channel list is invalid
+     */
     static Optional<SummarySchedule> read(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
@@ -102,13 +106,13 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
                         .orElse("Europe/Berlin") + " or UTC"));
     }
 
-    /** One spelling for all that mean the same. */
+    /** Returns the canonical text, which is the same for equivalent schedules. */
     public String text() {
         return frequency.word() + (frequency == Frequency.WEEKLY ? " " + Weekdays.text(Set.of(weekday)) : "")
                 + " " + time + " " + zone.getId() + (channels.isEmpty() ? "" : " to " + String.join(",", channels));
     }
 
-    /** The day of the last summary that is due at or before that time. It names the period. */
+    /** Returns the date of the latest summary due at or before {@code now}. This date identifies the summary's period. */
     LocalDate lastDay(long now) {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(now), zone);
         LocalDate day = switch (frequency) {
@@ -134,12 +138,12 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
         return day.plus(frequency.period);
     }
 
-    /** Of the period that the summary of that day covers. */
+    /** Returns the start of the period covered by the summary that is due on {@code day}. */
     long start(LocalDate day) {
         return end(day.minus(frequency.period));
     }
 
-    /** A monthly one covers the calendar month, as its report does. */
+    /** Returns the end of the period for the summary due on {@code day}. A monthly period is the calendar month, as in its report. */
     long end(LocalDate day) {
         return frequency == Frequency.MONTHLY ? day.atStartOfDay(zone).toInstant().toEpochMilli() : dueAt(day);
     }

@@ -31,10 +31,10 @@ import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
 import sensornet.summary.SummaryFacts.Watched;
 
-/** Collects the facts of one period. The figures come from the report's own code, so the two never disagree. */
+/** Collects the {@link SummaryFacts} for one period. It reuses {@link SensorReport}, so summaries and reports always agree. */
 record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
-    /** An excursion of Friday night is still told on Monday. */
+    /** How long summaries repeat an unacknowledged limit alarm, so that one from Friday night is still listed on Monday. */
     private static final long UNSEEN_MS = 7 * DAY_MS;
     private static final int MAX_ALARMS = 10_000;
 
@@ -56,7 +56,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
                 watched.put(sensor, quantities);
             }
         }
-        unwatched.removeIf(BluetoothIds::isThermometer); // A finding counts these.
+        unwatched.removeIf(BluetoothIds::isThermometer); // A separate finding counts unnamed Bluetooth thermometers.
         return new SummaryFacts(from, to, figures(watched), unwatched, ended(), findings);
     }
 
@@ -65,7 +65,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         Set<String> quantities = new LinkedHashSet<>();
         for (Rule rule : watch.today()) {
             if (rule.quantity().equals(Rule.ANY)) {
-                // A rule on silence watches no column. The one that the sensor is there for stands in.
+                // A silence rule has no column, so show the sensor's main quantity rather than, say, its battery level.
                 Comparator<String> housekeepingLast = Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping());
                 sensor.quantities().stream().sorted(housekeepingLast).findFirst().ifPresent(quantities::add);
             } else {
@@ -79,13 +79,13 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
 
     private List<Watched> figures(Map<NamedSensor, Set<String>> watched) throws IOException {
         if (watched.isEmpty()) {
-            return List.of(); // to the report, no choice means all sensors
+            return List.of(); // The report would treat an empty selection as all sensors.
         }
         Set<String> read = new LinkedHashSet<>();
         watched.forEach((sensor, columns) -> {
             read.addAll(columns);
             if (columns.stream().anyMatch(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE)) {
-                read.addAll(sensor.quantities()); // any reading of its device confirms a contact
+                read.addAll(sensor.quantities()); // Any reading from the device confirms that a state, such as a door's, still holds.
             }
         });
         SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
@@ -97,7 +97,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         return all;
     }
 
-    /** The newest first. */
+    /** Returns the ended alarms that the summary lists, newest first. */
     private List<PastAlarm> ended() {
         long checked = DailyCheck.newest(source.logbook()).map(DailyCheck::at).orElse(0L);
         Predicate<PastAlarm> isTold = past -> {

@@ -30,16 +30,17 @@ import sensornet.internal.series.Figures;
 import sensornet.summary.SummaryFacts.Watched;
 
 /**
- * A summary for people. A phone shows only its beginning, and some services cut its end, so trouble comes first. Pure.
+ * The text of a summary message. Problems come first, because a phone shows only the beginning and some services truncate the end. Does no
+ * I/O.
  *
- * @param head the verdict, followed by the remarks
- * @param period the caption of the sensors' rows
- * @param alarmSubjects see {@link Memo}
+ * @param head the lines above the sensor rows: the overall verdict, then alarms and other remarks
+ * @param period the caption of the sensor rows
+ * @param alarmSubjects for each of the first lines, the sensor or host whose open alarm it shows, or ""; see {@link Memo}
  */
 @Internal
 public record SummaryText(String title, List<String> head, String period, List<Row> sensors, List<String> alarmSubjects) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
-    /** Of each kind of line, so that one flapping sensor does not push out all others. */
+    /** The maximum number of lines per category, so that one flapping sensor does not crowd out everything else. */
     private static final int MAX_LINES = 5;
     private static final int MAX_NAMES = 10;
     private static final int MAX_LINE = 240;
@@ -65,7 +66,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
     static SummaryText of(String heading, SummaryFacts facts, ZoneId zone, TemperatureScale scale) {
         Lines lines = new Lines();
         alarms(facts, zone, lines);
-        // A door may be open just now. That is no problem yet, and not "all is well" either.
+        // A value may be past its limit without an alarm yet, as when a door is open. That is neither a problem nor "all is well".
         Map<Boolean, List<String>> isPastLimit = facts.findings().unplanned().of(Finding.Severity.TROUBLE).stream().collect(Collectors
                 .partitioningBy(each -> each.kind().equals(Finding.PAST_LIMIT), Collectors.mapping(Finding::line, Collectors.toList())));
         lines.some(isPastLimit.get(true));
@@ -80,7 +81,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
         lines.names("Unmonitored (no rule)", facts.unwatched());
-        // The open alarms directly follow the verdict, which shows none.
+        // The subjects match the lines in order: "" for the verdict line, then one for each open alarm.
         List<String> subjects = Stream.concat(Stream.of(""), openAlarms(facts).limit(MAX_LINES).map(Finding::subject)).toList();
         String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId();
         SummaryText full = new SummaryText(first, lines.all, period, rows(facts, zone, scale, Integer.MAX_VALUE), subjects);
@@ -92,7 +93,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return facts.findings().unplanned().of(Finding.Severity.ALARM).stream();
     }
 
-    /** @param troubles such as "2 alarms" and "1 sensor with gaps" */
+    /** @param troubles the problem counts, such as "2 open alarms" and "1 sensor with gaps" */
     private static String verdict(SummaryFacts facts, List<String> troubles, boolean isPastLimit) {
         if (!troubles.isEmpty()) {
             return String.join(", ", troubles);
@@ -128,7 +129,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return "acknowledged by " + ack.author() + (ack.comment().isEmpty() ? "" : " (" + Notice.line(ack.comment(), MAX_LINE / 4) + ")");
     }
 
-    /** Those with trouble come first. What a service cuts off is then healthy. */
+    /** Returns one row per monitored sensor. Healthy sensors come last, in case a service truncates the message. */
     private static List<Row> rows(SummaryFacts facts, ZoneId zone, TemperatureScale scale, int maxName) {
         Map<String, List<Watched>> bySensor = facts.watched().stream()
                 .collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList()));
@@ -138,7 +139,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
                 figures(sensor, scale) + recordedSince(sensor.get(0).figures(), zone))).toList();
     }
 
-    /** Names mostly differ at their end. */
+    /** Shortens a name to {@code max} characters by removing its middle, since names usually differ at the end. */
     private static String shortened(String name, int max) {
         return name.codePointCount(0, name.length()) <= max ? name : name.substring(0, name.offsetByCodePoints(0, max / 2 - 1)) + "…"
                 + name.substring(name.offsetByCodePoints(name.length(), -max / 2));
@@ -174,7 +175,7 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return label + quantity.reading(figures.min(), scale).replaceFirst(" .*", "") + " to " + quantity.reading(figures.max(), scale);
     }
 
-    /** The lines so far, and what the first line will count. */
+    /** Collects the summary's lines, and the counts (such as "2 open alarms") for its first line. */
     private static final class Lines {
         private final List<String> all = new ArrayList<>();
         private final List<String> counts = new ArrayList<>();

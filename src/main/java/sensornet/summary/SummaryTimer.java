@@ -23,41 +23,48 @@ import sensornet.logbook.Roster;
 import sensornet.summary.SummaryBook.Scheduled;
 
 /**
- * Decides when this member writes a summary, or begins a drill. Pure; one thread.
+ * Decides when this member writes a summary or starts a drill. Does no I/O of its own. Not thread-safe.
  *
- * <p>Each member notes its clock in the logbook when it passes a due time. The middle one of these clocks says which period is due, so one
- * wrong clock among three changes nothing. Members whose clocks agree write the summary unless it is there, each a little after
- * the one before. A member of release 0.3.0 notes no clock, so nobody waits for it.
+ * <p>Each member records its wall clock in the logbook when it passes a due time. The median of these clocks determines which period is
+ * due, so one wrong clock among three has no effect. Members that agree with the median write the summary after staggered delays, unless
+ * another member has already written it. A member on release 0.3.0 records no clock, so nobody waits for it.
  */
 final class SummaryTimer {
     private static final String CLOCK = "summary.clock";
-    /** After a change of the view or the schedules, the others get this long to note their clocks. */
+    /** How long to wait for the other members to record their clocks, after a view change or a new schedule. */
     private static final long SETTLE_MS = 5_000;
     private static final long STAGGER_MS = 5_000;
-    /** Nothing tells a program that the clock was set. */
+    /** The interval for polling the wall clock, since the program is not notified when the clock is set. */
     private static final long LOOK_MS = 10_000;
-    /** A clock is noted at least this often, so one that is older belongs to a member that has gone back to 0.3.0. */
+    /** Members record their clocks at least this often. An older entry is from a member that was downgraded to 0.3.0. */
     private static final long RENEW_MS = Duration.ofHours(26).toMillis();
-    /** An earlier clock was never set. */
+    /** A clock that shows an earlier time than this was never set, and is ignored. */
     private static final long EARLIEST = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
-    /** A period that lies so little before one that was sent is outdated. Further ahead, the clock was wrong when that one was sent. */
+    /**
+     * After startup or a clock jump, a summary is skipped as outdated if one dated up to this many days later was already sent. A sent
+     * summary that is dated even later is assumed to come from a wrong clock.
+     */
     private static final int OUTDATED_DAYS = 7;
 
-    /** Makes the message for the period of that day. It may take long. */
+    /** Composes the summary that is due on a given day. This may be slow. */
     @FunctionalInterface
     interface Composer {
         SummaryText compose(SummarySchedule schedule, LocalDate day);
     }
 
-    /** @param seenAt on this host's steady clock */
+    /** @param seenAt when this host first saw the member's recorded time, on this host's steady clock */
     private record NotedClock(long wall, long seenAt) {
     }
 
-    /** @param isInTurn whether this host's clock came to it from the period before, and not by a leap or a start */
+    /**
+     * The latest due period according to this host's clock.
+     *
+     * @param isInTurn whether this host advanced to it from the previous period, rather than by a clock jump or at startup
+     */
     private record OwnPeriod(LocalDate day, boolean isInTurn) {
     }
 
-    /** What one member does for the group in each period of a schedule. */
+    /** A scheduled task, either a summary or a drill, that one member performs for the whole group. */
     private record Duty(SummarySchedule schedule, Predicate<OwnPeriod> isOwed, Consumer<OwnPeriod> action) {
     }
 
@@ -67,7 +74,7 @@ final class SummaryTimer {
     private final Composer composer;
     private Map<String, NotedClock> clocks = Map.of();
     private Map<SummarySchedule, OwnPeriod> periods = Map.of();
-    /** On the steady clock. */
+    /** When this host first found each schedule's pending task to be due, on the steady clock. */
     private Map<SummarySchedule, Long> owedSince = Map.of();
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
@@ -83,15 +90,15 @@ final class SummaryTimer {
         book = new SummaryBook(logbook);
     }
 
-    /** Whether an event of that kind calls for a step. Each roster does too. */
+    /** Returns whether a logbook event of this kind requires a call of {@link #step}. A roster change always requires one. */
     static boolean dependsOn(String kind) {
         return kind.equals(SummaryBook.SCHEDULE) || kind.equals(DrillBook.KIND) || kind.equals(CLOCK);
     }
 
     /**
-     * Returns in how many milliseconds to step again; {@link Long#MAX_VALUE} for never.
+     * Runs the tasks that are due. Returns the milliseconds until the next step, or {@link Long#MAX_VALUE} if none is scheduled.
      *
-     * @throws sensornet.logbook.LogbookFullException the next step tries again
+     * @throws sensornet.logbook.LogbookFullException if the logbook is full; the next step retries
      */
     long step(Now now) {
         List<Duty> duties = duties(now.wall());
@@ -117,7 +124,7 @@ final class SummaryTimer {
         return now.steady() < settledAt ? settledAt - now.steady() : writeWhatIsOwed(duties, before, now);
     }
 
-    /** A drill rings, so only a host that has run into its time begins it, and none that has just started. */
+    /** Returns the scheduled tasks. A drill rings phones, so only a host that was already running at the due time may start it. */
     private List<Duty> duties(long wall) {
         readSchedules();
         Stream<Duty> drill = drillPlan.stream().map(plan -> new Duty(plan.schedule().daily(),
@@ -144,7 +151,7 @@ final class SummaryTimer {
         Map<String, NotedClock> usable = new LinkedHashMap<>(clocks);
         usable.values().removeIf(clock -> clock.wall() < EARLIEST || now.steady() - clock.seenAt() > RENEW_MS + 2 * LOOK_MS);
         int place = List.copyOf(usable.keySet()).indexOf(logbook.roster().self());
-        // Of two clocks the later counts, since one without a battery falls behind.
+        // With an even number of clocks, take the later median, since a clock without a battery falls behind.
         long middle = usable.values().stream().map(NotedClock::wall).sorted().skip(usable.size() / 2).findFirst().orElse(0L);
         long wait = LOOK_MS;
         for (Duty each : duties) {
@@ -164,7 +171,7 @@ final class SummaryTimer {
         return wait;
     }
 
-    /** Returns whether a schedule is new. */
+    /** Updates each schedule's current period from the wall clock, and returns whether any schedule is new. */
     private boolean follow(List<Duty> duties, long wall) {
         Map<SummarySchedule, OwnPeriod> before = periods;
         periods = new HashMap<>();
@@ -190,7 +197,7 @@ final class SummaryTimer {
         return schedule.lastDay(wall).equals(periods.get(schedule).day());
     }
 
-    /** Only the newest period ever is, so an outage ends with one summary. */
+    /** Returns whether the period still needs its summary. Only the newest period is checked, so an outage ends with one summary. */
     private boolean isOwed(Scheduled each, OwnPeriod period) {
         List<LocalDate> sent = book.sent(each.schedule());
         List<Long> daysAhead = Stream.concat(sent.stream(), Stream.of(each.after()))
@@ -199,13 +206,13 @@ final class SummaryTimer {
                 && daysAhead.stream().noneMatch(days -> days >= 0 && days <= OUTDATED_DAYS)));
     }
 
-    /** The memo comes before the mark: a crash between them repeats a key, and loses nothing. */
+    /** Writes the summary to the logbook, then marks it as sent. A crash in between only rewrites it under the same key. */
     private void write(Scheduled each, OwnPeriod period) {
         SummarySchedule schedule = each.schedule();
         LocalDate day = period.day();
         SummaryText text = composer.compose(schedule, day);
         if (!isOwed(each, period) || logbook.get(SummaryBook.SCHEDULE, schedule.text()).isEmpty()) {
-            return; // changed while the record was read
+            return; // While the history was being read, another host wrote the summary or the schedule was removed.
         }
         String report = schedule.frequency() == SummarySchedule.Frequency.MONTHLY
                 ? YearMonth.from(day).minusMonths(1) + " " + schedule.zone().getId() : "";

@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import sensornet.base.Internal;
 
 /**
- * One value of {@code --notify}: {@code [NAME=]URL}.
+ * One parsed value of {@code --notify}: {@code [NAME=]URL}.
  *
- * @param name empty if none is given
+ * @param name the channel's name, or empty if none is given
  * @param after the text of {@code ?after=}, or empty
- * @param senders one for each target of the URL, so that a target that fails makes no other get a message twice
+ * @param senders one sender for each target in the URL, so that retrying a failed target sends no duplicates to the others
  */
 public record ChannelOption(String name, String after, List<Sender> senders) {
     public static final int MAX_LENGTH = 4_000;
@@ -32,12 +32,12 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         senders = List.copyOf(senders);
     }
 
-    /** @throws IllegalArgumentException with one line that quotes nothing of the text */
+    /** @throws IllegalArgumentException if the text is invalid; the message is one line and contains no secret */
     public static ChannelOption parse(String text) {
         return parse(text, new HashMap<>());
     }
 
-    /** @param logins the same map for all options of a host, so that those with one mail account share its login */
+    /** @param logins a map shared by all of a host's options, so that options with the same mail account share one login */
     @Internal
     public static ChannelOption parse(String text, Map<List<?>, MailLogin> logins) {
         require(text.length() <= MAX_LENGTH, "is longer than " + MAX_LENGTH + " characters");
@@ -55,20 +55,20 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         if (after.find()) {
             delay = after.group(2);
             require(DURATION.matcher(delay).matches(), "after= must be a duration such as 30m");
-            // The parameter is ours, so a webhook does not get it.
+            // Remove after= from the URL, because it is meant for Sensornet and must not reach a webhook.
             url = url.substring(0, after.start()) + (after.group(3).isEmpty() ? "" : after.group(1)) + url.substring(after.end());
             require(!pattern.matcher(url).find(), "after= is given twice: give it once");
         }
         return new ChannelOption(name == null ? "" : name, delay, service.senders(url, logins));
     }
 
-    /** Whether a channel may be called so. */
+    /** Returns whether the text is a valid channel name. */
     @Internal
     public static boolean isName(String text) {
         return NAME.matcher(text).matches();
     }
 
-    /** How long an escalation waits; 0 for other channels. */
+    /** Returns the escalation delay from {@code after=}, or 0 if there is none. */
     public long afterMs(Function<String, Duration> durations) {
         try {
             return after.isEmpty() ? 0 : durations.apply(after).toMillis();
@@ -77,7 +77,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         }
     }
 
-    /** Any text without its secrets. It is built from the few parts that are known to be harmless, so an error cannot leak. */
+    /** Returns the text with its secrets hidden. Only parts known to be harmless are copied, so even a malformed URL leaks nothing. */
     public static String redact(String text) {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches()) {
@@ -87,7 +87,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         String start = name + form.group(3).toLowerCase(Locale.ROOT);
         try {
             ChannelOption option = parse(text);
-            // Behind a password with a bare slash or question mark, what looks like the server is a part of the login.
+            // If the password has an unescaped slash or question mark, the apparent server name is really part of the login.
             boolean doubtful = form.group(2).substring(form.group(3).length()).matches("(?s)[^/?#]*[/?#].*@.*");
             String server = doubtful ? "" : option.senders.get(0).server();
             return start + (server.isEmpty() ? "" : server + "/") + HIDDEN + (option.after.isEmpty() ? "" : "?after=" + option.after);

@@ -30,17 +30,17 @@ import sensornet.base.text.UserText;
 final class ChannelUrl {
     private static final String ESCAPES = "in a password, write / as %2F, ? as %3F, & as %26 and % as %25";
     private static final Pattern SERVER = Pattern.compile("(\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9._-]{1,253})(?::(\\d{1,5}))?");
-    /** Parameters of Apprise that change only the look or the timing: a URL that is copied from there keeps working. */
+    /** Apprise parameters that only affect appearance or timing. They are ignored, so that a URL copied from Apprise still works. */
     private static final Set<String> IGNORED = Set.of("format", "overflow", "image", "emojis", "rto", "cto", "store", "avatar_url",
             "preview", "detect", "mdv", "content", "tz", "footer", "footer_logo", "timestamp", "blocks", "avatar", "fields", "wrap", "tts",
             "href", "flags", "retry", "wait", "optional", "redirect", "batch");
-    /** Features of Apprise that a peer lacks. Apprise prints them also when they are off. */
+    /** Unsupported Apprise features. They are accepted if switched off, because Apprise includes them in its URLs even then. */
     private static final Set<String> ONLY_OFF = Set.of("pgp", "wkd", "e2ee", "inline");
 
     final String scheme;
     final String user;
     final String password;
-    /** As written, with the port. */
+    /** The host and optional port, decoded but not validated, since some services put a token here. */
     final String authority;
     private final List<String> path;
     private final Map<String, String> query = new LinkedHashMap<>();
@@ -66,7 +66,7 @@ final class ChannelUrl {
         }
     }
 
-    /** Lets a service read the URL, and then refuses each parameter that the service has not asked for. */
+    /** Lets a service build its senders from the URL, and then rejects any unknown parameters. */
     static List<Sender> read(String url, Function<ChannelUrl, List<Sender>> service) {
         ChannelUrl parts = new ChannelUrl(url);
         List<Sender> senders = service.apply(parts);
@@ -86,14 +86,14 @@ final class ChannelUrl {
             return new Server(server.group(1).toLowerCase(Locale.ROOT), port);
         }
 
-        /** With the usual port of its scheme, if it names none. */
+        /** Returns the URI's server. The port defaults to 443 for https, and to 80 otherwise. */
         static Server of(URI uri) {
             Server server = of(uri.getRawAuthority());
             int usualPort = uri.getScheme().equalsIgnoreCase("https") ? 443 : 80;
             return server.port > 0 ? server : new Server(server.host, usualPort);
         }
 
-        /** An IPv6 address without its brackets. */
+        /** Returns the host, without the brackets if it is an IPv6 address. */
         String bareHost() {
             return host.replaceAll("[\\[\\]]", "");
         }
@@ -108,7 +108,7 @@ final class ChannelUrl {
         return path.stream().anyMatch(segment -> !segment.isEmpty());
     }
 
-    /** The segments of the path, and the values of {@code to}. */
+    /** Returns the targets listed in the path segments and in {@code to=}. */
     List<String> targets() {
         List<String> targets = new ArrayList<>();
         path.forEach(segment -> targets.addAll(list(segment)));
@@ -120,32 +120,32 @@ final class ChannelUrl {
         return UserText.list(text);
     }
 
-    /** The value of the first of these that is given, or empty. Reading a parameter makes it known, so that it is not refused. */
+    /** Returns the first non-empty value among these parameters, or "". Also marks the names as known, so that they are not rejected. */
     String parameter(String... names) {
         known.addAll(List.of(names));
         return Arrays.stream(names).map(name -> query.getOrDefault(name, "")).filter(value -> !value.isEmpty()).findFirst().orElse("");
     }
 
-    /** The value in lower case, which must be one of the choices; or empty. */
+    /** Returns the parameter's value in lower case, or "" if it is absent. Throws if the value is not one of the choices. */
     String choice(String name, String... choices) {
         String value = parameter(name).toLowerCase(Locale.ROOT);
         require(value.isEmpty() || List.of(choices).contains(value), name + "= must be one of " + String.join(", ", choices));
         return value;
     }
 
-    /** Reads a parameter that is yes or no; no if it is not given. */
+    /** Returns the value of a yes/no parameter, or false if it is absent. */
     boolean readFlag(String name) {
         return Set.of("yes", "true", "1").contains(choice(name, "yes", "no", "true", "false", "1", "0"));
     }
 
-    /** Where the requests to a hosted service go: {@code server=} names a relay, or a server of one's own. */
+    /** Returns the API's base URL: {@code hosted}, unless {@code server=} names a relay or a self-hosted server. */
     String api(String hosted) {
         String given = parameter("server").replaceFirst("/$", "");
         require(given.isEmpty() || given.matches("https?://[^/@?#]+(/[A-Za-z0-9._/-]*)?"), "server= must have the form https://HOST:PORT");
         return given.isEmpty() ? hosted : web(given).toString();
     }
 
-    /** A misspelt {@code after} must not wake the wrong person at once. */
+    /** Throws on an unknown parameter. If a misspelt {@code after=} were ignored, an escalation contact would be woken at once. */
     private void refuseUnknownParameters() {
         require(query.getOrDefault("verify", "yes").matches("(?i)yes|true|1"),
                 "certificates are always checked: leave verify= out, and add the server's CA to Java's trust store");
@@ -165,13 +165,13 @@ final class ChannelUrl {
     }
 
     /**
-     * Whether an error may name the first of the unknown parameters. Behind a bare {@code ?} or {@code &}, the rest of a password looks
-     * like a parameter, as {@code two} does in {@code user:one?two=three@host} and in {@code ?pass=one&two=three}.
+     * Returns whether an error may name the first unknown parameter. After an unescaped {@code ?} or {@code &}, the rest of a password
+     * looks like a parameter, as {@code two} does in {@code user:one?two=three@host} and in {@code ?pass=one&two=three}.
      */
     private boolean isNoSecret(List<String> unknown) {
         String first = unknown.get(0);
         if (ONLY_OFF.contains(first) || first.equals("email")) {
-            return true; // parameters of Apprise
+            return true; // These are known Apprise parameter names.
         }
         boolean looksLikeParameter = first.matches("[a-z_-]{1,20}") && !query.get(first).isEmpty();
         boolean mayBeInLogin = unknown.stream().anyMatch(key -> (key + query.get(key)).contains("@"));
@@ -179,12 +179,12 @@ final class ChannelUrl {
         return looksLikeParameter && !mayBeInLogin && !followsPassword;
     }
 
-    /** Hosts with the same destination get the same, and six digits are too few to tell what the destination is. */
+    /** Returns a short hash by which hosts can compare destinations. Six digits are too few to reveal the destination. */
     static String fingerprint(String destination) {
         return Notice.digest(destination).substring(0, 6);
     }
 
-    /** An http or https address without a login. */
+    /** Parses an http or https URL, which must have a valid server and no login. */
     static URI web(String url) {
         try {
             URI uri = new URI(new URI(url).toASCIIString());
@@ -201,7 +201,7 @@ final class ChannelUrl {
         }
     }
 
-    /** A plus stays a plus, as mail addresses need it, and a percent sign that begins no escape stays too. */
+    /** Decodes percent escapes. It keeps a plus sign, which email addresses may contain, and a percent sign that begins no escape. */
     static String decode(String text) {
         byte[] bytes = text.getBytes(UTF_8);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

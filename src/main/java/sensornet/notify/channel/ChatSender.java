@@ -28,7 +28,7 @@ abstract class ChatSender extends ReadableSender {
         return Kind.WEBHOOK;
     }
 
-    /** A subclass adds whatever else chooses the receiver, such as a token in a header. */
+    /** Returns the URL. A subclass appends anything else that selects the recipient, such as a token sent in a header. */
     @Override
     public String destination() {
         return uri.toString();
@@ -49,7 +49,7 @@ abstract class ChatSender extends ReadableSender {
         return new WebCall(uri, "", null).reach();
     }
 
-    /** @param said the service's own words, which may repeat a part of the URL */
+    /** Converts the reply to a result. {@code said} is the service's error text, from which the URL's secrets are removed. */
     SendResult judge(WebCall.Reply reply, Object said) {
         if (reply.status() / 100 == 2 && reply.body().strip().startsWith("<")) {
             return SendResult.failed(reply.problem("but not from " + service + ": is a login page in the way?"));

@@ -19,16 +19,16 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
 /**
- * {@code run:COMMAND}, which gets JSON, and {@code text:COMMAND}, which gets what people read. The message goes to its standard input
- * and never into the command line, so no name of a sensor is run. Its output is discarded, since a shell repeats the command, with its
- * secrets, in errors.
+ * Notifies by running a shell command: {@code run:COMMAND} gets JSON, and {@code text:COMMAND} gets plain text. The message goes to
+ * standard input and never into the command line, so a sensor's name cannot inject commands. The output is discarded, because a shell's
+ * error messages repeat the command, including its secrets.
  */
 final class CommandSender implements Sender {
     private static final long RUN_LIMIT_MS = 30_000;
-    /** A modem needs several seconds for each part of an SMS. This is still less than the time after which another host takes over. */
+    /** The timeout for {@code text:}. A modem needs seconds for each SMS part, but must finish before another host takes over. */
     private static final long TEXT_LIMIT_MS = 50_000;
     private static final int MAX_TEXT_BYTES = 4_000;
-    /** A first word that the shell takes as it stands, and that defines no function. Plain variables may precede it. */
+    /** Matches the program name after any simple variable assignments, unless it needs shell expansion or defines a function. */
     private static final Pattern PROGRAM = Pattern.compile("\\s*(?:(?!PATH=)\\w+=[\\w./-]*\\s+){0,9}"
             + "([\\p{L}\\w./][\\p{L}\\w./+-]*|'[^']+'|\"[^\"$`\\\\]+\")(?=[\\s;]|$)(?!\\s*\\()");
 
@@ -47,7 +47,7 @@ final class CommandSender implements Sender {
         this.limitMs = limitMs;
     }
 
-    /** Also for {@code text:}: a member of release 0.5.0 skips a kind that it does not know, and would sweep its messages away. */
+    /** Returns RUN even for {@code text:}, because a 0.5.0 member skips channels of unknown kinds, and would delete their messages. */
     @Override
     public Kind kind() {
         return Kind.RUN;
@@ -83,7 +83,7 @@ final class CommandSender implements Sender {
         return errand instanceof Errand.Tell tell && tell.memo().isSummary() ? run(NoticeJson.of(tell.memo())) : SendResult.SENT;
     }
 
-    /** Asks the shell for the program, and does not run it. Some shells find a path also if it is not executable. */
+    /** Checks that the program exists, without running it. A path is tested with -x, as some shells also find non-executable files. */
     private SendResult findProgram() {
         Matcher program = PROGRAM.matcher(command);
         return File.separatorChar != '/' || !program.lookingAt() ? SendResult.SENT : new CommandSender("p=" + program.group(1)
@@ -91,7 +91,7 @@ final class CommandSender implements Sender {
                 false, limitMs).run("");
     }
 
-    /** Without the link, which would cost another SMS. */
+    /** Runs the command with the message as plain text. The dashboard link is omitted, because it would cost another SMS. */
     private SendResult run(ReadableMessage message) {
         return run(message.title() + "\n" + message.text(MAX_TEXT_BYTES));
     }
@@ -106,7 +106,7 @@ final class CommandSender implements Sender {
         } catch (IOException e) {
             return SendResult.failed("the shell cannot be started");
         }
-        // On a thread of its own, because a full pipe would block past the time limit.
+        // Write on a separate thread, because a full pipe would block past the timeout.
         Threads.start("notify-stdin", () -> feed(process, input + "\n"));
         try {
             if (process.waitFor(limitMs, TimeUnit.MILLISECONDS)) {
@@ -125,7 +125,7 @@ final class CommandSender implements Sender {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
         } catch (IOException e) {
-            // A command that only rings a bell does not read; its exit code decides.
+            // A command may exit without reading its input, for example if it only sounds a bell. Only the exit code counts.
         }
     }
 

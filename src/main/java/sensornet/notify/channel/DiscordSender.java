@@ -7,7 +7,7 @@ import java.util.List;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendResult;
 
-/** A webhook of Discord. */
+/** Posts messages to a Discord webhook. */
 final class DiscordSender extends ChatSender {
     static final String WEB_URL = "(?i)https?://(\\w+\\.)?discord(app)?\\.com(:\\d+)?/api(/v\\d+)?/webhooks/[^/]+/[^/?]+/?(\\?.*)?";
     private static final int MAX_CONTENT = 2_000;
@@ -51,7 +51,7 @@ final class DiscordSender extends ChatSender {
         });
     }
 
-    /** Without {@code wait}, Discord also accepts a message that it then drops. */
+    /** Returns the URL with {@code wait=true} as a default. Without it, Discord reports success even for a message that it drops. */
     private URI confirmingUri() {
         String query = uri.getRawQuery();
         if (query == null) {
@@ -60,7 +60,10 @@ final class DiscordSender extends ChatSender {
         return query.contains("wait=") ? uri : URI.create(uri + "&wait=true");
     }
 
-    /** A GET only describes the webhook. Discord's own refusals have a code, unlike those of a relay that takes only messages. */
+    /**
+     * Checks the webhook with a GET, which posts nothing. Discord's own errors have a {@code code} member, so a refusal without it is taken
+     * to come from a relay that accepts only messages, and is not a failure.
+     */
     @Override
     SendResult checkConnection() {
         return new WebCall(uri, "", null).send(reply -> {
@@ -69,7 +72,7 @@ final class DiscordSender extends ChatSender {
         });
     }
 
-    /** Discord has no switch for markdown. */
+    /** Escapes Markdown characters, because Discord has no option to turn Markdown off. */
     private static String escaped(String text) {
         return text.replaceAll("(?m)[\\\\*_~`|\\[<]|^[>#-]", "\\\\$0");
     }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.alarm.Notice;
 
-/** Each side of a cut network raises its own alarms for the hosts that it misses. This leaves out those that tell a reader nothing. */
+/** Drops redundant missing-host alarms from a message. They arise because each side of a partition raises its own alarms. */
 final class HostAlarmFilter {
     private HostAlarmFilter() {
     }
 
-    /** @param notices those of one message */
+    /** @param notices the notices that are about to be sent together in one message */
     static List<Notice> withoutNeedless(List<Notice> notices) {
         Set<String> untold = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
                 .collect(Collectors.toSet());
@@ -22,7 +22,10 @@ final class HostAlarmFilter {
         return notices.stream().filter(notice -> !needless.contains(notice.alarm())).toList();
     }
 
-    /** One all-clear stands for all copies of an alarm. Whoever never heard that a running host was missing reads only of the outage. */
+    /**
+     * Returns whether an ended missing-host alarm can be omitted. One all-clear is enough for all duplicates of an alarm. An alarm that was
+     * caused by a network outage and never sent is omitted too, since the outage itself is reported.
+     */
     private static boolean isNeedless(Notice end, List<Notice> allClears) {
         Optional<Notice> firstOfCopies = allClears.stream()
                 .filter(other -> other.subject().equals(end.subject()) && end.since() < other.details().measured()).findFirst();

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The server and the login that a {@code mailto://} URL means. Well-known providers need only the user and the password. */
+/** The SMTP server and login from a {@code mailto://} URL. Well-known providers need only the user and the password. */
 final class MailAccount {
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9!#$%&'*+=^_`{|}~.-]{1,64}@[A-Za-z0-9._-]{1,253}");
-    /** {@code Anna <a@b>}, or {@code Anna:a@b}. */
+    /** Matches an address with a display name: {@code Anna <a@b>} or {@code Anna:a@b}. */
     private static final Pattern NAMED = Pattern.compile("([^<:]*)[<:]([^<>]*)>?");
     private static final String DEFAULT_NAME = "Sensornet";
     private static final int SMTP_PORT = 25;
@@ -39,10 +39,10 @@ final class MailAccount {
     final String from;
     final String fromName;
     final List<String> replyTo;
-    /** Whether {@link #from} is made up, and so reaches nobody. */
+    /** Whether {@link #from} is a placeholder address that cannot receive mail. */
     final boolean anonymous;
 
-    /** Named as Apprise's {@code mode=} names them. */
+    /** The connection's encryption mode. The names match the values of Apprise's {@code mode=}. */
     enum Security {
         INSECURE(SMTP_PORT), STARTTLS(SUBMISSION_PORT), SSL(SSL_PORT);
 
@@ -83,16 +83,16 @@ final class MailAccount {
         anonymous = user.isEmpty() && !isAddress;
     }
 
-    /** Null if the domain is not that of a well-known provider. */
+    /** Returns the well-known provider for the domain, or null if there is none. */
     private static Provider providerOf(String domain) {
         return PROVIDERS.stream().filter(provider -> domain.matches(provider.domains())).findFirst().orElse(null);
     }
 
     /**
-     * What {@code mode=} says; else what the port, the provider or the scheme suggests.
+     * Returns the encryption given by {@code mode=}, or else infers it from the port, the provider or the scheme.
      *
-     * @param givenPort -1 if the URL names none
-     * @param provider may be null
+     * @param givenPort the URL's port, or -1 if it has none
+     * @param provider the well-known provider, or null
      */
     private static Security security(ChannelUrl url, int givenPort, Provider provider) {
         String mode = url.choice("mode", "insecure", "starttls", "ssl");
@@ -106,7 +106,7 @@ final class MailAccount {
         return provider != null || url.scheme.equals("mailtos") ? Security.STARTTLS : Security.INSECURE;
     }
 
-    /** The address of the user at that domain. Without a user it is made up. */
+    /** Returns the user's email address, or the placeholder {@code sensornet@DOMAIN} if there is no user. */
     private static String ownAddress(String user, String domain) {
         if (user.contains("@")) {
             return user;
@@ -115,13 +115,16 @@ final class MailAccount {
         return (user.isEmpty() ? "sensornet" : user) + "@" + (isIpv6 ? "localhost" : domain);
     }
 
-    /** It goes by the server, since Apprise prints that of a well-known provider as {@code smtp=}. */
+    /**
+     * Returns whether the login must be the full email address. This also applies if {@code smtp=} names the provider's own server, as it
+     * does in the URLs that Apprise prints.
+     */
     private static boolean wantsAddressAsLogin(String server, String domain) {
         Provider provider = providerOf(domain);
         return provider != null && provider.loginIsAddress() && provider.host().equals(server);
     }
 
-    /** The name in a value of {@code from=}, which may be a name, an address, or both. */
+    /** Returns the display name in a {@code from=} value (a name, an address, or both), or else the default name. */
     private static String nameIn(String sender) {
         if (!sender.contains("@")) {
             return sender.isEmpty() ? DEFAULT_NAME : sender;
@@ -130,7 +133,7 @@ final class MailAccount {
         return named.matches() ? named.group(1).replace('+', ' ').strip() : DEFAULT_NAME;
     }
 
-    /** The bare address. */
+    /** Returns the validated email address without its display name. */
     static String address(String text) {
         Matcher named = NAMED.matcher(text);
         String address = (named.matches() ? named.group(2) : text).strip();

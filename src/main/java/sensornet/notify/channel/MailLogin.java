@@ -14,15 +14,15 @@ import sensornet.notify.delivery.SendResult;
  */
 @Internal
 public final class MailLogin {
-    /** For so long the result of a check holds. It is less than the pause before a refused mail is tried again. */
+    /** How long a check's results are reused. This is shorter than the delay before a refused email is retried. */
     private static final long FRESH_NANOS = 8_000_000_000L;
 
-    /** Complete once the options are read. */
+    /** The addresses of the account's recipients. The list does not change after the options are parsed. */
     final List<String> receivers = new ArrayList<>();
     private final Map<String, SendResult> results = new HashMap<>();
     private long checkedAt;
 
-    /** Checks all receivers in one session, unless that has just been done. */
+    /** Returns the result for one receiver. If the cached results are stale, it first checks all receivers in one SMTP session. */
     synchronized SendResult checkConnection(MailAccount account, String receiver) {
         if (results.isEmpty() || System.nanoTime() - checkedAt > FRESH_NANOS) {
             results.clear();

@@ -12,18 +12,18 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
-/** One receiver of mail. The mail library is behind {@link SmtpCall}, so it is loaded when the first mail is sent. */
+/** Sends email to one recipient. The mail library is hidden behind {@link SmtpCall}, so it is not loaded until it is needed. */
 final class MailSender extends ReadableSender {
     private static final int MAX_BYTES = 100_000;
-    /** With the pauses between them, these tries outlast greylisting. */
+    /** The attempts to send an attachment while the server defers the email. With the retry delays, they outlast greylisting. */
     private static final int TRIES_IF_DEFERRED = 30;
-    /** Some servers just hang up on a mail that is too large. */
+    /** The attempts to send an attachment after other failures. Some servers simply disconnect if an email is too large. */
     private static final int TRIES = 3;
 
     final MailAccount account;
     private final MailLogin login;
     private final String to;
-    /** How often in a row a mail with a report has not gone out. */
+    /** The number of consecutive failures to send an email with a report attached. */
     private final AtomicInteger failures = new AtomicInteger();
 
     private MailSender(MailAccount account, MailLogin login, String to) {
@@ -72,7 +72,7 @@ final class MailSender extends ReadableSender {
         return login.checkConnection(account, to);
     }
 
-    /** After a passing fault the whole mail is tried again. If the attachment cannot go, the text still does. */
+    /** Attaches a memo's report, if any. Temporary failures are retried; if the report cannot be sent, the text is sent without it. */
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
         if (!(errand instanceof Errand.Tell tell) || tell.memo().attachment().isEmpty()) {
@@ -90,13 +90,13 @@ final class MailSender extends ReadableSender {
     }
 
     private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
-        // Each receiver gets a mail of its own. With a wrong password, that would be as many failed logins.
+        // Use the shared login check first. Otherwise a wrong password would cause one failed login for each recipient.
         SendResult way = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
         if (SendProblem.parse(way.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
             return way;
         }
         String text = message.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");
-        // Mail servers drop a second mail with the same id: right for a copy, but wrong for another receiver in the same mailbox.
+        // Mail servers drop duplicates by message id. The id includes the recipient, since two recipients may share a mailbox.
         String id = message.key() + "." + Notice.digest(destination()).substring(0, 8);
         return new SmtpCall(account, file).send(to, id, message.subject(), text);
     }

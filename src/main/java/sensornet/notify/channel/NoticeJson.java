@@ -5,7 +5,7 @@ import sensornet.alarm.Notice;
 import sensornet.internal.message.Memo;
 import sensornet.json.JsonWriter;
 
-/** A message for programs: the body of a webhook, and the input of a command. */
+/** Formats a notification as JSON, for a webhook's body or a command's standard input. */
 final class NoticeJson {
     private NoticeJson() {
     }
@@ -15,7 +15,7 @@ final class NoticeJson {
                 .endObject().toString();
     }
 
-    /** @param link the address of the page, or empty */
+    /** @param link the dashboard's URL, or empty */
     static String of(Notice notice, String link) {
         JsonWriter json = new JsonWriter().beginObject().member("key", notice.key()).member("alarm", notice.alarm())
                 .member("state", notice.state().word()).member("rule", notice.rule());

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 
 /**
- * The table of all that {@code --notify} takes. The parser, its error, the help and the hiding of secrets read it, so a service is added
- * here and in no other list. Each row has the words for the help, the prefixes of its URLs, what is secret in them, and their reader.
+ * The services that {@code --notify} supports. Parsing, error messages, help and redaction all use this table, so a new service needs no
+ * entry elsewhere. Each constant gives its help text, its URL prefixes, the secret parts of its URLs, and its parser.
  */
 @Internal
 public enum NotificationService {
@@ -28,40 +28,40 @@ public enum NotificationService {
             new WebUrl(DiscordSender.WEB_URL, url -> new DiscordSender(url, ""))),
     TEAMS("workflows://... (Teams)", List.of("workflows://", "workflow://"), Secret.addressAnd("id", "workflow", "sig", "signature"),
             byParts(TeamsSender::of), new WebUrl(TeamsSender.WEB_URL, TeamsSender::new)),
-    /** Its address is not hidden, since it looks like that of a sensor or of a peer, which an error has to name. */
+    /** A webhook's address is not redacted, because it looks like a sensor's or peer's URL, which error messages must show. */
     WEBHOOK("http[s]://... (a JSON webhook)", List.of("http://", "https://"), Secret.only(), (url, logins) -> List.of(webSender(url))),
     RUN("run:COMMAND (gets the same JSON)", List.of("run:"), Secret.only(), command(false)),
     TEXT("text:COMMAND (gets plain text, such as for an SMS)", List.of("text:"), Secret.only(), command(true));
 
-    /** A fragment is never sent, so it can say that a flow of one's own wants the JSON, and not the message of a chat. */
+    /** The URL suffix that selects plain JSON instead of a chat's format, for custom workflows. As a fragment, it is never sent. */
     private static final String WANTS_JSON = "#json";
-    /** It only looks ahead, so that it also finds a URL that follows another after a comma. */
+    /** Finds service URLs in a text. It is a lookahead, so that it also finds a URL that follows another after a comma. */
     private static final Pattern URL_IN_TEXT = Pattern.compile("(?i)\\b(?=((" + anyPrefix() + ")\\S+))");
 
     private final String usage;
     private final List<String> prefixes;
     private final Secret secret;
     private final Reader reader;
-    /** Null if the service hands out no URL of its own. */
+    /** The service's native webhook URL format, or null if it has none. */
     private final WebUrl webUrl;
 
     private interface Reader {
-        /** Gives one sender for each target. See {@link ChannelOption#parse(String, Map)} for the logins. */
+        /** Returns one sender for each target in the URL. See {@link ChannelOption#parse(String, Map)} for {@code logins}. */
         List<Sender> read(String url, Map<List<?>, MailLogin> logins);
     }
 
-    /** The {@code https://} URL that a chat hands out, which may be given in place of the one with the chat's prefix. */
+    /** The format of the {@code https://} URL that a chat service issues. Users may give it instead of, say, {@code slack://}. */
     private record WebUrl(String pattern, Function<String, Sender> reader) {
     }
 
     /**
-     * What an error must not quote of a URL. The password of a login is hidden in every URL, and needs no entry.
+     * The parts of a URL that error messages must hide. A login's password is hidden in every URL, and needs no entry.
      *
-     * @param address whether all between {@code ://} and {@code ?} is secret
-     * @param parameters the names of those whose values are secret
+     * @param address whether everything between {@code ://} and {@code ?} is secret
+     * @param parameters the names of the query parameters whose values are secret
      */
     private record Secret(boolean address, List<String> parameters) {
-        /** {@code to=} continues the path, and so is as secret as the address. */
+        /** Marks the address and these parameters as secret. {@code to=} is included, because it lists targets just as the path does. */
         static Secret addressAnd(String... parameters) {
             return new Secret(true, Stream.concat(Stream.of("to"), Stream.of(parameters)).toList());
         }
@@ -70,7 +70,7 @@ public enum NotificationService {
             return new Secret(false, List.of(parameters));
         }
 
-        /** @param rest a URL without its prefix */
+        /** Returns the secrets in {@code rest}, which is a URL without its prefix. */
         Stream<String> in(String rest) {
             Stream<String> values = parameters.stream().map(name -> Pattern.compile("(?i)[?&]" + name + "=([^&]+)"))
                     .flatMap(parameter -> parameter.matcher(rest).results()).map(found -> found.group(1));
@@ -105,7 +105,7 @@ public enum NotificationService {
         return chatOf(url).map(chat -> chat.webUrl.reader.apply(url)).orElseGet(() -> WebhookSender.webhook(url));
     }
 
-    /** The service that hands out such a URL. */
+    /** Returns the chat service whose native webhook format matches the URL, if any. */
     private static Optional<NotificationService> chatOf(String url) {
         return all().filter(service -> service.webUrl != null && url.matches(service.webUrl.pattern)).findFirst();
     }
@@ -114,12 +114,12 @@ public enum NotificationService {
         return Arrays.stream(values());
     }
 
-    /** @param prefix a text that {@link #anyPrefix} has matched, in any case */
+    /** @param prefix a text that {@link #anyPrefix} has matched, in upper or lower case */
     static NotificationService of(String prefix) {
         return all().filter(service -> service.prefixes.contains(prefix.toLowerCase(Locale.ROOT))).findFirst().orElseThrow();
     }
 
-    /** How its URLs begin, in lower case. */
+    /** Returns the service's URL prefixes in lower case, such as {@code ntfy://}. */
     public List<String> prefixes() {
         return prefixes;
     }
@@ -146,7 +146,7 @@ public enum NotificationService {
         return services.flatMap(service -> service.prefixes.stream()).map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")"));
     }
 
-    /** For an error: "ntfy://, ntfys://, ... or text:". */
+    /** Lists all prefixes for an error message: "ntfy://, ntfys://, ... or text:". */
     static String listOfPrefixes() {
         return oneOf(all().flatMap(service -> service.prefixes.stream()).toList());
     }
@@ -161,7 +161,7 @@ public enum NotificationService {
         return String.join(", ", choices.subList(0, last)) + " or " + choices.get(last);
     }
 
-    /** The secrets of each URL of a service in the text, as they are written there. The URLs need not be valid. */
+    /** Returns the secret parts of every service URL in the text, exactly as written. The URLs need not be valid. */
     public static Stream<String> secretsIn(String text) {
         return URL_IN_TEXT.matcher(text).results().flatMap(found -> {
             String url = found.group(1);

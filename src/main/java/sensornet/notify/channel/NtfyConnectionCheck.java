@@ -10,7 +10,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendResult;
 
-/** Finds out, without a message, whether this host may write to a topic, and whether its buttons and {@code dark=} can work. */
+/** Checks, without publishing a message, that this host may write to an ntfy topic, and that buttons and {@code dark=} can work. */
 final class NtfyConnectionCheck {
     private static final Double DELAY_WITHOUT_CACHE = 40_002.0;
     private static final Double TOO_MANY_LOGINS = 42_909.0;
@@ -37,7 +37,7 @@ final class NtfyConnectionCheck {
         if (!result.isSent() || !traits.hasButtons()) {
             return result;
         }
-        // As a phone does it: without a login.
+        // Check the reply topic without a login, because that is how a phone's buttons post to it.
         rehearsal(new WebCall(URI.create(topic.replies() + "/publish"), "", null)).send(reply -> {
             if (reply.status() < 429) {
                 refusesButtons = reply.status() == 401 || reply.status() == 403;
@@ -48,8 +48,8 @@ final class NtfyConnectionCheck {
     }
 
     /**
-     * Makes a message that the server is sure to refuse, since it cannot delay one that it may not keep. It says so after it has checked
-     * the login and the right to write, and before it counts the message or tells a phone.
+     * Turns the call into a dry run by requesting a delay without caching, which ntfy always rejects. The server rejects it after checking
+     * the login and the write permission, but before it counts the message or notifies a phone.
      */
     private static WebCall rehearsal(WebCall call) {
         return call.header("X-Delay", "1h").header("X-Cache", "no").header("X-Priority", "min");
@@ -67,7 +67,10 @@ final class NtfyConnectionCheck {
         return address.isLoopbackAddress() || address.isSiteLocalAddress() || address.isLinkLocalAddress() || isUniqueLocal;
     }
 
-    /** An address only suggests where a server stands and who reads it, so what follows from it is advice. Any thread. */
+    /**
+     * Returns the channel's configuration problems. Those inferred from the server's address are only advice, because an address does not
+     * prove where a server is or who uses it. Thread-safe.
+     */
     List<Finding> findings(String channel) {
         List<Finding> found = new ArrayList<>();
         boolean isLoopback = LOOPBACK.matcher(host).matches();

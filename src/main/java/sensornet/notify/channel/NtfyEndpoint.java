@@ -7,14 +7,17 @@ import java.util.Map;
 import sensornet.alarm.Notice;
 import sensornet.notify.delivery.SendResult;
 
-/** Where a topic of ntfy is, how to log in, and what the server's answers mean. Whoever knows the topic can read it, so it is a secret. */
+/** An ntfy topic's URL and login. Also interprets the server's replies. The topic's name is secret, since it grants read access. */
 final class NtfyEndpoint {
     static final String HOSTED = "ntfy.sh";
     private static final int MAX_NAME = 64;
-    /** Its 429 names no time, or 5 seconds at most. But each 429 counts towards a ban, and it forgets only one in 6 seconds. */
+    /**
+     * The minimum pause after HTTP 429. ntfy asks for 5 seconds at most, but every 429 counts towards a ban, and that count drops by only
+     * one every 6 seconds.
+     */
     private static final long RATE_LIMIT_MS = 10_000;
     private static final Double DAILY_QUOTA = 42_908.0;
-    /** The quota is back only the next day, and ntfy.sh bans an address that keeps trying. */
+    /** The minimum pause once the daily quota is used up. It resets only the next day, and ntfy.sh bans clients that keep trying. */
     private static final long QUOTA_MS = 1_800_000;
 
     final URI uri;
@@ -39,7 +42,7 @@ final class NtfyEndpoint {
         authorization = token.isEmpty() ? WebCall.basic(url.user, url.password) : "Bearer " + token;
     }
 
-    /** Another topic on the same server, with the same login. */
+    /** Creates an endpoint for another topic on the same server, with the same login. */
     NtfyEndpoint(NtfyEndpoint other, String topic) {
         this.topic = topic;
         uri = other.uri.resolve("/" + topic);
@@ -47,26 +50,26 @@ final class NtfyEndpoint {
         authorization = other.authorization;
     }
 
-    /** Another topic that only those can name who know this one. */
+    /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name cannot be guessed without knowing this topic. */
     URI beside(String suffix) {
         String name = topic + suffix;
         String unique = Notice.digest(topic) + suffix;
         return uri.resolve("/" + (name.length() <= MAX_NAME ? name : topic.substring(0, MAX_NAME - unique.length()) + unique));
     }
 
-    /** Where the buttons post. */
+    /** Returns the URL of the topic to which the buttons post their taps. */
     URI replies() {
         return beside("-reply");
     }
 
-    /** @param text null for a GET */
+    /** Creates a request with this endpoint's login. {@code text} is the body, or null for a GET. */
     WebCall call(URI address, String text) {
         return new WebCall(address, text == null ? "" : "text/plain; charset=utf-8", text).header("Authorization", authorization);
     }
 
     SendResult judge(WebCall.Reply reply) {
         Map<?, ?> json = reply.json();
-        // An answer that says nothing may be a relay's, or have broken off. One that says something else is not ntfy's.
+        // An empty reply is accepted, since it may come from a relay or be truncated. Any other reply without an id is not from ntfy.
         if (reply.status() / 100 == 2 && !json.containsKey("id") && !reply.body().strip().matches("(\\{})?")) {
             return SendResult.failed(reply.problem("but not from ntfy: is a login page in the way?"));
         }

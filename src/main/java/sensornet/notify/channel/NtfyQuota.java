@@ -5,8 +5,8 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.SendResult;
 
 /**
- * How many messages an ntfy server still takes today, and what time it has. The server is asked, since all hosts and topics behind one
- * address share the quota. If it does not say, the limit of ntfy.sh is assumed. Any thread.
+ * Tracks an ntfy server's remaining daily message quota, and its clock. Counting locally is not enough, because all hosts and topics behind
+ * one IP address share the quota. If the server reports no quota, the limit of ntfy.sh is assumed. Thread-safe.
  */
 final class NtfyQuota {
     private static final long DAY_MS = 86_400_000;
@@ -15,13 +15,16 @@ final class NtfyQuota {
     private final NtfyEndpoint topic;
     private double limit = HOSTED_LIMIT;
     private double used;
-    /** When the quota is filled again, on the server's clock. That is at midnight UTC, unless the server names another time. */
+    /** The server time at which the quota resets: midnight UTC, unless the server reports another time. */
     private long dayEndsMs;
-    /** The server's clock less our monotonic one. */
+    /** The server's clock minus this host's monotonic clock. */
     private long offsetMs = System.currentTimeMillis() - steadyMs();
     private boolean isKnownServer;
 
-    /** @param isKnownServer whether it has to be ntfy, as for buttons. Another is asked only once it has answered as ntfy does */
+    /**
+     * @param isKnownServer whether the server must be a real ntfy server, as it must for buttons. If false, the quota is not queried until
+     *     a reply has identified the server as ntfy
+     */
     NtfyQuota(NtfyEndpoint topic, boolean isKnownServer) {
         this.topic = topic;
         this.isKnownServer = isKnownServer;
@@ -31,7 +34,7 @@ final class NtfyQuota {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Judges the answer to a message, and counts it. */
+    /** Converts the reply to a publish request into a result, and updates the message count and the server's clock. */
     synchronized SendResult published(WebCall.Reply reply) {
         SendResult result = topic.judge(reply);
         offsetMs = reply.dateMs() - steadyMs();
@@ -40,7 +43,7 @@ final class NtfyQuota {
         return result;
     }
 
-    /** Costs neither a message nor one of the limited requests. */
+    /** Fetches the quota, if the server is known to be ntfy. This counts against neither the message quota nor the request limit. */
     void ask() {
         if (isKnownServer()) {
             topic.call(topic.uri.resolve("/v1/account"), null).send(this::learn);
@@ -65,7 +68,7 @@ final class NtfyQuota {
         return SendResult.SENT;
     }
 
-    /** A member of an inner object; null if there is none. */
+    /** Returns {@code json[object][name]}, or null if it is absent. */
     private static Object member(Map<?, ?> json, String object, String name) {
         return json.get(object) instanceof Map<?, ?> inner ? inner.get(name) : null;
     }
@@ -79,7 +82,7 @@ final class NtfyQuota {
         return used;
     }
 
-    /** It also follows a clock that was set back, as when the first answer corrects that of this host. */
+    /** Resets the count when the quota day changes. The day can also move back, as when the first reply corrects this host's clock. */
     private void beginNewDayIfDue() {
         long next = serverMs() + DAY_MS - Math.floorMod(serverMs() - dayEndsMs, DAY_MS);
         used = Math.abs(next - dayEndsMs) < DAY_MS / 2 ? used : 0;
@@ -90,7 +93,7 @@ final class NtfyQuota {
         return new ServiceAnswer.Quota(Math.max(0, 1 - usedToday() / limit));
     }
 
-    /** The shortest time between routine messages that leaves the reserve alone until the day ends; 0 while there is plenty. */
+    /** Returns the shortest interval for routine messages that keeps today's quota reserve intact, or 0 if plenty of quota is left. */
     synchronized long affordableMs() {
         double left = left().left();
         double spare = Math.max(1, (left - ServiceAnswer.Quota.RESERVE) * limit);

@@ -11,24 +11,24 @@ import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.SendResult;
 
-/** Reads the topic that the buttons post to: first all that the server has kept, then each tap as it comes. One JSON object a line. */
+/** Streams button taps from the ntfy reply topic: first the cached taps, then new ones as they arrive. Each line is a JSON object. */
 final class NtfyReplies {
-    /** The server sends a line every 45 seconds. */
+    /** The stream's read timeout. The server sends a keepalive line every 45 seconds. */
     private static final int IDLE_MS = 120_000;
     private static final int MAX_LINE = 16 * 1024;
-    /** A line that is longer still is taken to be endless, and the connection is given up. */
+    /** Overlong lines are skipped up to this many bytes. Beyond that, the connection is closed. */
     private static final int MAX_SKIPPED = 64 * 1024 * 1024;
     private static final long FRESH_MS = 60_000;
-    /** How long before the stream began a tap may have been made, for the time in which another host takes over. */
+    /** A tap made up to this long before the stream opened still counts as fresh, so that taps survive a failover between hosts. */
     private static final long TAKEOVER_MS = 10_000;
-    /** Proxies end long connections. After this time that is no failure. */
+    /** A stream that ends after more than this time has not failed, because proxies routinely close long-lived connections. */
     private static final long LASTED_MS = 30_000;
 
     private final Consumer<ButtonTap> taps;
     private final long openedMs;
     private final long openedNanos = System.nanoTime();
 
-    /** @param openedMs the server's time now */
+    /** @param openedMs the server's current time, in milliseconds since 1970 */
     NtfyReplies(long openedMs, Consumer<ButtonTap> taps) {
         this.openedMs = openedMs;
         this.taps = taps;

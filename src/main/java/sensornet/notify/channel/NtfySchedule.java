@@ -14,16 +14,16 @@ import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * The message of {@code dark=}, which waits on the ntfy server and goes out unless the group puts it off in time. To put it off, a host
- * sends another with the same sequence id, which replaces it. One thread at a time.
+ * The dead man's switch of {@code dark=}: a message scheduled on the ntfy server, which is delivered unless the group postpones it in time.
+ * A host postpones it by sending a replacement with the same sequence id. Not thread-safe.
  */
 final class NtfySchedule {
     private static final long LEAST_MS = 30_000;
-    /** What ntfy allows by default. */
+    /** The longest delay that an ntfy server allows by default. */
     private static final long MOST_MS = 3 * 86_400_000L;
-    /** A short quota stretches the time up to this. A later message would save no freezer. */
+    /** When the quota runs low, the delay is extended up to this limit. A later message would be too late to save a freezer. */
     private static final long STRETCHED_MS = 3 * 3_600_000L;
-    /** With the sentence before them and the server's escapes, they fit into a push; see {@link NtfySender}. */
+    /** The space for the sensors' last values, chosen so that the whole escaped message fits into a push; see {@link NtfySender}. */
     private static final int VALUES_BYTES = 1_000;
     private static final SendResult TOO_OLD = SendResult.refused("the server cannot replace a scheduled message (no sequence_id in its"
             + " answer): update ntfy to 2.16 or later and restart the peers, or leave dark= out");
@@ -40,13 +40,13 @@ final class NtfySchedule {
         this.priority = priority;
     }
 
-    /** Reads the value of {@code dark=}; 0 if it is empty. */
+    /** Parses the value of {@code dark=} into milliseconds, or returns 0 if it is empty. */
     static long parse(String text) {
         long ms;
         try {
             ms = text.isEmpty() ? 0 : DurationText.withUnit(text).map(Duration::toMillis).orElse(-1L);
         } catch (IllegalArgumentException e) {
-            ms = -1; // its message quotes the text, which may be a misplaced secret
+            ms = -1; // The exception is dropped because it quotes the text, which may be a misplaced secret.
         }
         require(text.isEmpty() || (ms >= LEAST_MS && ms <= MOST_MS), "dark= must be a duration from 30s to 3d, such as 45m");
         return ms;
@@ -72,10 +72,10 @@ final class NtfySchedule {
     }
 
     /**
-     * Android rings only once for an id, so a message that has gone out is followed by one with a new id. Each id is derived from the last,
-     * so that hosts which start apart replace each other's message.
+     * Returns the sequence id for a renewal. Android rings only once for each id, so the id changes after a message has been delivered. The
+     * ids are deterministic, so that hosts that start independently still replace each other's message.
      *
-     * @param last null for the first
+     * @param last the previously scheduled message, or null if there is none
      */
     private String nextId(ServiceAnswer.Scheduled last, String group) {
         if (last == null) {
@@ -84,7 +84,7 @@ final class NtfySchedule {
         return hasGoneOut(last) ? "dark-" + Notice.digest(last.id()) : last.id();
     }
 
-    /** Deleting a message that has gone out would take it off the phones. */
+    /** Deletes the scheduled message, unless it is already delivered: deleting it then would remove it from the phones. */
     SendResult cancel(ServiceAnswer.Scheduled message) {
         SendResult probe = probe();
         return !probe.isSent() || hasGoneOut(message) ? probe
@@ -96,8 +96,8 @@ final class NtfySchedule {
     }
 
     /**
-     * Tries the server once on a topic that nobody reads, since on an old one each renewal would become a false alarm. The answer also
-     * has the server's time. If only our own topic is allowed, the first message there has to show it.
+     * Tests once, on an unused topic, whether the server can replace a scheduled message. On an old server, every renewal would become a
+     * false alarm. The reply also gives the server's time. If the server forbids the test topic, the first real message is the test.
      */
     private SendResult probe() {
         if (!isProbed) {

@@ -19,18 +19,18 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
-/** Sends to one topic of ntfy. */
+/** Sends notifications to one ntfy topic. */
 final class NtfySender extends ReadableSender {
-    /** At 4,096 bytes ntfy turns the text into an attachment, or refuses it. */
+    /** The text's size limit. At 4,096 bytes ntfy turns the text into an attachment, or refuses it. */
     private static final int MAX_BYTES = 4_000;
     /**
-     * For all that we put into a message. A push has 4,000 bytes of JSON, and holds each field twice, for Android and for iOS. The server
-     * cuts only Android's text, and if that is not enough, no push comes.
+     * The combined size limit of a message's fields. A push notification allows 4,000 bytes of JSON, and contains each field twice, for
+     * Android and for iOS. The server truncates only the Android text, and if that is not enough, the push is lost.
      */
     private static final int PUSH_BYTES = 1_500;
-    /** What the server adds to three buttons. */
+    /** The size of the ids that the server adds to three buttons. */
     private static final int BUTTON_IDS_BYTES = 120;
-    /** With a shorter {@code dark=}, its renewals take more than half of the 250 messages a day of ntfy.sh. */
+    /** The shortest advisable {@code dark=} on ntfy.sh. Below it, renewals use about half or more of the 250 messages a day. */
     private static final long HOSTED_DARK_MS = 35 * 60_000;
 
     private final NtfyEndpoint topic;
@@ -57,7 +57,10 @@ final class NtfySender extends ReadableSender {
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and at most 400 characters in total");
     }
 
-    /** She gets only the server and the login of the base. Its {@code click=} may be the owner's link, which changes things. */
+    /**
+     * Creates a person's sender, which inherits only the server and login of {@code base}. In particular, {@code click=} is not copied,
+     * because it may be the owner's dashboard link with write access.
+     */
     private NtfySender(NtfySender base, Person person) {
         topic = new NtfyEndpoint(base.topic, NtfyTopic.of(base).derive(person.salt()));
         quota = new NtfyQuota(topic, true);
@@ -76,7 +79,7 @@ final class NtfySender extends ReadableSender {
 
     static List<Sender> of(ChannelUrl url) {
         String mode = url.choice("mode", "cloud", "private");
-        // Also with a port or a login: what is meant for a server of one's own must never go to the public one.
+        // A port or a login also implies a private server, whose messages must never go to the public ntfy.sh.
         boolean named = url.hasPath() || url.authority.contains(":") || !(url.user + url.password).isEmpty();
         boolean hosted = url.authority.equalsIgnoreCase(NtfyEndpoint.HOSTED);
         List<String> topics = new ArrayList<>(url.targets());
@@ -145,7 +148,8 @@ final class NtfySender extends ReadableSender {
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
         boolean isAnyRinging = traits.hasButtons() && message.isAnyRinging();
         ReadableMessage.Excerpt shown = message.excerpt(MAX_BYTES);
-        if (message.news() != ReadableMessage.News.SUMMARY || !shown.alarms().isEmpty()) { // a calm summary is a record, and so stays whole
+        // A summary without alarms is kept for reference, so it is not shortened to fit into a push.
+        if (message.news() != ReadableMessage.News.SUMMARY || !shown.alarms().isEmpty()) {
             int room = PUSH_BYTES - jsonBytes(title + tags) - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0);
             shown = message.excerpt(
                     excerpt -> jsonBytes(excerpt.text() + click(excerpt, link) + buttons(message, excerpt, link, isAnyRinging)) <= room);
@@ -157,18 +161,19 @@ final class NtfySender extends ReadableSender {
                 .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
                 .header("X-Click", click(shown, link))
                 .header("X-Actions", buttons(message, shown, link, isAnyRinging))
-                // A copy replaces the first on the phone. With the id of the alarm, the all-clear would erase the alarm.
+                // With this id, a duplicate replaces the original on the phone. The alarm's id would let the all-clear erase the alarm.
                 .header("X-Sequence-ID", message.key());
     }
 
-    /** Whether the message has a button by which its reader is to answer it. */
+    /** Returns whether the message gets an "Acknowledge" or "I hear it" button. */
     private boolean hasAnsweringButton(ReadableMessage.Excerpt shown) {
         return traits.hasButtons() && !shown.alarms().isEmpty();
     }
 
     /**
-     * What a tap on the message itself opens. The page does not answer at home, and Android removes the tapped notification with its
-     * buttons. Without a link, the tap opens the app, which has the buttons too.
+     * Returns the URL that tapping the notification opens. By default, a message that needs an answer has none, so a tap opens the ntfy
+     * app, which also shows the buttons. With a link, Android would dismiss the buttons, and open a dashboard that is unreachable from
+     * home.
      */
     private String click(ReadableMessage.Excerpt shown, String link) {
         if (!click.isEmpty()) {
@@ -177,7 +182,7 @@ final class NtfySender extends ReadableSender {
         return hasAnsweringButton(shown) ? "" : link;
     }
 
-    /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
+    /** Returns the configured priority for an urgent message. Other messages are capped at "default", or "low" if they are quiet. */
     private String priorityOf(ReadableMessage message) {
         if (message.isUrgent() || priority.matches("min|low|1|2")) {
             return priority;
@@ -185,12 +190,12 @@ final class NtfySender extends ReadableSender {
         return message.isQuiet() ? "low" : "default";
     }
 
-    /** The size of the text as the server writes it into JSON. */
+    /** Returns the text's size after the server has escaped it for JSON. */
     private static int jsonBytes(String text) {
         return text.getBytes(UTF_8).length + text.chars().map(NtfySender::escapeBytes).sum();
     }
 
-    /** What the server's escape adds to a character: a backslash and a code of five characters, or only the backslash. */
+    /** Returns the number of extra bytes that the server's JSON escaping needs for the character. */
     private static int escapeBytes(int character) {
         return switch (character) {
             case '<', '>', '&' -> 5;
@@ -209,8 +214,9 @@ final class NtfySender extends ReadableSender {
     }
 
     /**
-     * They carry no login, since everybody who reads the topic would see it. iOS gives all notifications the buttons of the last message
-     * that had any: so while an alarm waits, a message that cannot acknowledge has none.
+     * Returns the buttons as JSON, or "" for none. They contain no login, because every subscriber could read it. iOS shows the latest
+     * buttons on all notifications. So while an alarm is unacknowledged, a message without alarms gets no buttons, to keep Acknowledge
+     * visible.
      */
     private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, String link, boolean isAnyRinging) {
         List<String> alarms = shown.alarms();
@@ -228,7 +234,7 @@ final class NtfySender extends ReadableSender {
             button(json, "Checked", ButtonTap.Button.CHECKED.body(List.of(message.key())));
         }
         button(json, "Status", ButtonTap.Button.STATUS.body(List.of()));
-        // ntfy refuses a message with more than three buttons, and such a summary has three already.
+        // ntfy refuses more than three buttons, and a summary with alarms already has three.
         if (hasAnsweringButton(shown) && !isSummary && !link.isEmpty()) {
             json.beginObject().member("action", "view").member("label", "Dashboard").member("url", link).endObject();
         }
@@ -258,7 +264,7 @@ final class NtfySender extends ReadableSender {
             return new SendResult(quota.left());
         } else if (errand instanceof Errand.Tell tell && tell.memo().isDrill()) {
             SendResult result = super.perform(errand, context);
-            long wholeSeconds = quota.serverMs() / 1_000; // as the server gives the time of a tap
+            long wholeSeconds = quota.serverMs() / 1_000; // Rounded down, because the server timestamps taps in whole seconds.
             return result.isSent() ? new SendResult(new ServiceAnswer.Taken(wholeSeconds * 1_000)) : result;
         }
         return super.perform(errand, context);

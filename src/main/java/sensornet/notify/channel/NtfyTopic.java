@@ -13,11 +13,11 @@ import javax.crypto.spec.SecretKeySpec;
 import sensornet.base.Internal;
 import sensornet.notify.delivery.ChannelSpec;
 
-/** What a phone subscribes to. It has no login of ours. */
+/** The address of an ntfy topic, to which a phone subscribes. It does not include this host's login. */
 @Internal
 public record NtfyTopic(URI address) {
     public static final String PUBLIC_SERVER = NtfyEndpoint.HOSTED;
-    /** 96 bits cannot be guessed, and can still be typed into the app. */
+    /** The hash length in a person's topic name: 96 bits are unguessable, but short enough to type into the app. */
     private static final int DERIVED_BYTES = 12;
     private static final Pattern LOGIN = Pattern.compile("(?<=://)[^/?]*@");
     private static final Pattern LOGIN_PARAMETER = Pattern.compile("(?i)(?<=[?&])(token|auth)=[^&]*");
@@ -31,7 +31,7 @@ public record NtfyTopic(URI address) {
     private static final String OWN_SERVER = """
             The phone must reach this server from home too. For an iPhone, the server needs upstream-base-url.""";
 
-    /** Those of a value of {@code --notify}; none for another service, or an empty text. */
+    /** Returns the topics in a {@code --notify} value; none if the value is empty or names another service. */
     public static List<NtfyTopic> in(String channel) {
         return channel.isEmpty() ? List.of() : ChannelOption.parse(channel).senders().stream()
                 .filter(sender -> sender.kind() == ChannelSpec.Kind.NTFY).map(NtfyTopic::of).toList();
@@ -41,7 +41,7 @@ public record NtfyTopic(URI address) {
         return new NtfyTopic(URI.create(ntfy.destination()));
     }
 
-    /** The name of a person's topic. It tells her nothing about this one, and must never change, since phones have subscribed to it. */
+    /** Derives a person's topic name without revealing this topic. Never change the algorithm: phones subscribe to the result. */
     String derive(String salt) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -52,7 +52,7 @@ public record NtfyTopic(URI address) {
         }
     }
 
-    /** The URL of another topic on the server of that ntfy channel, with the same login. */
+    /** Returns a {@code --notify} URL for {@code topic}, with the same server and login as the ntfy URL {@code channel}. */
     public static String beside(String channel, String topic) {
         URI address = in(channel).get(0).address();
         String login = LOGIN.matcher(channel).results().map(MatchResult::group).findFirst().orElse("");
@@ -69,13 +69,13 @@ public record NtfyTopic(URI address) {
         return address.getScheme() + "://" + address.getRawAuthority();
     }
 
-    /** What its owner has to know before she relies on a phone at night, in paragraphs. Terminal and page show them with the code. */
+    /** Returns paragraphs on how to make a phone ring reliably at night. The terminal and the dashboard show them with the QR code. */
     public List<String> advice() {
         boolean isPublic = address.getRawAuthority().equals(PUBLIC_SERVER);
         return isPublic ? List.of(ANDROID, IPHONE) : List.of(ANDROID, IPHONE, OWN_SERVER);
     }
 
-    /** Opens the Android app, which then subscribes. The app for iOS does not take such a link. */
+    /** Returns a link that opens the Android app and subscribes to the topic. The iOS app does not support such links. */
     public String appLink() {
         return "ntfy://" + address.getRawAuthority() + address.getPath() + (address.getScheme().equals("http") ? "?secure=false" : "");
     }

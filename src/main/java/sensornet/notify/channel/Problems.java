@@ -11,7 +11,7 @@ import javax.net.ssl.SSLException;
 import sensornet.alarm.Notice;
 import sensornet.base.Internal;
 
-/** Words for what went wrong. They go into the logbook, so they hold no message of an exception: those quote URLs. */
+/** Describes send failures. The texts go into the logbook, so they omit library exception messages, which may quote secret URLs. */
 @Internal
 public final class Problems {
     public static final String TIMEOUT = "the server did not answer in time";
@@ -23,7 +23,7 @@ public final class Problems {
     private Problems() {
     }
 
-    /** A failure whose message is ours, and may be shown. */
+    /** An exception whose message is written by Sensornet, and is safe to show. */
     static final class ToldException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -53,12 +53,12 @@ public final class Problems {
         return words;
     }
 
-    /** Whether these words say that the server has given no answer, as when the uplink is cut. */
+    /** Returns whether the problem text means that the server did not answer, as when the Internet connection is down. */
     public static boolean isUnreached(String problem) {
         return Stream.of(TIMEOUT, NO_NAME, NO_WAY, BROKE).anyMatch(problem::contains);
     }
 
-    /** What a service said, as one short line without the secrets that it may repeat; empty if it is no text. */
+    /** Returns a service's error text as one short line with the secrets masked, or "" if {@code said} is not a string. */
     static String quote(Object said, String... secrets) {
         if (!(said instanceof String text)) {
             return "";

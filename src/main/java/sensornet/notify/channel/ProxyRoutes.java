@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Lists the ways to reach a web server, directly or through a proxy, in the order in which to try them. One way comes from Java's own proxy
- * settings, and is a direct connection if no proxy is set there. The environment variable {@code https_proxy} or {@code http_proxy} adds a
- * second way, unless {@code no_proxy} covers the server.
+ * Lists the routes to a web server, direct or through a proxy, in the order in which to try them. One route comes from Java's own proxy
+ * settings, and is direct if no proxy is set there. The environment variable {@code https_proxy} or {@code http_proxy} adds a second route,
+ * unless {@code no_proxy} covers the server.
  *
- * <p>Java's way is in the list even when the variables name a proxy. The variables may have been set for other programs, and a proxy that
- * does not work must not stop an alarm message.
+ * <p>Java's route is in the list even when the variables name a proxy. The variables may have been set for other programs, and a broken
+ * proxy must not stop an alarm message.
  */
 final class ProxyRoutes {
     private static final Pattern PROXY = Pattern.compile("(?i:http://)?(?:([^:/]*)(?::(?!//)(.*))?@)?([^@/]+)/?");
@@ -31,9 +31,9 @@ final class ProxyRoutes {
     private ProxyRoutes() {
     }
 
-    /** One way. It is no record, so that no {@code toString} shows the login. */
+    /** One route to the server. It is not a record, because the generated {@code toString} would reveal the proxy's login. */
     static final class Way {
-        /** Null for a variable that cannot be read. */
+        /** The proxy, or null if the environment variable is malformed. */
         final Proxy proxy;
         final String authorization;
 
@@ -52,7 +52,8 @@ final class ProxyRoutes {
         if (proxy.isEmpty() || Arrays.stream(variable(environment, "no_proxy").split("[,\\s]+")).anyMatch(rule -> covers(rule, server))) {
             return List.of(usual);
         }
-        // A tunnel fails before the message leaves. Without TLS a proxy's refusal looks like the server's, so there it comes last.
+        // With HTTPS, a bad proxy fails before the message is sent, so it is safe to try first. With HTTP, its refusal looks like the
+        // server's, so the proxy is tried last.
         return scheme.equals("https") ? List.of(parse(proxy), usual) : List.of(usual, parse(proxy));
     }
 
@@ -73,7 +74,7 @@ final class ProxyRoutes {
         }
     }
 
-    /** @param rule a star, a domain or an address with or without a port, or an IPv4 network */
+    /** @param rule one {@code no_proxy} entry: {@code *}, a domain or address with an optional port, or an IPv4 network */
     private static boolean covers(String rule, ChannelUrl.Server server) {
         Matcher network = NETWORK.matcher(rule);
         if (network.matches()) {

@@ -20,7 +20,7 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
-/** One user or delivery group of Pushover. */
+/** Sends notifications to one Pushover user or delivery group. */
 final class PushoverSender extends ReadableSender {
     private static final String KEY = "[A-Za-z0-9_-]{1,64}";
     private static final String FORM = "application/x-www-form-urlencoded";
@@ -32,7 +32,7 @@ final class PushoverSender extends ReadableSender {
     private static final Double YES = 1.0;
     private static final int MAX_DEVICE = 25;
     private static final int MAX_BYTES = 1_024;
-    /** Pushover asks for this pause after any passing fault. */
+    /** The minimum pause that Pushover requires after a temporary failure. */
     private static final long PAUSE_MS = 5_000;
 
     private final URI uri;
@@ -56,7 +56,8 @@ final class PushoverSender extends ReadableSender {
         sound = url.parameter("sound");
         ownLink = url.parameter("url");
         linkTitle = url.parameter("url_title");
-        String repeat = url.parameter("interval", "retry"); // up to 10, retry= is Apprise's number of attempts to send
+        // A retry= of 10 or less is ignored, because Apprise uses it for the number of send attempts.
+        String repeat = url.parameter("interval", "retry");
         retry = seconds(url.parameter("interval").isEmpty() && repeat.matches("\\d|10") ? "" : repeat, 900, "retry", 30);
         expire = seconds(url.parameter("expire"), 3_600, "expire", 0);
     }
@@ -108,7 +109,7 @@ final class PushoverSender extends ReadableSender {
         return user + " " + devices;
     }
 
-    /** A receipt belongs to the application that sent it. */
+    /** Includes the app token in the fingerprint, because a Pushover receipt is valid only for the app that sent the message. */
     @Override
     public ChannelTraits traits() {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + token + " " + uri), false, 0);
@@ -118,7 +119,7 @@ final class PushoverSender extends ReadableSender {
         return request(new ReadableMessage(notices), link);
     }
 
-    /** Only an alarm gets the priority of the URL. Other messages get less, but never more than the URL gives. */
+    /** Returns the configured priority for an urgent message. Other messages are capped at NORMAL, or MODERATE if they are quiet. */
     private int priorityOf(ReadableMessage message) {
         if (message.isUrgent()) {
             return priority;
@@ -150,7 +151,7 @@ final class PushoverSender extends ReadableSender {
     SendResult post(ReadableMessage message, String link) {
         List<String> alarms = message.news() == ReadableMessage.News.TEST ? List.of() : message.excerpt(MAX_BYTES).alarms();
         return call(request(message, link), json -> {
-            if (json.get("info") instanceof String info && !info.isBlank()) { // such as that the user has no active device
+            if (json.get("info") instanceof String info && !info.isBlank()) { // For example, the user has no active device.
                 return SendResult.refused("HTTP 200, but " + Problems.quote(info, token, user));
             }
             return json.get("receipt") instanceof String receipt && receipt.matches(KEY) && !alarms.isEmpty()
@@ -169,7 +170,8 @@ final class PushoverSender extends ReadableSender {
         } else {
             return super.perform(errand, context);
         }
-        return result.verdict() == Verdict.FORBIDDEN ? SendResult.SENT : result; // Pushover no longer knows the receipt
+        // A refusal means that Pushover no longer knows the receipt, so nothing is left to do.
+        return result.verdict() == Verdict.FORBIDDEN ? SendResult.SENT : result;
     }
 
     @Override
@@ -182,7 +184,7 @@ final class PushoverSender extends ReadableSender {
         return uri.resolve("receipts/" + URLEncoder.encode(emergency.receipt(), UTF_8) + rest);
     }
 
-    /** Records the device, because {@code acknowledged_by} is the secret key of the user. */
+    /** Handles an emergency message's status. An acknowledgement names the device, since {@code acknowledged_by} is a secret key. */
     private SendResult follow(ServiceAnswer.Emergency emergency, Map<?, ?> json, Errand.Context context) {
         if (YES.equals(json.get("acknowledged"))) {
             String device = Notice.line(Problems.quote(json.get("acknowledged_by_device"), token, user), MAX_DEVICE);
@@ -199,7 +201,7 @@ final class PushoverSender extends ReadableSender {
                 ? SendResult.failed(result.problem(), Math.max(PAUSE_MS, result.retryAfterMs())) : result;
     }
 
-    /** Pushover blocks addresses that repeat a request after a 4xx, and that includes its 429. */
+    /** Converts the reply to a result. Any 4xx, even 429, is forbidden, because Pushover blocks clients that repeat such a request. */
     private SendResult judge(WebCall.Reply reply, Function<Map<?, ?>, SendResult> accepted) {
         Map<?, ?> json = reply.json();
         Object status = json.get("status");

@@ -23,31 +23,31 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.message.SensorLabel;
 
 /**
- * The title and text of one message for people, made of a memo, or of all notices that are due together. It has one line for each alarm,
- * the most pressing first. A title may be "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared".
+ * The title and text of one human-readable notification, built from a memo or from all notices that are due together. It has one line for
+ * each alarm, the most urgent first. An example title is "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared".
  */
 final class ReadableMessage {
-    /** For the names in a title, and again for their places. */
+    /** The approximate length limit of the list of names in a title. The list of places has the same limit. */
     private static final int MAX_NAMES = 64;
     private static final int MAX_SUBJECT = 150;
 
     private final List<Line> lines = new ArrayList<>();
     private final String key;
-    /** What kind of message it is, such as "Alarm"; or the counts, such as "2 alarms" and "1 cleared". */
+    /** The title without the names: the kind of message, such as "Alarm", or counts, such as "2 alarms" and "1 cleared". */
     private final List<String> heading;
     private final Supplier<Map<String, SensorLabel>> ringing;
     private final boolean textRepeatsTitle;
 
-    /** What a line says, in the order of the message. */
+    /** The kinds of line, in the order in which they appear in a message. */
     enum News {
         RAISED("Alarm", "alarm"),
-        /** It ended before the reader heard of it. The goods have been warm all the same, so it rings. */
+        /** An alarm that ended before the recipient was notified. It is still urgent, because the stored goods may have been damaged. */
         PAST("Past alarm", "past alarm"),
         REMINDER("Alarm continues", "alarm"),
         TEST("Test", "test"),
         UNRESOLVED("Alarm ended, not resolved", "ended, not resolved"),
         CLEARED("All clear", "cleared"),
-        /** Beside other news it only explains, so the title does not count it. */
+        /** A network outage. The line only explains the other lines, so the title does not count it. */
         OUTAGE("Network outage", ""),
         MEMO("", ""),
         SUMMARY("", "");
@@ -61,15 +61,15 @@ final class ReadableMessage {
         }
     }
 
-    /** @param alarms those that the line stands for and that can be acknowledged, as a {@link ButtonTap} has them */
+    /** One line of the text. {@code alarms} lists the line's alarms that can be acknowledged, in the format of {@link ButtonTap}. */
     private record Line(News news, String text, List<String> alarms, SensorLabel label) {
-        /** Two rules that say the same of a sensor get one line, whose button acknowledges both. */
+        /** Merges two identical lines that different rules produced for one sensor, so that the button acknowledges both alarms. */
         Line and(Line same) {
             return new Line(news, text, Stream.concat(alarms.stream(), same.alarms.stream()).toList(), label);
         }
     }
 
-    /** @param alarms the open ones that the text shows: an acknowledgement covers only what the person saw */
+    /** A text that may be shortened, and the open alarms that it shows. An acknowledgement covers only what the recipient saw. */
     record Excerpt(String text, List<String> alarms) {
     }
 
@@ -77,7 +77,7 @@ final class ReadableMessage {
         this(notices, notice -> SensorLabel.NONE, Map::of);
     }
 
-    /** @param ringing see {@code Errand.Context} */
+    /** @param ringing supplies the labels of the open alarms that are neither acknowledged nor snoozed, by alarm id */
     ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         textRepeatsTitle = false;
@@ -104,7 +104,7 @@ final class ReadableMessage {
                 .forEach(end -> lines.add(new Line(News.OUTAGE, end.details().outage(), List.of(), SensorLabel.NONE)));
     }
 
-    /** The button of a summary acknowledges the alarms of the sensors and hosts that it lists with an open alarm. */
+    /** Creates the message for a memo. For a summary, the Acknowledge button covers the sensors and hosts shown with an open alarm. */
     ReadableMessage(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
         this.ringing = ringing;
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
@@ -121,13 +121,15 @@ final class ReadableMessage {
 
     private static boolean showsAlarm(Memo summary, int index, String line, String name) {
         List<String> subjects = summary.alarmSubjects();
-        if (subjects.isEmpty()) { // Hosts up to release 0.10.0 write only the text. In its list of all sensors, a colon follows each name.
+        // Hosts up to release 0.10.0 write no subjects, so search the text. The list of all sensors does not match, because there a colon
+        // follows each name.
+        if (subjects.isEmpty()) {
             return line.contains(" " + name + " ");
         }
         return !name.isEmpty() && index < subjects.size() && subjects.get(index).equals(name);
     }
 
-    /** To its reader, a drill is a test that nobody had to start. */
+    /** Returns the kind of the memo's lines. A drill is an automatic test, so it is shown as a test. */
     private static News newsOf(Memo memo) {
         if (memo.isDrill()) {
             return News.TEST;
@@ -135,7 +137,7 @@ final class ReadableMessage {
         return memo.isSummary() ? News.SUMMARY : News.MEMO;
     }
 
-    /** Every excursion gets its line, but the end of an alarm is left out while another of its subject is open. */
+    /** Returns the lines for one subject's alarms. Every excursion gets a line, but all-clears are omitted while an alarm is open. */
     private static List<Line> linesOf(Collection<List<Notice>> alarms, SensorLabel label) {
         List<Line> lines = new ArrayList<>();
         List<List<Notice>> open = alarms.stream().filter(alarm -> last(alarm).state() != State.CLEARED && !alarm.get(0).late()).toList();
@@ -151,7 +153,8 @@ final class ReadableMessage {
                 lines.add(new Line(last.unresolved() ? News.UNRESOLVED : News.CLEARED, last.text(), List.of(), label));
             }
         }
-        if (!open.isEmpty()) { // several only after a merge, and then they are the same trouble
+        // A subject has several open alarms only after a merge. They describe the same problem, so they share a line.
+        if (!open.isEmpty()) {
             List<Notice> newest = last(open);
             lines.add(new Line(newsOfOpen(newest.get(0).state()), last(newest).text(),
                     open.stream().flatMap(alarm -> tapped(alarm.get(0).alarm(), last(newest))).toList(), label));
@@ -159,7 +162,7 @@ final class ReadableMessage {
         return lines;
     }
 
-    /** @param first the state of the first notice that the message has of an open alarm */
+    /** @param first the state of the open alarm's earliest notice in this message */
     private static News newsOfOpen(State first) {
         return switch (first) {
             case TEST -> News.TEST;
@@ -168,7 +171,7 @@ final class ReadableMessage {
         };
     }
 
-    /** The words by which a button acknowledges the alarm as that message shows it. */
+    /** Returns what the Acknowledge button sends for the alarm: its id and, for a reminder, the value shown. */
     private static Stream<String> tapped(String alarm, Notice shown) {
         return shown.state() == State.REMINDER && shown.value() != null ? Stream.of(alarm, ButtonTap.word(shown.value().doubleValue()))
                 : Stream.of(alarm);
@@ -186,7 +189,7 @@ final class ReadableMessage {
         return lines.stream().allMatch(line -> line.news == News.REMINDER) ? List.of(parts.get(0) + " continue") : parts;
     }
 
-    /** Such as "2 past alarms" or "1 cleared". At the start of a title that would be "1 alarm cleared". */
+    /** Formats a count, such as "2 past alarms" or "1 cleared". A title's first count always has the noun: "1 alarm cleared". */
     private static String counted(int n, String word, boolean isFirst) {
         String plural = n == 1 ? "" : "s";
         if (word.endsWith("alarm")) {
@@ -200,27 +203,27 @@ final class ReadableMessage {
         return key;
     }
 
-    /** What the first line says, which is the most pressing. */
+    /** Returns the kind of the first line, which is the most urgent. */
     News news() {
         return lines.get(0).news;
     }
 
-    /** Whether it should wake somebody. A test does, to show that it can. */
+    /** Returns whether the message should wake the recipient. A test is urgent too, to prove that a real alarm would be heard. */
     boolean isUrgent() {
         return news().compareTo(News.TEST) <= 0;
     }
 
-    /** Whether it should make no sound at all. */
+    /** Returns whether the message should arrive without a sound. */
     boolean isQuiet() {
         return news() == News.MEMO || news() == News.SUMMARY;
     }
 
-    /** Whether any alarm of the group waits for its acknowledgement. */
+    /** Returns whether the group has an open alarm that is neither acknowledged nor snoozed. */
     boolean isAnyRinging() {
         return !ringing.get().isEmpty();
     }
 
-    /** Such as "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared". A locked phone may show nothing else. */
+    /** Returns a title such as "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared". A locked phone may show only the title. */
     String title() {
         List<Line> first = lines.stream().filter(line -> line.news.counted.equals(news().counted)).toList();
         String names = listed(first, SensorLabel::name);
@@ -231,7 +234,7 @@ final class ReadableMessage {
         return heading.get(0) + ": " + names + places(first) + others;
     }
 
-    /** For a mail. The first line names the sensor, and that of a summary is its title. */
+    /** Returns an email subject: the heading plus the first line, which names the sensor. A line that repeats the title is omitted. */
     String subject() {
         String start = String.join(", ", heading);
         String line = lines.get(0).text;
@@ -244,7 +247,7 @@ final class ReadableMessage {
         return places.isEmpty() ? "" : " (" + places + ")";
     }
 
-    /** Ends after a whole name, since a cut "Freezer 12" reads as another freezer. */
+    /** Lists the lines' names or places. A long list is cut between names, since a truncated "Freezer 12" could read "Freezer 1". */
     private static String listed(List<Line> some, Function<SensorLabel, String> part) {
         StringBuilder list = new StringBuilder();
         for (String name : some.stream().map(Line::label).map(part).filter(text -> !text.isEmpty()).distinct().toList()) {
@@ -256,7 +259,7 @@ final class ReadableMessage {
         return list.toString();
     }
 
-    /** One sentence a line, within that many bytes of UTF-8. */
+    /** Returns the message's text, shortened to {@code maxBytes} bytes of UTF-8. */
     String text(int maxBytes) {
         return excerpt(maxBytes).text();
     }
@@ -265,7 +268,7 @@ final class ReadableMessage {
         return excerpt(excerpt -> excerpt.text().getBytes(UTF_8).length <= maxBytes);
     }
 
-    /** The most that fits. What to do comes last, and gets only the room that the whole message leaves. */
+    /** Returns the longest excerpt that fits. The "What to do" instructions are appended only if the complete text leaves room. */
     Excerpt excerpt(Predicate<Excerpt> fits) {
         Excerpt shown = excerptOfLines(fits);
         if (!shown.equals(excerpt(lines.size(), 0, Memo.MAX_BYTES))) {
@@ -278,7 +281,10 @@ final class ReadableMessage {
         return shown;
     }
 
-    /** One line for each distinct text of the open alarms. It names its sensors, unless the whole message is about them. */
+    /**
+     * Returns a "What to do" line for each distinct instruction of the open alarms. The line names its sensors, unless the instruction
+     * applies to the whole message.
+     */
     private List<String> instructions() {
         Map<String, List<Line>> byText = lines.stream().filter(line -> line.news == News.RAISED || line.news == News.REMINDER)
                 .collect(Collectors.groupingBy(line -> line.label.instruction(), LinkedHashMap::new, Collectors.toList()));
@@ -291,7 +297,7 @@ final class ReadableMessage {
         return all;
     }
 
-    /** Open alarms lose their sentences before any loses its name, and the rest is counted. */
+    /** Shortens the text until it fits: first reduces alarm lines to just their names, and then replaces names with a count. */
     private Excerpt excerptOfLines(Predicate<Excerpt> fits) {
         int nameable = (int) lines.stream().takeWhile(line -> line.news.compareTo(News.REMINDER) <= 0 && !line.label.name().isEmpty())
                 .count();
@@ -300,7 +306,10 @@ final class ReadableMessage {
         return excerpt(whole, named, Math.max(MAX_NAMES, most(Memo.MAX_BYTES, n -> n < MAX_NAMES || fits.test(excerpt(whole, named, n)))));
     }
 
-    /** The first {@code whole} lines with at most that many chars each, and then names, up to the line {@code named}. */
+    /**
+     * Builds an excerpt from the first {@code whole} lines, each cut to {@code maxChars}. Later lines up to line {@code named} appear only
+     * by name, and the rest are counted.
+     */
     private Excerpt excerpt(int whole, int named, int maxChars) {
         int shown = Math.max(whole, named);
         List<String> text = new ArrayList<>(lines.stream().limit(whole).map(line -> MessageText.line(line.text, maxChars)).toList());
@@ -315,7 +324,7 @@ final class ReadableMessage {
                 lines.stream().limit(shown).flatMap(line -> line.alarms.stream()).limit(ButtonTap.MAX_IDS).toList());
     }
 
-    /** The greatest number up to {@code limit} that fits, and at least 1. */
+    /** Finds the largest number up to {@code limit} that fits, by binary search. Returns at least 1. */
     private static int most(int limit, IntPredicate fits) {
         int low = limit > 1 && fits.test(limit) ? limit : 1;
         int high = limit;

@@ -5,13 +5,13 @@ import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.SendResult;
 
-/** A channel that people read, unlike a webhook. Several notices at once, or one memo, become one {@link ReadableMessage}. */
+/** The base class for channels that people read. It formats a batch of notices, or one memo, as one {@link ReadableMessage}. */
 abstract class ReadableSender implements Sender {
 
-    /** @param link the address of the page, or empty */
+    /** Sends the message. {@code link} is the dashboard's URL, or empty. */
     abstract SendResult post(ReadableMessage message, String link);
 
-    /** See {@link Errand.Prove}. */
+    /** Checks that the service is usable, without notifying anybody. See {@link Errand.Prove}. */
     abstract SendResult checkConnection();
 
     @Override
@@ -25,7 +25,7 @@ abstract class ReadableSender implements Sender {
                 linkTo(notices, context.link()));
     }
 
-    /** A message about one sensor opens that sensor. Ids need no escaping. */
+    /** Returns the dashboard link. If all notices concern one sensor, the link opens that sensor. Sensor ids need no URL escaping. */
     private static String linkTo(List<Notice> notices, String page) {
         List<String> sensors = notices.stream().map(Notice::sensor).distinct().toList();
         return page.isEmpty() || sensors.size() != 1 || sensors.get(0).isEmpty() ? page : page + "#sensor=" + sensors.get(0);

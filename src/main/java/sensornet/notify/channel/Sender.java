@@ -11,28 +11,28 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 import sensornet.notify.delivery.SendResult;
 
-/** Speaks to one destination. Implementations are classes and not records, so that no {@code toString} shows a secret. */
+/** Sends notifications to one destination. Implementations must not be records, whose {@code toString} would reveal secrets. */
 public interface Sender {
 
     ChannelSpec.Kind kind();
 
-    /** Equal for two URLs that reach the same receiver. Without passwords, but it may still be secret: never show it. */
+    /** Returns a string that is equal for URLs with the same recipient. It has no password but may still be secret: never show it. */
     String destination();
 
-    /** The host and port that may be shown, or empty. */
+    /** Returns the server's host and port for display, or "" if there is none to show. */
     default String server() {
         return "";
     }
 
     /**
-     * Makes one request, and blocks for a bounded time.
+     * Sends the notices in one request, and blocks for a bounded time.
      *
-     * @param notices oldest first; several only for channels that people read, none for a ping
-     * @param link the address of the page, or empty
+     * @param notices oldest first; several only for channels that people read, and none for a ping
+     * @param link the dashboard's URL, or empty
      */
     SendResult send(List<Notice> notices, String link);
 
-    /** As {@link #send}, for people: the context has the names and places for the title. */
+    /** Like {@link #send}, but for channels that people read. The context supplies the sensors' names and places for the title. */
     default SendResult tell(List<Notice> notices, Errand.Context context) {
         return send(notices, context.link());
     }
@@ -41,23 +41,26 @@ public interface Sender {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + server()), false, 0);
     }
 
-    /** Blocks for a bounded time, except that it listens until the errand is aborted. A sender skips what it does not know. */
+    /**
+     * Runs a background request, or returns SENT if the sender does not support it. Blocks for a bounded time, except that
+     * {@link Errand.Listen} can block until it is aborted.
+     */
     default SendResult perform(Errand errand, Errand.Context context) {
         return SendResult.SENT;
     }
 
-    /** Empty unless this is her base. */
+    /** Returns a sender for the person's ntfy topic, or empty unless that topic is derived from this sender's topic. */
     @Internal
     default Optional<Sender> forPerson(Person person) {
         return Optional.empty();
     }
 
-    /** What the owner should change in a URL that works, or empty. */
+    /** Returns a recommended change to this channel's otherwise valid URL, or "" if there is none. */
     default String advice() {
         return "";
     }
 
-    /** What is wrong beside the way to the service, by its URL and its last connection check. It does not block. */
+    /** Returns problems other than connection failures, based on the URL and the last connection check. It does not block. */
     default List<Finding> findings(String channel) {
         return List.of();
     }

@@ -9,17 +9,17 @@ import sensornet.alarm.Notice;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendResult;
 
-/** An incoming webhook of Slack, or one channel of a bot. */
+/** Posts messages to Slack, through an incoming webhook or as a bot in one channel. */
 final class SlackSender extends ChatSender {
     static final String WEB_URL = "(?i)https?://hooks\\.slack(-gov)?\\.com(:\\d+)?/services/.+";
     private static final int MAX_BYTES = 3_600;
     private static final String FORM = "must be slack://TOKEN_A/TOKEN_B/TOKEN_C[/#CHANNEL], or slack://BOT_TOKEN/#CHANNEL";
-    /** The errors that are about the URL or the token, and not about the message. */
+    /** Matches Slack's error codes for a bad URL, token or channel, as opposed to a bad message. */
     private static final Pattern REVOKED = Pattern.compile("\\b(invalid_token|no_service|no_team|team_disabled|no_active_hooks"
             + "|channel_is_archived|channel_not_found|invalid_auth|token_revoked|token_expired|account_inactive)\\b");
 
     private final String botToken;
-    /** Empty, or a channel that may end with a colon and a thread. */
+    /** The Slack channel, as {@code CHANNEL} or {@code CHANNEL:THREAD}; empty for the webhook's default channel. */
     private final String target;
     private final String name;
 
@@ -54,7 +54,7 @@ final class SlackSender extends ChatSender {
     @Override
     SendResult post(ReadableMessage message, String link) {
         String text = message.title() + "\n" + message.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link);
-        // Mentions and links begin with an angle bracket, with or without markdown.
+        // Escape angle brackets, because Slack reads them as mentions and links even with Markdown off.
         JsonWriter json = new JsonWriter().beginObject()
                 .member("text", text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"))
                 .member("mrkdwn", false).member("link_names", false).member("unfurl_links", false);
@@ -71,7 +71,7 @@ final class SlackSender extends ChatSender {
                 .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken).send(this::judge);
     }
 
-    /** The target as Slack wants it. Apprise marks an id with a plus, and takes a bare name for that of a channel. */
+    /** Converts the target from Apprise's notation to Slack's: {@code +ID} becomes {@code ID}, and a bare name gets a {@code #}. */
     private String channel() {
         String channel = target.replaceFirst(":.*", "");
         if (channel.startsWith("+")) {
@@ -80,7 +80,7 @@ final class SlackSender extends ChatSender {
         return channel.matches("[#@].*") ? channel : "#" + channel;
     }
 
-    /** A GET has no message, so a webhook that works refuses it too, but with another word. */
+    /** Checks with a GET, which posts nothing. Even a working webhook rejects a GET, so the error code decides the result. */
     @Override
     SendResult checkConnection() {
         return new WebCall(botToken.isEmpty() ? uri : uri.resolve("auth.test"), "", null)
@@ -92,7 +92,7 @@ final class SlackSender extends ChatSender {
                 });
     }
 
-    /** A webhook names its error in one word. A bot gets 200 also for an error. */
+    /** Converts the reply to a result. A webhook's error is a one-word body; the bot API reports errors in JSON with HTTP 200. */
     private SendResult judge(WebCall.Reply reply) {
         if (reply.status() == 200 && Boolean.FALSE.equals(reply.json().get("ok"))) {
             return SendResult.refused(reply.problem(Problems.quote(reply.json().get("error"), botToken)));

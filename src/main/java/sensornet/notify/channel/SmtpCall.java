@@ -32,12 +32,12 @@ import sensornet.notify.channel.MailAccount.Security;
 import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
-/** One mail over one connection, with a deadline for the whole and a bound on what the server may say. */
+/** One SMTP session, which sends an email or checks the connection. Its total time and the size of the replies are limited. */
 final class SmtpCall {
     static final String LOGIN_REFUSED = ", the server refuses the user or the password: ";
     private static final int LIMIT_MS = 30_000;
     private static final int ATTACHMENT_MS = 120_000;
-    /** Less than {@code alarm test} waits. */
+    /** The timeout of a connection check. It is shorter than the time for which {@code alarm test} waits. */
     private static final int CHECK_MS = 20_000;
     private static final int CONNECT_MS = 10_000;
     private static final int MAX_ANSWERS = 256 * 1024;
@@ -45,13 +45,13 @@ final class SmtpCall {
     private final MailAccount account;
     private final SummaryHooks.Attachment file;
 
-    /** @param file null if there is none */
+    /** @param file the attachment, or null if there is none */
     SmtpCall(MailAccount account, SummaryHooks.Attachment file) {
         this.account = account;
         this.file = file;
     }
 
-    /** What is said after the login. */
+    /** The SMTP commands to run after the login. */
     @FunctionalInterface
     private interface Dialogue {
         void hold(Session session, SMTPTransport transport) throws MessagingException, IOException;
@@ -65,9 +65,10 @@ final class SmtpCall {
     }
 
     /**
-     * Stops before the mail itself. A server that relays only for some hosts says so at the receiver; a 4xx there is greylisting.
+     * Checks the login and the recipients without sending an email. A server that will not relay for this host refuses {@code RCPT TO}. A
+     * 4xx reply to that command is taken as greylisting, and is not a failure.
      *
-     * @param refused gets each receiver that the server refuses; the result holds for the others
+     * @param refused called for each recipient that the server refuses; the returned result applies to all other recipients
      */
     SendResult checkConnection(List<String> receivers, BiConsumer<String, SendResult> refused) {
         return call("", CHECK_MS, (session, transport) -> {
@@ -106,7 +107,7 @@ final class SmtpCall {
         try {
             transport.close();
         } catch (MessagingException e) {
-            // The server has accepted the mail, and must not get it again.
+            // The server has already accepted the email, so reporting a failure would cause a duplicate.
         }
     }
 
@@ -120,7 +121,7 @@ final class SmtpCall {
         properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
         properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(account.security == Security.STARTTLS));
         properties.setProperty("mail.smtp.starttls.required", Boolean.toString(account.security == Security.STARTTLS));
-        // With these the library does not look up this host's name, which takes long where there is no DNS.
+        // These two properties stop the library from looking up this host's name, which is slow without DNS.
         properties.setProperty("mail.smtp.localhost", "sensornet.localdomain");
         properties.setProperty("mail.from", account.from);
         return properties;
@@ -135,7 +136,7 @@ final class SmtpCall {
         };
         mail.setFrom(new InternetAddress(account.from, account.fromName, "UTF-8"));
         mail.setRecipient(Message.RecipientType.TO, new InternetAddress(to, null, "UTF-8"));
-        // The library leaves ASCII as it is, and a reader would decode a name that looks like an encoded word.
+        // Break up "=?": the library leaves ASCII unencoded, so a mail client would decode a name that looks like a MIME encoded word.
         mail.setHeader("Subject", MimeUtility.fold(9, MimeUtility.encodeText(subject.replace("=?", "= ?"), "UTF-8", null)));
         mail.setHeader("Auto-Submitted", "auto-generated");
         if (!account.replyTo.isEmpty()) {
@@ -156,13 +157,13 @@ final class SmtpCall {
         return mail;
     }
 
-    /** Whether the server has asked for a later try. With 452 it lacks the room, which a smaller mail may find. */
+    /** Returns whether the server asked for a later retry (4xx). Code 452, out of storage, is excluded: a smaller email may fit. */
     static boolean isDeferred(SendResult result) {
         int status = SendProblem.parse(result.problem()).smtpStatus();
         return status / 100 == 4 && status != 452;
     }
 
-    /** In SMTP 4xx is a passing fault, and 5xx a lasting one. */
+    /** Converts the exception to a result. In SMTP, 4xx is a temporary failure and 5xx is a permanent one. */
     private SendResult judge(MessagingException failure, int lastCode, String to) {
         Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;
         int code = replyCode(cause, lastCode);
@@ -188,7 +189,10 @@ final class SmtpCall {
         return cause instanceof SMTPSendFailedException send ? send.getReturnCode() : lastCode;
     }
 
-    /** The server's own words, such as that it wants an app password. It may repeat the login, also as it was sent, in Base64. */
+    /**
+     * Returns the server's reason for refusing the login, such as that it requires an app password. The server may echo the credentials, so
+     * the password and the Base64 forms of the login are masked.
+     */
     private String reason(MessagingException failure) {
         String plain = "\0" + account.login + "\0" + account.password;
         Stream<String> sent = Stream.of(account.login + plain, plain, account.password, account.login)
@@ -197,11 +201,11 @@ final class SmtpCall {
                 Stream.concat(sent, Stream.of(account.password)).toArray(String[]::new));
     }
 
-    /** The library reads lines of any length. */
+    /** A socket that limits the bytes received, because the mail library would read lines of any length. */
     private static final class BoundedSocket extends Socket {
         private int received;
 
-        /** The library would connect it again, and only to the first address of the server. */
+        /** Ignores the library's call on an already connected socket. The library itself would try only the server's first address. */
         @Override
         public void connect(SocketAddress address, int timeoutMs) throws IOException {
             if (!isConnected()) {
@@ -225,7 +229,7 @@ final class SmtpCall {
         }
     }
 
-    /** Gives the library the socket that the fuse can close. The library puts TLS on top. */
+    /** Hands the mail library an existing socket, which the {@link Fuse} closes at the deadline. The library adds TLS on top. */
     private static final class OneSocket extends SocketFactory {
         private final Socket socket;
 

@@ -8,10 +8,10 @@ import java.util.Map;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendResult;
 
-/** A workflow of Microsoft Teams. It answers 202 to any body, and shows only an Adaptive Card. */
+/** Posts messages to a Microsoft Teams workflow. Teams answers HTTP 202 to any body, but displays only Adaptive Cards. */
 final class TeamsSender extends ChatSender {
     static final String WEB_URL = "(?i)https?://[^@?]+/workflows/[\\w-]+/triggers/manual/paths/invoke/?\\?.*";
-    /** With the JSON around each line, a card stays below the 28 KB of Teams. */
+    /** The text's size limit. It keeps a card, including the JSON around each line, below the 28 KB that Teams allows. */
     private static final int MAX_BYTES = 4_000;
 
     TeamsSender(String url) {
@@ -54,7 +54,7 @@ final class TeamsSender extends ChatSender {
                 .send(reply -> judge(reply, reply.json().get("error") instanceof Map<?, ?> error ? error.get("code") : ""));
     }
 
-    /** A text run is not read as markdown, as a text block would be. */
+    /** Adds one line to the card. It uses a TextRun, because Teams would interpret a TextBlock as Markdown. */
     private static void line(JsonWriter json, String text, String weight) {
         json.beginObject().member("type", "RichTextBlock").name("inlines").beginArray().beginObject().member("type", "TextRun")
                 .member("text", text).member("weight", weight).endObject().endArray().endObject();

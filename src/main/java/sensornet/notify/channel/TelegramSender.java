@@ -13,11 +13,11 @@ import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
-/** One chat of a Telegram bot. */
+/** Sends notifications to one chat through a Telegram bot. */
 final class TelegramSender extends ReadableSender {
     private static final Pattern TOKEN = Pattern.compile("(?:bot)?(\\d{1,20}):([A-Za-z0-9_-]{1,100})");
     private static final Pattern CHAT = Pattern.compile("(?:(-?\\d{1,20})|@?([A-Za-z_][A-Za-z0-9_-]{0,63}))(?::(\\d{1,9}))?");
-    /** Of 4,096 characters; the rest is for the title and the link. */
+    /** The text's size limit. Telegram allows 4,096 characters, and the rest is reserved for the title and the link. */
     private static final int MAX_BYTES = 3_600;
 
     private final URI uri;
@@ -43,7 +43,7 @@ final class TelegramSender extends ReadableSender {
     }
 
     static List<Sender> of(ChannelUrl url) {
-        // Apprise would take whoever has written to the bot, and anybody can do that.
+        // Without a chat id, Apprise sends to whoever has written to the bot. That is unsafe, because anybody can write to it.
         require(!url.targets().isEmpty(), "has no chat id: write tgram://BOT_TOKEN/CHAT_ID");
         return url.targets().stream().<Sender>map(target -> new TelegramSender(url, target)).toList();
     }
@@ -63,7 +63,7 @@ final class TelegramSender extends ReadableSender {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + uri.getRawAuthority()), false, 0);
     }
 
-    /** Without {@code parse_mode}, so a name with {@code *} or {@code <} stays text. */
+    /** Builds the request. It sets no {@code parse_mode}, so a {@code *} or {@code <} in a name is not read as markup. */
     WebCall request(List<Notice> notices, String link) {
         return request(new ReadableMessage(notices), link);
     }
@@ -84,7 +84,7 @@ final class TelegramSender extends ReadableSender {
         return request(message, link).send(this::judge);
     }
 
-    /** "Typing" takes the right to write, as a message does. {@code getChat} also passes for a bot that was removed from the chat. */
+    /** Sends a "typing" action, which needs write permission. {@code getChat} would succeed even for a bot removed from the chat. */
     @Override
     SendResult checkConnection() {
         String topic = thread.isEmpty() ? "" : "&message_thread_id=" + thread;
@@ -99,7 +99,7 @@ final class TelegramSender extends ReadableSender {
         return reply.declinesQuestion() ? SendResult.SENT : judge(reply);
     }
 
-    /** What Telegram calls a channel takes messages, but no action. */
+    /** Asks Telegram whether the chat is a broadcast channel, which accepts messages but rejects the "typing" action. */
     private boolean askWhetherBroadcast() {
         return new WebCall(uri.resolve("getChat?chat_id=" + chat), "", null).send(reply -> reply.json().get("result")
                 instanceof Map<?, ?> about && "channel".equals(about.get("type")) ? SendResult.SENT : SendResult.failed("none")).isSent();

@@ -13,28 +13,28 @@ import java.util.function.Function;
 import sensornet.json.JsonReader;
 import sensornet.notify.delivery.SendResult;
 
-/** One HTTP request with a deadline and a bounded answer. It follows no redirect, which could carry a secret to another host. */
+/** One HTTP request with a deadline and a reply size limit. It follows no redirects, which could leak a secret to another host. */
 final class WebCall {
     private static final int LIMIT_MS = 10_000;
-    /** Telegram repeats the whole message in its answer, with six bytes for each letter outside ASCII. */
+    /** The reply size limit. It is large because Telegram echoes the whole message, with six bytes for each non-ASCII character. */
     private static final int MAX_ANSWER = 64 * 1024;
-    /** Request Timeout, Too Early and Too Many Requests. Any other 4xx will come again. */
+    /** The 4xx statuses that are temporary: Request Timeout, Too Early and Too Many Requests. */
     private static final Set<Integer> TRY_LATER = Set.of(408, 425, 429);
 
     final URI uri;
     final Map<String, String> headers = new LinkedHashMap<>();
-    /** Null for a GET. */
+    /** The request body, or null if there is none. */
     final String body;
     private String method;
     private Map<String, String> environment = System.getenv();
 
     /**
-     * @param retryAfterMs 0 if the server named no time
-     * @param dateMs the server's time
+     * @param retryAfterMs the delay that the server asks for before a retry, or 0 if it gave none
+     * @param dateMs the server's time, in milliseconds since 1970
      */
     record Reply(int status, long retryAfterMs, String body, long dateMs) {
 
-        /** The status stands even if the body breaks off: the receiver has the message. */
+        /** Reads the response. The status counts even if the body is truncated, because the server has already received the message. */
         static Reply of(WebResponse response) {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             try {
@@ -42,17 +42,17 @@ final class WebCall {
                     body.write(c);
                 }
             } catch (IOException e) {
-                // What has come is judged.
+                // Use the part of the body that has arrived.
             }
             return new Reply(response.status, response.retryAfterMs(), body.toString(UTF_8), response.dateMs());
         }
 
-        /** The members of the body; none if it is no JSON object. */
+        /** Returns the body as a JSON object, or an empty map if it is not one. */
         Map<?, ?> json() {
             return object(body);
         }
 
-        /** The usual meaning of the status. */
+        /** Classifies the HTTP status as a success, a temporary failure or a permanent refusal. */
         SendResult result(String detail) {
             if (status / 100 == 2) {
                 return SendResult.SENT;
@@ -63,8 +63,8 @@ final class WebCall {
         }
 
         /**
-         * Whether the server was reached, and only declines the question of a connection check: a relay may take only POST, or the server
-         * is busy. That does not fail the check. A wrong address gets 404, which does.
+         * Returns whether the server was reached but declined a connection check's request, because it is busy or is a relay that accepts
+         * only POST. The check still passes then. A wrong address gives 404 instead, which fails the check.
          */
         boolean declinesQuestion() {
             return status == 405 || status == 429 || status == 501;
@@ -82,7 +82,7 @@ final class WebCall {
         header("Content-Type", contentType);
     }
 
-    /** The members of a JSON object; none for any other text. */
+    /** Parses a JSON object, or returns an empty map for any other text. */
     static Map<?, ?> object(String json) {
         try {
             return JsonReader.read(json, Double::valueOf) instanceof Map<?, ?> members ? members : Map.of();
@@ -96,13 +96,13 @@ final class WebCall {
         return this;
     }
 
-    /** Where it looks for a proxy. */
+    /** Overrides the environment variables from which the proxy settings are read. */
     WebCall environment(Map<String, String> variables) {
         environment = variables;
         return this;
     }
 
-    /** An empty value sets nothing. */
+    /** Sets a header, unless the value is empty. */
     WebCall header(String name, String value) {
         if (!value.isEmpty()) {
             headers.put(name, value);
@@ -110,7 +110,7 @@ final class WebCall {
         return this;
     }
 
-    /** The value of {@code Authorization}; empty without a login. */
+    /** Returns the {@code Authorization} value for basic authentication, or "" if the user and the password are both empty. */
     static String basic(String user, String password) {
         return (user + password).isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
     }
@@ -128,8 +128,8 @@ final class WebCall {
     }
 
     /**
-     * Connects, with TLS if the URL has it, and asks nothing: any request might sound a siren, or count as a ping. Only a proxy for plain
-     * HTTP needs one to try the server, and gets it for another path.
+     * Tests the connection, including TLS, without sending a request, which might sound a siren or count as a ping. A proxy for plain HTTP
+     * contacts the server only when it gets a request, so in that case an OPTIONS request goes to an unrelated path.
      */
     SendResult reach() {
         try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, LIMIT_MS)) {
@@ -140,7 +140,7 @@ final class WebCall {
         }
     }
 
-    /** For a caller that reads the response as a stream. */
+    /** Opens the connection without sending the request, for callers that read the response as a stream. */
     WebConnection connect() throws IOException {
         return WebConnection.open(uri, environment, LIMIT_MS);
     }

@@ -37,7 +37,7 @@ final class WebConnection implements Closeable {
     private final Fuse fuse;
     private final URI uri;
     private final ProxyRoutes.Way way;
-    /** The socket, or TLS on top of it. */
+    /** The socket used for I/O: {@link #socket} itself, or the TLS socket that wraps it. */
     private Socket channel;
 
     private WebConnection(Socket socket, long deadline, URI uri, ProxyRoutes.Way way) {
@@ -48,7 +48,7 @@ final class WebConnection implements Closeable {
         fuse = Fuse.lit(socket, deadline);
     }
 
-    /** Tries each way in turn. The connection closes by itself {@code limitMs} after its try began. */
+    /** Connects over the first route that works. Each attempt gets {@code limitMs}, after which its connection closes automatically. */
     static WebConnection open(URI uri, Map<String, String> environment, int limitMs) throws IOException {
         List<String> problems = new ArrayList<>();
         for (ProxyRoutes.Way way : ProxyRoutes.to(uri, environment)) {
@@ -63,7 +63,7 @@ final class WebConnection implements Closeable {
         throw new Problems.ToldException(String.join("; ", problems));
     }
 
-    /** How an error begins. The direct way needs a name only after a proxy has failed. */
+    /** Returns the prefix that names the route in an error message. The direct route is named only after a proxy has failed. */
     private static String nameOf(ProxyRoutes.Way way, boolean isFirst) {
         if (!Proxy.NO_PROXY.equals(way.proxy)) {
             return "through the proxy, ";
@@ -95,7 +95,7 @@ final class WebConnection implements Closeable {
         }
     }
 
-    /** A name that cannot be resolved here is left to a SOCKS proxy; without one, dialling it fails. */
+    /** Resolves the host name. If that fails, returns an unresolved address, which only a SOCKS proxy can connect to. */
     static List<InetSocketAddress> addresses(String host, int port) {
         try {
             return Arrays.stream(InetAddress.getAllByName(host)).map(address -> new InetSocketAddress(address, port)).toList();
@@ -104,7 +104,7 @@ final class WebConnection implements Closeable {
         }
     }
 
-    /** Connects to the first of the addresses that answers. */
+    /** Connects to the first address that answers before {@code deadline}, a {@link System#nanoTime} value. */
     static Socket dial(List<InetSocketAddress> addresses, Supplier<Socket> sockets, long deadline) throws IOException {
         IOException failure = new SocketTimeoutException();
         for (int i = 0; i < addresses.size() && System.nanoTime() - deadline < 0; i++) {
@@ -126,7 +126,7 @@ final class WebConnection implements Closeable {
         return uri.getScheme().equalsIgnoreCase("https");
     }
 
-    /** Whether it ends at a proxy, which connects to the server only for a request. */
+    /** Returns whether this is plain HTTP through an HTTP proxy, which contacts the server only when it gets a request. */
     boolean isForwarded() {
         return way.proxy.type() == Proxy.Type.HTTP && !isSecure();
     }
@@ -148,7 +148,7 @@ final class WebConnection implements Closeable {
         tls.startHandshake();
     }
 
-    /** @param body null if there is none */
+    /** Sends the request and returns the response. {@code body} is null for a request without a body. */
     WebResponse exchange(String method, Map<String, String> headers, String body) throws IOException {
         boolean forwarded = isForwarded();
         Map<String, String> all = new LinkedHashMap<>();
@@ -174,13 +174,13 @@ final class WebConnection implements Closeable {
         channel.getOutputStream().write(text.append("\r\n").append(body).toString().getBytes(UTF_8));
     }
 
-    /** For a stream: lifts the deadline. It then ends when nothing has come for that time. */
+    /** Replaces the overall deadline with an idle timeout, for reading a long-lived stream. */
     void keepOpen(int idleMs) throws IOException {
         fuse.close();
         channel.setSoTimeout(idleMs);
     }
 
-    /** Any thread; it does not block. */
+    /** Closes the connection without blocking. Any thread may call this. */
     @Override
     public void close() throws IOException {
         fuse.close();

@@ -9,10 +9,10 @@ import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult;
 
-/** A plain URL: a webhook gets a POST with JSON, and a ping a GET. A login in the URL becomes basic authentication. */
+/** Calls an HTTP URL: a JSON POST for a webhook, or a GET for a ping. A login in the URL becomes basic authentication. */
 public final class WebhookSender implements Sender {
     private static final Pattern FORM = Pattern.compile("((?i:https?)://)(?:([^:/?#]*)(?::([^/?#]*))?@)?(.*)");
-    /** healthchecks.io takes five pings a minute. */
+    /** The pause after a rate-limited ping. healthchecks.io accepts five pings a minute. */
     private static final long LIMITED_MS = 12_000;
 
     private final Kind kind;
@@ -31,7 +31,7 @@ public final class WebhookSender implements Sender {
         return new WebhookSender(Kind.WEBHOOK, url);
     }
 
-    /** @throws IllegalArgumentException with one line that quotes nothing of the URL */
+    /** @throws IllegalArgumentException if the URL is invalid; the message is one line and does not quote the URL */
     public static Sender ping(String url) {
         return new WebhookSender(Kind.PING, url.strip());
     }
@@ -71,12 +71,12 @@ public final class WebhookSender implements Sender {
     }
 
     private SendResult post(String key, String json) {
-        // The body of an error page often repeats the path, which is the secret of a webhook.
+        // The reply's body is not quoted, because error pages often repeat the path, which is a webhook's secret.
         return new WebCall(uri, "application/json", json).header("Idempotency-Key", key).header("Authorization", authorization)
                 .send(reply -> reply.result(""));
     }
 
-    /** healthchecks.io answers 200 also to a ping that it drops. */
+    /** Converts a ping's reply to a result. It checks the body, because healthchecks.io answers 200 even to a ping that it drops. */
     private static SendResult judgePing(WebCall.Reply reply) {
         return switch (reply.body().strip()) {
             case "OK (not found)" -> SendResult.refused(reply.problem("but the check was not found: copy its URL again"));

@@ -10,21 +10,25 @@ import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
 
 /**
- * The messages of one alarm or test: raised, the reminders, cleared.
+ * The messages of one alarm or test, in order: raised, reminders, cleared.
  *
- * @param replaces the messages of the alarm that ended only because this worse one began, or none
- * @param isForgotten it has ended so long ago that its messages are gone. All that is left are reminders of a host that was cut off then
- * @param withCopies for an open alarm with a missing host or a twin, also the messages of the copies that other hosts have raised
- * @param twin the same silence of a sensor, as the other side of a network partition has raised it; null if there is none
+ * @param replaces the messages of the alarm that ended only because this worse alarm began; empty if there is none
+ * @param isForgotten whether the alarm ended so long ago that only reminders are left, written by a host that was partitioned at the time
+ * @param withCopies this alarm's messages. If it is open and has a missing host or a twin, also those of the other open alarms on its
+ *     subject
+ * @param twin the alarm that the other side of a network partition raised for the same silent sensor, or null
  */
 record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies,
         AlarmMessages twin) {
-    /** The end of the one and the beginning of the other are written together. */
+    /** An alarm replaces another if it begins within this time of the other's end. The two events are written together. */
     private static final long TOGETHER_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
             .thenComparingLong(m -> m.value().number());
 
-    /** Oldest first, but of one subject the open alarms last: after a merge an older alarm can be the one that is still true. */
+    /**
+     * Groups messages by alarm, oldest subject first. Within a subject the open alarms come last, because after a merge an older alarm can
+     * be the one that still applies.
+     */
     static List<AlarmMessages> group(List<Seen<Notice>> all, Predicate<String> isOpen) {
         Map<String, List<Seen<Notice>>> byAlarm = new LinkedHashMap<>();
         all.forEach(message -> byAlarm.computeIfAbsent(message.value().alarm(), id -> new ArrayList<>()).add(message));
@@ -44,7 +48,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
             ofSubject.sort(Comparator.comparing(alarm -> !alarm.isOver()));
             List<Seen<Notice>> copies = ofSubject.stream().filter(one -> !one.isOver()).flatMap(one -> one.messages.stream()).toList();
             for (AlarmMessages one : ofSubject) {
-                // An alarm that has ended cannot stand for an open one.
+                // An alarm that has ended cannot be the twin of an open alarm.
                 AlarmMessages twin = ofSubject.stream().filter(other -> one.isOver() || !other.isOver())
                         .filter(other -> one.blamesHostFor(other) || other.blamesHostFor(one)).findAny().orElse(null);
                 boolean hasCopies = one.missesHost() || (twin != null && !one.isOver());
@@ -70,12 +74,15 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
         return messages.get(0);
     }
 
-    /** An alarm that gets worse must not put its own escalation off. */
+    /**
+     * Returns the steady time from which escalation delays count. It includes the wait of any replaced alarm, so that an alarm does not
+     * postpone its escalation by getting worse.
+     */
     long unansweredSince() {
         return first().since() - first().value().unansweredMs();
     }
 
-    /** The present state. */
+    /** Returns the latest message, which gives the alarm's current state. */
     Seen<Notice> last() {
         return messages.get(messages.size() - 1);
     }
@@ -84,7 +91,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
         return last().value().state() == State.TEST;
     }
 
-    /** Whether it is open, and its cause is that a host is absent. */
+    /** Returns whether the alarm is open and is caused by a missing host. */
     boolean missesHost() {
         return !isOver() && namesMissingHost();
     }
@@ -93,7 +100,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
         return isTest() || isForgotten || last().value().state() == State.CLEARED;
     }
 
-    /** A reminder that a later message, or the end of its alarm, has made pointless. */
+    /** Returns whether the message is a reminder that a later message, or the end of the alarm, has made obsolete. */
     boolean isStale(Seen<Notice> message) {
         return message.value().state() == State.REMINDER && (message != last() || isForgotten);
     }

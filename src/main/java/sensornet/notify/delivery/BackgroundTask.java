@@ -10,51 +10,51 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 
 /**
- * Work on a channel besides sending alarms, such as listening for buttons. It says when a request is due, and what the logbook keeps of it.
- * {@link TaskScheduler} decides which host makes the request.
+ * Work on a channel other than sending alarms, such as listening for button taps. A task decides when its next request (an {@link Errand})
+ * is due, and what to record in the logbook. {@link TaskScheduler} decides which host makes the request.
  */
 interface BackgroundTask {
 
-    /** One look at the logbook. */
+    /** The arguments that all {@link KindReader}s share during one read of the logbook. */
     record Reading(Logbook logbook, long now, long wallMs, boolean catchingUp) {
         <T> List<Seen<T>> of(KindReader<T> reader) {
             return reader.read(logbook, now, wallMs, catchingUp);
         }
     }
 
-    /** Hosts take turns at errands with the same key. Null if the channel has no such task. */
+    /** Returns the task's key for this channel, or null if the task does not apply. Hosts with the same key take turns. */
     String key(ChannelSpec spec, ChannelTraits traits);
 
-    /** What people call it, in a failure. */
+    /** Returns the name of the task as shown in error messages. */
     String name();
 
     default void read(Reading reading) {
     }
 
-    /** Whether there is anything to do, now or later. If not, an earlier failure no longer matters. */
+    /** Returns whether the task has anything to do, now or later. If not, an earlier failure no longer matters. */
     boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now);
 
-    /** Called only if there is work. */
+    /** Returns the request to make now, if any. Called only if {@link #hasWork} is true. */
     Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer);
 
     /**
-     * Returns what the host with the turn should be doing now, as far as the logbook can show it, and asks for a step for what it will owe
-     * later. Called only if there is work.
+     * Returns the work that the host with the turn should be doing now, as far as the logbook shows, so that a standby host can detect a
+     * stall. Schedules a step for work that is due later. Called only if {@link #hasWork} is true.
      */
     default Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         return Optional.empty();
     }
 
-    /** Is called when an errand has ended, whether or not it has succeeded. */
+    /** Called when a request has ended, whether or not it succeeded. */
     default void ended(LocalChannel local, SendResult result, long now) {
     }
 
-    /** What to record of an errand that has succeeded. */
+    /** Handles a successful request, and returns the logbook edits that record it. */
     default List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         return List.of();
     }
 
-    /** Removals of what is of no more use. */
+    /** Returns edits that remove this task's obsolete logbook entries. */
     default Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
         return Stream.empty();
     }

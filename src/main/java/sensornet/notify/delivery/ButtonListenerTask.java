@@ -4,7 +4,10 @@ import java.util.Optional;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 
-/** One host holds one stream for each topic with buttons: polls would use up the requests that alarms need. */
+/**
+ * Listens for taps on notification buttons. For each topic with buttons, one host keeps a stream open, because polling would use up the
+ * request allowance that alarms need.
+ */
 final class ButtonListenerTask implements BackgroundTask {
     @Override
     public String key(ChannelSpec spec, ChannelTraits traits) {

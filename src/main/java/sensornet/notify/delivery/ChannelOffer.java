@@ -13,23 +13,24 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The channels that one host can send on, as it tells the group in the logbook.
+ * The channels that one host can send on, as published to the group in the logbook.
  *
- * <p>A host writes a new offer each time it starts. The logical clock of that event, a number that grows with each event of the logbook,
- * therefore tells one run of the host from the next. For example, a refusal that was recorded under the offer 17 no longer counts once the
- * host has restarted and written the offer 42. The clocks also order the hosts: the one with the lowest has been running longest.
+ * <p>A host writes a new offer at each startup, so the offer's logical clock (a number that grows with each logbook event) identifies one
+ * run of the host. For example, a refusal recorded under offer 17 no longer counts once the host has restarted and written offer 42. The
+ * clocks also order the hosts: the host with the lowest clock has been running longest.
  *
- * @param channels by id
- * @param checksConnections whether it answers a test with a {@link ConnectionCheck}; releases before 0.5.0 do not
- * @param tellsFaults whether it writes its {@link SendFault}s; releases before 0.6.0 do not
+ * @param channels the host's channels, by channel id
+ * @param checksConnections whether the host runs a {@link ConnectionCheck} after a test message; releases before 0.5.0 do not
+ * @param tellsFaults whether the host writes its {@link SendFault}s to the logbook; releases before 0.6.0 do not
  */
 @Internal
 public record ChannelOffer(Map<String, Entry> channels, boolean checksConnections, boolean tellsFaults) {
     public static final String KIND = "channels";
 
     /**
-     * @param firstClock when the group first had the channel; it gets no alarm that had cleared before. 0 in an edit: now
-     * @param traits without a target from a member of release 0.3.0
+     * @param firstClock the logical clock at which the group first had the channel. Alarms that cleared earlier are not sent to it. When
+     *     writing an offer, 0 stands for the offer's own clock
+     * @param traits the service and its options. The target is empty if the host runs release 0.3.0
      */
     public record Entry(ChannelSpec spec, long firstClock, ChannelTraits traits) {
         boolean isOfEarlierRelease() {
@@ -70,7 +71,7 @@ public record ChannelOffer(Map<String, Entry> channels, boolean checksConnection
                     channels.put(spec.id(), new Entry(spec, first == 0 ? event.clock() : first, traits));
                 }
             } catch (IllegalArgumentException e) {
-                // A kind of a later release: the hosts that know it serve it.
+                // Skip a channel kind from a newer release. The hosts that know the kind send on that channel.
             }
         }
         return Optional.of(new ChannelOffer(channels, Boolean.parseBoolean(event.field("proves")),

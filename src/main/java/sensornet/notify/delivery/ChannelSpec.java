@@ -4,11 +4,11 @@ import java.util.Locale;
 import sensornet.base.Internal;
 
 /**
- * What the group may know of a channel: no address and no secret.
+ * The description of a channel that is shared with the group. It contains no address and no secret.
  *
- * @param id one destination; hosts that have the same id stand in for each other. Without blanks
- * @param name what a rule says after {@code to}; several destinations may share it
- * @param delayMs how long an escalation waits for an acknowledgement, 0 for other channels; for a ping, its interval
+ * @param id identifies one destination, and contains no spaces. Hosts with the same channel id can take over from each other
+ * @param name the name that a rule uses after {@code to}; several destinations may share it
+ * @param delayMs how long an escalation waits for an acknowledgement, or the interval of a ping; 0 for other channels
  */
 public record ChannelSpec(String id, String name, Kind kind, long delayMs) {
 
@@ -25,7 +25,7 @@ public record ChannelSpec(String id, String name, Kind kind, long delayMs) {
         return new ChannelSpec(name, name, kind, delayMs);
     }
 
-    /** The channel with that id as its owner knows it, who has never seen an id such as {@code ntfy-618df2}. */
+    /** Returns a label such as "the phone" for a channel id, because users do not know generated ids like {@code ntfy-618df2}. */
     @Internal
     public static String spoken(String id) {
         String service = id.replaceFirst("-[0-9a-f]{6}(#\\d+)?$", "");

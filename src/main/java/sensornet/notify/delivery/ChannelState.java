@@ -20,12 +20,11 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * What the logbook says of one channel: which hosts have it, which of them has the {@link Turn} to send, and which messages were sent to it
- * or refused. From that it works out the messages that the channel still has to get. For example, if an alarm was sent to it and has
- * cleared since, the all-clear is still to be sent.
+ * The state of one channel in the logbook: which hosts have it, which host has the {@link Turn} to send, and which messages were sent or
+ * refused. It also derives the pending messages. For example, if an alarm was sent and has since cleared, the all-clear is pending.
  */
 final class ChannelState {
-    /** Nobody waits longer for a test, and a later one would only confuse. */
+    /** How long a test message stays valid. Nobody waits longer, and a late test message would only confuse people. */
     static final long TEST_MS = 120_000;
 
     final ChannelSpec spec;
@@ -33,14 +32,14 @@ final class ChannelState {
     final HostRotation rotation = new HostRotation();
     long firstClock;
     boolean isPerson;
-    /** Until then a person leaves the server's requests to others; see {@link SharedPause}. */
+    /** The steady time until which a person's channel lets others on the same server go first; see {@link SharedPause}. */
     long yieldsUntil = StepTimer.AT_ONCE;
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
-    /** By host: the faults of its present start. */
+    /** The fault that each host has reported since its last startup, by host. */
     final Map<String, SendFault> written = new HashMap<>();
 
-    /** A message that the channel is to get, from that time on. */
+    /** A pending message, and the steady time at which it becomes due. */
     record Due(Notice notice, long at) {
     }
 
@@ -50,7 +49,7 @@ final class ChannelState {
         firstClock = entry.firstClock();
     }
 
-    /** What a rule may call it. */
+    /** Returns the names by which a rule can refer to this channel. */
     List<String> names() {
         return List.of(spec.id(), spec.name(), spec.name().equals(spec.kind().word()) ? traits.service() : spec.name());
     }
@@ -59,7 +58,7 @@ final class ChannelState {
         return !rotation.hosts.isEmpty();
     }
 
-    /** This channel as that host has configured it. */
+    /** Returns the given host's configuration of this channel. */
     ChannelOffer.Entry on(Seen<ChannelOffer> host) {
         return host.value().channels().get(spec.id());
     }
@@ -75,8 +74,9 @@ final class ChannelState {
     }
 
     /**
-     * Why each running host cannot send here, by host; those that can are left out. A host writes its own fault. But a member of an earlier
-     * release does not, nor does a host that a long pause of the service keeps from trying: for them the last failure of the turn is taken.
+     * Returns the fault of each running host that cannot send on this channel, by host. Hosts normally report their own faults. The failure
+     * recorded in the turn is used for hosts that do not: older releases, and hosts that cannot try because the service demanded a long
+     * pause.
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
@@ -95,23 +95,23 @@ final class ChannelState {
         return rotation.isFailing() || rotation.hosts.stream().allMatch(host -> refusal(alarm.first().value(), host) != null);
     }
 
-    /** Whether no running host is without such a fault. */
+    /** Returns whether every running host with this channel has a matching fault. Also true if there is no such host. */
     boolean failsEverywhere(Predicate<SendFault> such) {
         return faults().values().stream().filter(such).count() == rotation.hosts.size();
     }
 
-    /** Null if that host, since its start, has not been refused the message. */
+    /** Returns the record that the service refused this message from the host since its last startup, or null if there is none. */
     Seen<SendRecord> refusal(Notice notice, Seen<ChannelOffer> host) {
         Seen<SendRecord> refusal = refusals.isEmpty() ? null : refusals.get(notice.key() + " " + host.host());
         return refusal != null && refusal.value().offer() == host.clock() ? refusal : null;
     }
 
-    /** Whether one of the messages has not been refused to that host. */
+    /** Returns whether at least one of the messages has no refusal recorded for the given host. */
     boolean hasUnrefused(List<Due> due, Seen<ChannelOffer> host) {
         return due.stream().anyMatch(message -> refusal(message.notice(), host) == null);
     }
 
-    /** In the order of sending. The time of an escalation or a stand-in may lie ahead. */
+    /** Returns the pending messages in sending order. Some may be due in the future, such as those of an escalation. */
     List<Due> unsent(DeliveryState state, Predicate<String> hushed, long now) {
         List<Due> unsent = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
@@ -141,8 +141,8 @@ final class ChannelState {
     }
 
     /**
-     * A notice may wait a while for others with the same cause, as when the sensors behind one receiver fall silent. All that wait go
-     * out with the first message that can wait no longer. Reminders do not count, since they have rounds of their own.
+     * Delays notices that may wait for others with the same cause, as when all sensors behind one receiver fall silent. They become due
+     * with the first message that can wait no longer. Reminders do not end the wait, because they are batched separately.
      */
     private static List<Due> gathered(List<Due> unsent) {
         long release = unsent.stream().filter(due -> due.notice().state() != State.REMINDER)
@@ -166,12 +166,15 @@ final class ChannelState {
         if (message.value().state() != State.REMINDER && alarm.twin() != null && !wasTold(alarm) && wasNotifiedWhileOpen(alarm.twin())) {
             return false;
         }
-        // People get one message of a late alarm. And who came in with a later message does not need the first.
+        // People get only one message about a late alarm. And a channel that got a later message does not need the RAISED one.
         boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
         return !(needless && wasTold(alarm));
     }
 
-    /** An alarm that was sent together with its end does not count, because that message may have named only the network outage. */
+    /**
+     * Returns whether the alarm's first message was sent, and not together with its end. Such a combined message does not count, because it
+     * may have named only the network outage.
+     */
     private boolean wasNotifiedWhileOpen(AlarmMessages alarm) {
         Seen<SendRecord> record = sent.get(alarm.first().key());
         return record != null && !(alarm.isOver() && record.equals(sent.get(alarm.last().key())));
@@ -181,17 +184,17 @@ final class ChannelState {
         return sent.containsKey(message.key());
     }
 
-    /** {@link Long#MIN_VALUE} if it has not been sent. */
+    /** Returns the steady time at which the message was sent, or {@link Long#MIN_VALUE} if it is unsent. */
     long sentAt(Seen<Notice> message) {
         return isSent(message) ? sent.get(message.key()).since() : Long.MIN_VALUE;
     }
 
-    /** The logical clock of the newest record of a success; 0 if there is none. */
+    /** Returns the logical clock of the latest successful send, or 0 if there is none. */
     long lastSent() {
         return sent.values().stream().mapToLong(Seen::clock).max().orElse(0);
     }
 
-    /** Whether one of them has to go now, whatever its sender knows of the quota. */
+    /** Returns whether any of the due messages must be sent now, however low the quota is. */
     boolean isUrgent(List<Due> due) {
         return traits.isReadByPeople() ? MessageThrottle.hasNewAlarm(due) : !due.isEmpty();
     }
@@ -200,7 +203,7 @@ final class ChannelState {
         return countSent(alarm) > 0;
     }
 
-    /** This runs several times for each alarm and channel in every step, so it uses no stream. */
+    /** Counts with a loop, not a stream, because it runs several times for each alarm and channel in every step. */
     private int countSent(AlarmMessages alarm) {
         int count = 0;
         for (Seen<Notice> message : alarm.messages()) {
@@ -209,14 +212,17 @@ final class ChannelState {
         return count;
     }
 
-    /** Who was told hears of the end too: a stand-in though the lost channel is back, and a person though her entry has changed. */
+    /**
+     * Returns whether the alarm's messages go to this channel. A channel that was notified of an alarm also gets its end, even if it only
+     * stood in for a channel that works again, or if the person's settings have changed.
+     */
     boolean concerns(AlarmMessages alarm, Routing.Route route) {
         boolean addressed = spec.kind() == Kind.PING ? alarm.isTest() : route.named().contains(this) || route.standIns().contains(this);
         boolean hadEnded = alarm.isOver() && alarm.last().clock() < firstClock;
         return (addressed && !hadEnded) || wasTold(alarm);
     }
 
-    /** @param errand the failure of an errand, which is shown unless alarms fail too; or null */
+    /** @param errand the failure of a background task, or null. A failure to send alarms is shown in preference to it */
     ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked) {
         Map<String, String> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
@@ -224,7 +230,7 @@ final class ChannelState {
         boolean isDown = isRunning() && faults.size() == hosts.size();
         String problem = errand == null ? "" : errand.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || (errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS);
-        // While a message waits, a failed try shows at once: a host may hang. And only the turn knows of a pause.
+        // While a message waits, show a failed attempt at once, because a host may hang. Only the turn records a long pause.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
         boolean onlyTurnKnows = isLongPause || (isDown && !written.keySet().containsAll(hosts));
         if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
@@ -237,7 +243,7 @@ final class ChannelState {
                 broken, traits.darkMs(), faults, isBeingChecked, traits.hasButtons(), isPerson ? spec.name() : "");
     }
 
-    /** Advice if the hosts send to different ntfy topics under this one name, as when a join line was pasted on only some. */
+    /** Returns advice if hosts use different ntfy topics for this channel, as when only some were given the join line. */
     Optional<Finding> differentTopics() {
         Map<String, List<String>> byTopic = rotation.hosts.stream().filter(host -> !on(host).isOfEarlierRelease())
                 .collect(Collectors.groupingBy(host -> on(host).traits().target(), Collectors.mapping(Seen::host, Collectors.toList())));

@@ -15,9 +15,9 @@ import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * The connection check of one channel: this host tries daily, without a message, whether it could send. Only the host with the turn sends,
- * so a wrong password on another would first show in the night when that one has to take over. This class says when to check, and what
- * the result of a check or of a message does to the host's {@link SendFault}.
+ * Checks daily, without sending a message, whether this host could send on one channel. Only the host with the turn sends, so a wrong
+ * password on another host would otherwise go unnoticed until that host has to take over. This class schedules the checks, and updates the
+ * host's {@link SendFault} from the results of checks and messages.
  */
 final class ConnectionCheck {
     private static final long FIRST_MS = 5_000;
@@ -25,29 +25,29 @@ final class ConnectionCheck {
     private static final long DAY_MS = 86_400_000;
     private static final long RETRY_MS = 10_000;
     private static final long MAX_RETRY_MS = 60_000;
-    /** Servers lock out an address that keeps giving a wrong password, and all hosts may share that address. */
+    /** The longest backoff after a refusal. Servers ban an IP address that repeats a wrong password, and all hosts may share it. */
     private static final long MAX_REFUSED_MS = 3_600_000;
     private static final int REFUSED_GROWTH = 6;
     private static final int MAX_TESTS = 1_000;
 
     private final Logbook logbook;
     private final LocalChannel local;
-    /** {@link StepTimer#NEVER} before the first step. */
+    /** The steady time of the next check, or {@link StepTimer#NEVER} until one is scheduled. */
     private long dueAt = StepTimer.NEVER;
     private final long staggerMs;
     private boolean isRunning;
-    /** The pause after the last failure; 0 while the way works. */
+    /** The backoff after the last failed check, or 0 while the connection works. */
     private long pauseMs;
-    /** The logical clock of the newest fault of the group that a check has seen. */
+    /** The logical clock of the newest fault that a connection check has found, on any host or channel. */
     private long newestFault;
-    /** The tests that wait for the check under way. */
+    /** The test messages that are waiting for the result of the running check. */
     private List<AlarmMessages> asking = List.of();
-    /** By id. A full logbook may not have taken the answer. */
+    /** The ids of the tests that this host has answered. Kept in memory because a full logbook may have rejected the answer. */
     private final Map<String, Boolean> answered = BoundedMap.of(MAX_TESTS);
     private SendResult lastResult = SendResult.SENT;
     private long lastResultAt = StepTimer.AT_ONCE;
 
-    /** @param staggerMs puts off the first check and the daily ones */
+    /** @param staggerMs an extra delay before the first check and each daily check */
     ConnectionCheck(Logbook logbook, LocalChannel local, long staggerMs) {
         this.logbook = logbook;
         this.local = local;
@@ -59,14 +59,17 @@ final class ConnectionCheck {
     }
 
     /**
-     * Once a test message is sent, the other hosts check their connections. Its sender has shown more than a check can, and so checks only
-     * if the channel has buttons.
+     * Returns whether a test message requires the host to check its connection. Once the message is sent, all other hosts check. The sender
+     * has already shown that it can send, so it checks only if the channel has buttons.
      */
     private static boolean owesCheck(ChannelState channel, Receipt receipt, String host) {
         return receipt.status() == Receipt.Status.SENT && (!receipt.host().equals(host) || channel.traits.hasButtons());
     }
 
-    /** The receipt of a test, and once it is sent, one for each other host that has failed or still owes its check. */
+    /**
+     * Returns the receipt of a test message. Once the message is sent, the list also has a receipt for each other host that failed, and for
+     * each host whose check is pending.
+     */
     static List<Receipt> receipts(ChannelState channel, Notice test, DeliveryState state) {
         Receipt first = channel.receipt(test);
         if (first.status() != Receipt.Status.SENT) {
@@ -88,7 +91,7 @@ final class ConnectionCheck {
     }
 
     Optional<Send> next(DeliveryState state, StepTimer timer) {
-        // The cause may be the uplink, which all hosts and channels share: so look now, not tomorrow.
+        // A new fault may be in the Internet connection, which all hosts and channels share, so bring the daily check forward.
         long newest = state.faults.stream().filter(fault -> fault.value().isFoundByCheck()).mapToLong(Seen::clock).max().orElse(0);
         if (dueAt == StepTimer.NEVER || (newest > newestFault && pauseMs == 0)) {
             checkBy(firstAt(timer.now));
@@ -111,7 +114,7 @@ final class ConnectionCheck {
         dueAt = Math.min(dueAt, time);
     }
 
-    /** Begins a check if that time has come, or if tests wait for it. */
+    /** Starts a check if the time {@code at} has come or tests are waiting, unless a check is running or the channel is paused. */
     Optional<Send> begin(ChannelState channel, List<AlarmMessages> tests, long at, StepTimer timer) {
         long checkAt = Math.max(local.holdEndsAt(channel), tests.isEmpty() ? at : StepTimer.AT_ONCE);
         timer.lookAgainAt(checkAt);
@@ -127,7 +130,7 @@ final class ConnectionCheck {
         return isRunning;
     }
 
-    /** Those that wait for this host's word on this channel. */
+    /** Returns the recent test messages that are waiting for this host's check of this channel. */
     List<AlarmMessages> unansweredTests(DeliveryState state, long now) {
         ChannelState channel = state.channels.get(local.spec.id());
         String self = state.roster.self();
@@ -136,7 +139,7 @@ final class ConnectionCheck {
                 .filter(test -> channel != null && owesCheck(channel, channel.receipt(test.last().value()), self)).toList();
     }
 
-    /** Returns the marks that tell those tests of that result. */
+    /** Marks the tests as answered, and returns the logbook edits that record the result for each of them. */
     List<Edit> answer(List<AlarmMessages> tests, SendResult result, long offer) {
         tests.forEach(test -> answered.put(test.id(), true));
         return tests.stream().map(test -> new DoneMark(test.id(), problem(result, offer)).edit(key(test.id(), local.spec.id(), self())))
@@ -150,17 +153,17 @@ final class ConnectionCheck {
         return own(offer).filter(known -> !known.isFoundByCheck()).map(known -> SendProblem.EARLIER + known.problem()).orElse("");
     }
 
-    /** Of the last check or test message. */
+    /** Returns the result of the last check or test message. */
     SendResult lastResult() {
         return lastResult;
     }
 
-    /** Whether the last result may answer a test of that time. A good one may be older by {@code graceMs}. */
+    /** Returns whether the last result dates from {@code time} or later. A success may be up to {@code graceMs} older. */
     boolean hasResultFor(long time, long graceMs) {
         return lastResultAt >= time - (lastResult.isSent() ? graceMs : 0);
     }
 
-    /** Returns what the check changes, and the answers to the tests that have asked for it. */
+    /** Schedules the next check after one has ended. Returns the edits that update the faults and answer the waiting tests. */
     List<Edit> finished(SendResult result, long offer, long now) {
         Optional<SendFault> own = own(offer);
         List<Edit> edits = new ArrayList<>();
@@ -170,14 +173,16 @@ final class ConnectionCheck {
             pauseMs = 0;
             dueAt = result.retryAfterMs() > 0 ? now + result.retryAfterMs() : dailyAt(now);
         } else {
-            // One failure may be a blip, unless the service has said no. And what a test has shown, all views must show.
+            // A first failure may be transient, so it is recorded only if the service refused or a test is waiting. The channel's status
+            // must agree with the test's result.
             boolean counts = pauseMs > 0 || !asking.isEmpty() || found.isRefusal();
             if (counts && own.map(known -> replaces(found, known)).orElse(true)) {
                 edits.add(found.edit(self()));
             }
             pauseMs = switch (result.verdict()) {
                 case FORBIDDEN -> DAY_MS;
-                // Repeated logins get a host banned. But a 404 may be a proxy's while its server restarts, and the ping waits.
+                // Back off, since repeated logins get a host banned. But a 404 may come from a proxy whose server is restarting, and a
+                // fault can hold up pings.
                 case REFUSED -> SendProblem.parse(result.problem()).httpStatus() == 404 ? MAX_RETRY_MS
                         : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, pauseMs * REFUSED_GROWTH));
                 default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, pauseMs * 2));
@@ -193,17 +198,21 @@ final class ConnectionCheck {
         return edits;
     }
 
-    /** Whether the fault that a check has just found is written over the one that the logbook has. */
+    /** Returns whether the fault that a check has just found should overwrite the fault in the logbook. */
     private static boolean replaces(SendFault found, SendFault known) {
         if (known.isFoundByCheck()) {
-            // The text of an earlier check stays. A server's words may hold the time of day, and each new text would be an event.
+            // Ignore a changed text: a server's error may include the time, and each new text would add a logbook event.
             return found.isRefusal() != known.isRefusal();
         }
-        // A message was refused, say as spam, which no check can see. If a timeout replaced that, the next good check would clear both.
+        // Keep the refusal of a message (as spam, say), which no check can detect. If a timeout replaced it, the next successful check
+        // would clear it.
         return !known.isRefusal() || found.problem().equals(known.problem());
     }
 
-    /** After a failure the next host takes over, and the channel looks well: so check now. After a pause, alarms need the requests. */
+    /**
+     * Schedules a prompt check after a first failure, because the next host takes over and the channel then looks healthy. Skips the check
+     * if the request was forbidden, or if the service is rate limiting, since alarms then need the remaining requests.
+     */
     void checkSoonAfter(SendResult result, long now) {
         boolean isFirstFailure = !result.isSent() && pauseMs == 0;
         boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.isTooMany() && Turn.holdMs(result) < RETRY_MS;
@@ -212,14 +221,17 @@ final class ConnectionCheck {
         }
     }
 
-    /** Any other request has ended. Returns what it changes: only a message or a ping says how an alarm would fare. */
+    /**
+     * Handles the result of a request other than a check, and returns the edits that update the faults. Only messages, memos and pings
+     * change faults, because they show whether an alarm would get through.
+     */
     List<Edit> observe(Send send, SendResult result, long offer, long now) {
         checkSoonAfter(result, now);
         if (send.errand() != null && !(send.errand() instanceof Errand.Tell)) {
             return List.of();
         }
         Optional<SendFault> own = own(offer);
-        // A busy server shows nothing about this host, and the test is tried again.
+        // A briefly busy server says nothing about this host, and the test is retried, so this is not the test's result.
         String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST && !Turn.isBriefPause(result))
                 .map(Notice::alarm).findAny().orElse("");
         if (!test.isEmpty()) {
@@ -228,7 +240,7 @@ final class ConnectionCheck {
         }
         if (result.isSent()) {
             pauseMs = 0;
-            // The passing fault of a host that had the turn before was a blip, unless this very test has shown it.
+            // Also clear the transient send faults of hosts that had the turn earlier, unless this same test found them.
             return ended(own, other -> !other.isFoundByCheck() && !other.isRefusal() && (test.isEmpty() || !test.equals(other.test())));
         }
         SendFault found = fault(result, offer, false, test);
@@ -239,8 +251,8 @@ final class ConnectionCheck {
     }
 
     /**
-     * Removes this host's fault, and those of other hosts that are over. A fault with the same text as ours is taken to have had the same
-     * cause. If that is wrong, the next try of its host writes it again.
+     * Returns edits that remove the fault {@code own}, and this channel's faults that match {@code isOver}. Faults with the same text as
+     * {@code own} are removed too, as they probably had the same cause. If not, their host's next attempt records them again.
      */
     private List<Edit> ended(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
@@ -254,7 +266,7 @@ final class ConnectionCheck {
                 isFoundByCheck, test);
     }
 
-    /** From the logbook, since two requests may end between two readings. */
+    /** Returns this host's current fault. Reads the logbook directly, since two requests may end before the state is reloaded. */
     private Optional<SendFault> own(long offer) {
         return logbook.get(SendFault.KIND, SendFault.key(local.spec.id(), self())).flatMap(SendFault::of)
                 .filter(fault -> fault.offer() == offer);

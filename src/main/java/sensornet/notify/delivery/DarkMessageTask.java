@@ -19,35 +19,39 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /**
- * {@code dark=}: keeps the message "The site is dark" scheduled on an ntfy server, and puts it off again and again while the group records.
- * After a power cut nobody puts it off, and so it goes out.
+ * Implements {@code dark=}, a dead man's switch. It schedules the message "The site is dark" on an ntfy server, and keeps postponing it
+ * while the group is recording. After a power failure no host postpones the message, so the server delivers it.
  */
 final class DarkMessageTask implements BackgroundTask {
     private static final String KIND = "notify.dark";
-    /** Longer than ntfy keeps a scheduled message. */
+    /** The age at which an entry is removed if its topic no longer has {@code dark=}. ntfy keeps no scheduled message this long. */
     private static final long FORGET_MS = 4 * 24 * 3_600_000L;
-    /** Between the renewals that follow messages, once these would halve the reserve of the quota. */
+    /** The minimum interval between early renewals on a low quota. A renewal after each message would use half of the reserve. */
     private static final long SPARING_MS = 3_600_000;
 
-    /** Gives, for the present time, the earliest time at which a renewal may tell the server that all works. */
+    /** Maps the current steady time to the earliest time at which the group may count as healthy, which a renewal requires. */
     private final LongUnaryOperator allWellAt;
     private final KindReader<ServiceAnswer.Scheduled> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), Long.parseLong(event.field("renew"))))
             .filter(message -> message.id().matches("[a-z0-9-]{1,64}")));
     private List<Seen<ServiceAnswer.Scheduled>> scheduled = List.of();
-    /** By target. A host that is new to the task renews at once: it cannot trust its clock to say how old the message is. */
+    /**
+     * The steady time of the next renewal, by target. A host that is new to the task has no entry and renews at once, because it cannot
+     * trust its wall clock for the age of the message.
+     */
     private final Map<String, Long> renewAt = new HashMap<>();
-    /** By target: when this host began its last renewal, and the last one that followed a message. */
+    /** The steady time at which this host began its last successful renewal, by target. */
     private final Map<String, Long> renewedAt = new HashMap<>();
+    /** The same as {@link #renewedAt}, but only for renewals that followed another message to the topic. */
     private final Map<String, Long> followedAt = new HashMap<>();
-    /** By target: when this host learnt of the last message, which any host may have sent. */
+    /** The steady time at which this host learned of the latest message that any host sent, by target. */
     private final Map<String, Long> postedAt = new HashMap<>();
 
     DarkMessageTask(LongUnaryOperator allWellAt) {
         this.allWellAt = allWellAt;
     }
 
-    /** Also without {@code dark=}: every host with the topic can renew the message, or take it back. */
+    /** Returns a key even for ntfy channels without {@code dark=}, since any host with the topic can renew or cancel the message. */
     @Override
     public String key(ChannelSpec spec, ChannelTraits traits) {
         return spec.kind() == Kind.NTFY ? "dark " + traits.target() : null;
@@ -68,13 +72,13 @@ final class DarkMessageTask implements BackgroundTask {
                 .filter(traits -> traits.target().equals(target)).mapToLong(ChannelTraits::darkMs).max().orElse(0);
     }
 
-    /** The earliest first. There are several only after a merge. */
+    /** Returns the messages scheduled for the target, earliest first. There are several only after a merge. */
     private List<ServiceAnswer.Scheduled> on(String target) {
         return scheduled.stream().filter(message -> message.key().startsWith(target + " ")).map(Seen::value)
                 .sorted(Comparator.comparingLong(ServiceAnswer.Scheduled::dueMs)).toList();
     }
 
-    /** What the owner should know if the message would come later than asked. */
+    /** Returns a finding if a low quota has made the message's delay longer than configured. */
     Optional<Finding> delay(LocalChannel local) {
         return on(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
                 "dark_stretched", local.spec.id(), "channel " + local.spec.id() + " is low on daily quota, so its dark= delay is longer",
@@ -108,12 +112,12 @@ final class DarkMessageTask implements BackgroundTask {
         return Optional.of(new Errand.Renew(messages.isEmpty() ? null : messages.get(0), darkMs));
     }
 
-    /** A renewal waits until it is due, and after that until all is well. */
+    /** Returns the earliest time to renew: the renewal must be due, and the group must be healthy. */
     private long renewalAllowedAt(long dueAt, long now) {
         return now < dueAt ? dueAt : allWellAt.applyAsLong(now);
     }
 
-    /** Notes when any host has last sent something to the topic. */
+    /** Updates {@link #postedAt} from the messages and memos that any host has sent to the topic. */
     private void notePosts(LocalChannel local, DeliveryState state) {
         String target = local.traits.target();
         state.channels.values().stream().filter(channel -> channel.traits.target().equals(target) || channel.spec.equals(local.spec))
@@ -127,8 +131,8 @@ final class DarkMessageTask implements BackgroundTask {
     }
 
     /**
-     * When to renew early, since another message was posted after the scheduled one. An app catches up only on what was posted after
-     * its last message, so it would never get the scheduled one.
+     * Returns when to renew early because another message was posted after the scheduled one, or {@link StepTimer#NEVER}. An ntfy app that
+     * reconnects fetches only what was posted after its last message, so it would miss the scheduled message.
      */
     private long earlyRenewalAt(LocalChannel local) {
         String target = local.traits.target();
@@ -143,7 +147,7 @@ final class DarkMessageTask implements BackgroundTask {
         return postedAt.getOrDefault(target, Long.MIN_VALUE) > renewedAt.getOrDefault(target, Long.MAX_VALUE);
     }
 
-    /** The wait is short enough for the next host to renew before the message comes. */
+    /** Returns an overdue renewal, with a timeout short enough for the next host to renew before the message is delivered. */
     @Override
     public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         String target = local.traits.target();

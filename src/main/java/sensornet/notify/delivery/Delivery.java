@@ -22,20 +22,20 @@ import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * One member's part in sending messages. On each channel one host has the {@link Turn}. It sends what the logbook does not show
- * as sent, and records that; if it fails, it passes the turn on. If it does neither, the next host takes the turn.
- * All that matters is in the logbook, so any host may die.
+ * Decides which notifications this host sends, and when. On each channel, the host with the {@link Turn} sends the messages that the
+ * logbook does not show as sent, and records them. If sending fails, that host passes the turn on. If it stalls, the next host takes over.
+ * All essential state is in the logbook, so any host may fail.
  *
- * <p>Only one thread at a time may use it. Call {@link #step} at the start, after each event of the logbook, after {@link #finished}, and
- * when {@link Step#wakeAt} has come. Call it also when the logbook's {@link Roster} changes, which says who is in the group now, whether
- * the group has its quorum, and whether this member has caught up with the others.
+ * <p>Not thread-safe. Call {@link #step} at startup, after each logbook event, after {@link #finished}, and at {@link Step#wakeAt}. Also
+ * call it when the logbook's {@link Roster} changes: the current members, whether the group has its quorum, or whether this member has
+ * caught up.
  */
 public final class Delivery {
-    /** Before another try to write to a full logbook. */
+    /** The delay before retrying a write to a full logbook. */
     static final long FULL_MS = 1_000;
     private static final long RECORDING_CHECK_MS = 1_000;
 
-    /** After a start, taps that waited on the server get this time to stop an escalation. */
+    /** How long escalations and reminders wait after startup, so that button taps queued on the server can still stop them. */
     private static final long REPLAY_MS = 5_000;
 
     private final Logbook logbook;
@@ -56,18 +56,18 @@ public final class Delivery {
     private final DegradedHosts degraded;
     private final LostChannels lost;
     private final OfferPublisher offer;
-    /** What a full logbook did not take, by key. It counts here, or the same message would go out again and again. */
+    /** The send records that a full logbook rejected, by key. They still count on this host, so that it does not send again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
     private DeliveryState state = DeliveryState.empty();
     private long sendsSince = Long.MAX_VALUE;
 
     /**
-     * One request to begin now. Answer it with {@link #finished}.
+     * A request that the caller must start now. Report its result with {@link #finished}.
      *
-     * @param notices oldest first; none for a ping
-     * @param stillOpen reminders that go with them, and are not recorded
-     * @param errand null, or what to do in place of sending notices
+     * @param notices the messages to send, oldest first; empty for a ping or an errand
+     * @param stillOpen reminders of open alarms to include; they are not recorded as sent
+     * @param errand the background request to make instead of sending notices, or null
      */
     public record Send(ChannelSpec channel, List<Notice> notices, List<Notice> stillOpen, Errand errand) {
         public Send(ChannelSpec channel, List<Notice> notices) {
@@ -75,21 +75,21 @@ public final class Delivery {
         }
     }
 
-    /** @param wakeAt when to step again if nothing happens; {@link Long#MAX_VALUE} for never */
+    /** @param wakeAt the steady time of the next step if no event comes first, or {@link Long#MAX_VALUE} for never */
     public record Step(List<Send> sends, long wakeAt, DeliveryState state) {
     }
 
     /**
-     * Makes the logic for one start of a peer.
+     * Creates the delivery logic for one run of a peer.
      *
-     * @param hushed whether the alarm with that id is acknowledged or snoozed now
-     * @param recording whether the group records, as far as that depends on more than its quorum
+     * @param hushed whether the alarm with the given id is currently acknowledged or snoozed
+     * @param recording whether the group is recording readings, ignoring the quorum, which this class checks itself
      */
     public Delivery(Logbook logbook, List<ChannelSpec> own, Predicate<String> hushed, BooleanSupplier recording) {
         this(logbook, own, Map.of(), hushed, recording);
     }
 
-    /** The channels that have traits, by id, are also given errands. */
+    /** @param traits the channels' traits, by channel id. Only channels with traits run background tasks and connection checks */
     public Delivery(Logbook logbook, List<ChannelSpec> own, Map<String, ChannelTraits> traits, Predicate<String> hushed,
             BooleanSupplier recording) {
         this.logbook = logbook;
@@ -102,17 +102,17 @@ public final class Delivery {
         offer = new OfferPublisher(logbook, localChannels.options(), errands.checksConnections(), lost);
     }
 
-    /** Whether an errand under way should be broken off, as when another host has its turn now. */
+    /** Returns whether a running request should be cancelled, for example because another host has taken over its task. */
     public boolean isCalledOff(Send send) {
         return localChannels.isDropped(send) || errands.isCalledOff(send);
     }
 
-    /** Nothing is sent while this is false. Call {@link #step} when it has become true. */
+    /** Suspends sending while the condition is false. Call {@link #step} when it becomes true. */
     public void sendOnlyIf(BooleanSupplier condition) {
         maySend = condition;
     }
 
-    /** Turns on the repeat after five minutes, for the alarms whose id passes the test. */
+    /** Enables repeating an alarm once after five minutes, for the alarms whose id matches the predicate. */
     @Internal
     public void repeatIf(Predicate<String> needsAnswer) {
         errands.repeats.needsAnswer = needsAnswer;
@@ -121,8 +121,8 @@ public final class Delivery {
     /**
      * Decides what to send, and writes to the logbook.
      *
-     * @param now milliseconds of a monotonic clock
-     * @param wallMs only to estimate the age of events that this peer had missed
+     * @param now the time on this host's steady (monotonic) clock, in milliseconds
+     * @param wallMs the wall-clock time, used to estimate the age of missed events and to word messages
      */
     public Step step(long now, long wallMs) {
         StepTimer timer = new StepTimer(now);
@@ -136,7 +136,7 @@ public final class Delivery {
         }
         read(now, wallMs);
         expiry.renew(state.alarms.size(), timer);
-        // A peer that is behind would send what the others have long sent.
+        // A peer that has not caught up would resend messages that other hosts have already sent.
         if (state.roster.caughtUp()) {
             boolean hasWritten = offer.write(state, timer);
             if (hasWritten) {
@@ -169,14 +169,14 @@ public final class Delivery {
         localChannels.forEach(local -> local.following.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
-        // Events may arrive between these reads. A turn is written after its record, and a record is removed after its message:
-        // in this order no message is seen without the record that it was sent.
+        // Events may arrive between these reads. A turn is written after its send record, and that record is removed after its message, so
+        // reading in this order never shows a sent message without its record.
         List<Seen<ChannelOffer>> hosts = offers.read(logbook, now, wallMs, catchingUp);
         List<Seen<Turn>> senders = turns.read(logbook, now, wallMs, catchingUp);
         List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
         sent.addAll(unrecorded.values());
         List<Seen<Notice>> notices = messages.read(logbook, now, wallMs, catchingUp);
-        // People come last, so that no message is seen without the changes that were made before it.
+        // Read people last, so that each message is routed with all changes to people that preceded it.
         List<PersonChannel> ofPeople = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
         localChannels.follow(ofPeople);
         List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
@@ -206,7 +206,7 @@ public final class Delivery {
         return useTurn(local, channel, sender, timer);
     }
 
-    /** This host has the turn: it sends what it may, or passes the turn to a host that may, or pings. */
+    /** Uses this host's turn: sends the eligible messages, passes the turn to a host that can send them, or sends a ping. */
     private Optional<Send> useTurn(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
         List<Due> due = takeDueMessages(local, channel, timer);
         List<Due> eligible = local.takeEligible(due, channel, self, timer);
@@ -228,7 +228,7 @@ public final class Delivery {
         return timer.isDue(pingAt) ? local.begin(new Send(local.spec, List.of()), timer.now) : Optional.empty();
     }
 
-    /** A ping waits until the pause after the last one has ended, and after that until all is well. */
+    /** Returns the earliest time for the next ping: the pause after the last ping must be over, and the group must be healthy. */
     private long nextPingAt(LocalChannel local, ChannelState channel, long now) {
         if (local.spec.kind() != ChannelSpec.Kind.PING) {
             return StepTimer.NEVER;
@@ -241,7 +241,7 @@ public final class Delivery {
         return host.host().equals(state.roster.self()) && host.clock() == offer.clock();
     }
 
-    /** Returns the messages that the channel should get now, and asks for a step for the rest. */
+    /** Returns the messages that the channel should get now, and schedules a step for the later ones. */
     private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
         List<Due> due = local.reconnectDelay.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), local.spec, timer);
         boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
@@ -253,8 +253,8 @@ public final class Delivery {
     }
 
     /**
-     * Takes the turn from a member of release 0.3.0, while that has nothing to send. It would show every end as an all-clear, and knows
-     * neither stand-ins, nor several names after {@code to}, nor a test of the ping.
+     * Takes the turn from a host of release 0.3.0 while that host has nothing to send. That release shows the end of every alarm as an
+     * all-clear, and does not support stand-in channels, several names after {@code to}, or testing a ping.
      */
     private void takeFromOldRelease(LocalChannel local, ChannelState channel, Seen<ChannelOffer> sender, StepTimer timer) {
         if (!channel.on(sender).isOfEarlierRelease()) {
@@ -281,7 +281,7 @@ public final class Delivery {
         timer.lookAgainAt(takeoverAt);
         if (timer.isDue(takeoverAt) && unrecorded.isEmpty()) {
             handTurnTo(local, channel, self, timer);
-            // Hosts may differ on what can wait, and on the pauses of a channel that fails. That is no fault of the other.
+            // Mark the other host as degraded only if it clearly stalled. Hosts may disagree on what can wait, and on backoff times.
             if (channel.isUrgent(due) && !channel.rotation.isFailing()) {
                 String idleHost = channel.rotation.sender().host();
                 append(List.of(DegradedHosts.relieved(idleHost, self.host(), "a message to " + local.spec.id())), timer);
@@ -293,12 +293,12 @@ public final class Delivery {
         pass(local, channel.rotation.handedTo(host, timer.now), timer);
     }
 
-    /** The earliest time at which a ping, or a renewal of {@code dark=}, might tell a service outside that all works. */
+    /** Returns the earliest steady time at which a ping or a {@code dark=} renewal might report the group as healthy. */
     private long allWellAt(long now) {
         if (!state.roster.recording() || reachability.isLost()) {
             return StepTimer.NEVER;
         }
-        return recording.getAsBoolean() ? now : now + RECORDING_CHECK_MS; // no event says that sensors are heard again
+        return recording.getAsBoolean() ? now : now + RECORDING_CHECK_MS; // Poll: no event signals that readings resumed.
     }
 
     /** Records how a request ended. */
@@ -349,7 +349,7 @@ public final class Delivery {
         }
     }
 
-    /** Each host tries a test once, so that the person who waits for it gets an answer. A busy server is worth a short wait. */
+    /** Treats a failed test as final on this host, so that the waiting user gets an answer. A briefly busy server is retried. */
     private static Verdict verdictOn(Send send, SendResult result) {
         boolean isTest = send.notices().stream().anyMatch(notice -> notice.state() == Notice.State.TEST);
         return isTest && !result.isSent() && !Turn.isBriefPause(result) ? Verdict.FORBIDDEN : result.verdict();
@@ -368,7 +368,7 @@ public final class Delivery {
         rotation.afterFailure(self, local.failures, backoff, result, local.traits.target()).ifPresent(turn -> pass(local, turn, timer));
     }
 
-    /** The next host would repeat what is not recorded, so the turn stays here until it is. */
+    /** Writes the turn to the logbook, unless send records are still unwritten: the next host would send those messages again. */
     private void pass(LocalChannel local, Turn turn, StepTimer timer) {
         expiry.expire();
         if (unrecorded.isEmpty()) {

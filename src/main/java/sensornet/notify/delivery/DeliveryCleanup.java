@@ -11,17 +11,17 @@ import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 
 /**
- * Removes the values that delivery no longer needs, such as the messages of an alarm that ended ten minutes ago, if every channel has got
- * them. The logbook has room for only so many values in force, and new alarms need that room. The events that wrote a removed value stay in
- * the logbook's history.
+ * Removes the logbook entries that delivery no longer needs, such as the delivered messages of an alarm that ended ten minutes ago. The
+ * logbook holds a limited number of current entries, and new alarms need the space. The events that wrote a removed entry stay in the
+ * logbook's history.
  */
 final class DeliveryCleanup {
     private static final long MINUTE_MS = 60_000;
-    /** A finished alarm stays this long, so that a late copy of one of its messages is known as sent. */
+    /** How long an ended alarm is kept, so that a late duplicate of one of its messages is recognized as sent. */
     private static final long KEEP_MS = 10 * MINUTE_MS;
-    /** After this time a cleared alarm is given up, and so is a channel whose hosts are gone. */
+    /** How long to keep an ended alarm with undelivered messages, or a channel whose hosts are all absent. */
     static final long GIVE_UP_MS = 7 * 24 * 60 * MINUTE_MS;
-    /** With more values than this, both times are shorter: new alarms need the room. */
+    /** Above this number of messages and send records, ended alarms are removed sooner, to leave space for new alarms. */
     private static final int CROWDED = 3_000;
     private static final long CROWDED_KEEP_MS = MINUTE_MS;
     private static final long CROWDED_GIVE_UP_MS = 60 * MINUTE_MS;
@@ -29,7 +29,7 @@ final class DeliveryCleanup {
 
     private Map<String, Long> absentSince = Map.of();
 
-    /** The first removals that are due; they cause another step. */
+    /** Returns up to {@link #MAX_EDITS} removals that are due. Writing them triggers another step, which continues the cleanup. */
     List<Edit> sweep(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
         List<Edit> edits = new ArrayList<>();
         Set<String> keys = new HashSet<>();
@@ -43,7 +43,7 @@ final class DeliveryCleanup {
             expiresAt = Math.max(expiresAt, twinExpiresAt(alarm, unsent, crowded));
             timer.lookAgainAt(expiresAt);
             boolean expired = timer.isDue(expiresAt);
-            // The all-clear goes last: after a crash between two removals the alarm must not look open.
+            // Remove the all-clear last, so that the alarm does not look open after a crash between two removals.
             for (Seen<Notice> message : alarm.messages()) {
                 if (expired && lost) {
                     edits.add(Edit.remove(Notice.KIND, message.key(),
@@ -54,7 +54,7 @@ final class DeliveryCleanup {
             }
         }
         for (Seen<SendRecord> record : state.records) {
-            // A record can arrive before its message.
+            // Wait a minute before removing an orphaned send record, because it can arrive before its message.
             if (record.value().keys().stream().noneMatch(keys::contains)) {
                 timer.whenDue(record.at() + MINUTE_MS, () -> edits.add(Edit.remove(SendRecord.KIND, record.key())));
             }
@@ -73,17 +73,16 @@ final class DeliveryCleanup {
         return edits.subList(0, Math.min(MAX_EDITS, edits.size()));
     }
 
-    /** Twins are removed together. A channel may have got only one of them, and the other would look unsent if it stayed longer. */
+    /**
+     * Returns when the alarm's {@link AlarmMessages#twin} expires, so that both are removed together. A channel may have received only one
+     * of the two, and the other would look unsent if it were kept longer.
+     */
     private static long twinExpiresAt(AlarmMessages alarm, Set<String> unsent, boolean crowded) {
         AlarmMessages twin = alarm.twin();
         return twin == null ? StepTimer.AT_ONCE : twin.last().at() + keepMs(unsent.contains(twin.id()), crowded);
     }
 
-    /**
-     * How long the messages of an alarm stay after its end.
-     *
-     * @param lost whether a channel has not got them yet
-     */
+    /** Returns how long an alarm's messages are kept after it ends. */
     private static long keepMs(boolean lost, boolean crowded) {
         if (lost) {
             return crowded ? CROWDED_GIVE_UP_MS : GIVE_UP_MS;
@@ -91,7 +90,7 @@ final class DeliveryCleanup {
         return crowded ? CROWDED_KEEP_MS : KEEP_MS;
     }
 
-    /** A host that comes back writes its offer again. */
+    /** Removes the offers of hosts that have been absent for long enough. A host that returns writes its offer again. */
     private void sweepOffers(DeliveryState state, StepTimer timer, List<Edit> edits) {
         Map<String, Long> absent = new HashMap<>();
         for (Seen<ChannelOffer> offer : state.offers) {
@@ -105,7 +104,7 @@ final class DeliveryCleanup {
         absentSince = absent;
     }
 
-    /** Another member sweeps, so this one does not see who comes and goes. */
+    /** Resets the absence timers while another member does the cleanup, since this host then does not track who is absent. */
     void pause() {
         absentSince = Map.of();
     }

@@ -5,19 +5,23 @@ import java.util.OptionalLong;
 import sensornet.notify.Told;
 
 /**
- * Whether a channel hears of an alarm, from when, and why. The sender and the page both ask this, so the page says what will happen.
+ * Whether a channel is notified of an alarm, when, and why. Sending and the dashboard both use this decision, so the dashboard shows what
+ * will really happen.
  *
- * @param from the time before which the channel gets nothing
+ * @param from the earliest steady time at which the channel is notified, or {@link StepTimer#NEVER}
  */
 record DeliveryDecision(Reason reason, long from) {
     enum Reason {
-        /** The alarm is for other channels, a lost channel had it before it went, or it ended before the group had this one. */
+        /**
+         * The channel does not need the alarm. For example, the alarm is for other channels, ended before this channel was added, or
+         * already reached the channel that this one stands in for.
+         */
         NOT_CONCERNED,
-        /** It would have heard after its delay, but the alarm was acknowledged, snoozed or over before. */
+        /** The alarm was acknowledged, snoozed or cleared before this delayed channel was notified. */
         SPARED,
         AT_ONCE,
         AFTER_DELAY,
-        /** The rule names a channel that no running host has. */
+        /** The channel is notified in place of one that the rule names but no running host has. */
         AS_STAND_IN
     }
 
@@ -42,9 +46,9 @@ record DeliveryDecision(Reason reason, long from) {
     }
 
     /**
-     * The same for the page; empty if the alarm does not concern the channel.
+     * Returns the channel's notification status for the dashboard, or empty if the alarm does not concern the channel.
      *
-     * @param toWall what turns a time of this host's monotonic clock into a time of day
+     * @param toWall the offset in milliseconds that converts this host's steady time to wall-clock time
      */
     static Optional<Told> shown(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, long toWall) {
         String name = channel.spec.id();
@@ -69,16 +73,16 @@ record DeliveryDecision(Reason reason, long from) {
     }
 
     private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed) {
-        // Once somebody attends to it, no deputy has to be first.
+        // The route may waive the first person's delay, but that is unnecessary once the alarm is acknowledged or snoozed.
         long delayMs = isHushed ? channel.spec.delayMs() : route.delayOf(channel);
         if (delayMs == 0 || alarm.isTest()) {
             return false;
         }
-        // One who was told hears at once that it got worse, or a siren would pause.
+        // Skip the delay if the channel already knows of this alarm or the one it replaces. Otherwise a siren would pause.
         if (channel.wasTold(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
             return false;
         }
-        // Nobody can acknowledge a late alarm, and somebody has to hear of it.
+        // A late alarm is already over and cannot be acknowledged. If all channels have a delay, skip it, or nobody is notified.
         return !alarm.first().value().late() || route.named().stream().anyMatch(named -> route.delayOf(named) == 0);
     }
 }

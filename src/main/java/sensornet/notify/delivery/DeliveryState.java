@@ -23,9 +23,9 @@ import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
-/** Channels, messages and their records at one moment. Nothing changes it once it is made, so any thread may read it. */
+/** A snapshot of the channels, messages and send records. It does not change once published, so any thread may read it. */
 public final class DeliveryState {
-    /** After a first failure, all hosts check all channels. This leaves time for that, also if the tries have to time out. */
+    /** How long a failure counts as new. It gives all hosts time to check all channels, even if their checks time out. */
     private static final long CHECKING_MS = 90_000;
 
     final Roster roster;
@@ -35,20 +35,20 @@ public final class DeliveryState {
     final List<AlarmMessages> alarms;
     final Set<String> subjectsInAlarm;
     final Map<String, ChannelState> channels = new TreeMap<>();
-    /** By the id of their channel. */
+    /** The people who get notifications, by channel id. */
     private final Map<String, Person> people = new HashMap<>();
     /** The hosts whose absence is the cause of an open alarm. */
     private final Set<String> missing;
     final Routing routing;
-    /** For each {@code to} of the messages. */
+    /** The route for each recipient list ({@code to}) that occurs in the alarms. */
     private final Map<String, Routing.Route> routes = new HashMap<>();
-    /** By channel. Filled in before the state is handed out. */
+    /** The current failure of a background task, by channel id. */
     final Map<String, Turn> failedErrands = new HashMap<>();
-    /** These as well. The marks are by key. */
+    /** The marks of completed work, by key. {@link TaskScheduler#read} fills this and the adjacent collections before publication. */
     final Map<String, Seen<DoneMark>> marks = new HashMap<>();
     final List<Seen<SendFault>> faults = new ArrayList<>();
     final List<Finding> findings = new ArrayList<>();
-    /** For each channel on which a host or an errand fails, this says until when that failure counts as new. */
+    /** The steady time until which a channel's failure counts as new, by channel id. Only failing channels have an entry. */
     private final Map<String, Long> checkedUntil = new HashMap<>();
 
     DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<PersonChannel> ofPeople, List<Seen<Turn>> turns,
@@ -62,12 +62,12 @@ public final class DeliveryState {
                 .collect(Collectors.toSet());
         missing = alarms.stream().filter(AlarmMessages::missesHost).map(alarm -> alarm.last().value().details().missing())
                 .collect(Collectors.toSet());
-        // A person whose base no host offers still has a channel, so that it shows as gone.
+        // Add each person's channel even if no host offers its base channel, so that it is shown as unavailable.
         for (PersonChannel channel : ofPeople) {
             people.put(channel.id(), channel.person());
             channels.put(channel.id(), new ChannelState(channel.entry()));
         }
-        // Where hosts differ on a channel's kind or delay, the latest start decides.
+        // If hosts disagree on a channel's kind or delay, the most recently started host wins.
         for (Seen<ChannelOffer> offer : offers) {
             offer.value().channels().forEach((id, entry) -> channels.put(id, new ChannelState(entry)));
         }
@@ -89,13 +89,16 @@ public final class DeliveryState {
         alarms.forEach(alarm -> routes.computeIfAbsent(alarm.first().value().to(), routing::route));
     }
 
-    /** What a {@link SendRecord} calls the channel. A person's records name her target, so that a new topic gets the open alarms too. */
+    /**
+     * Returns the channel's name in {@link SendRecord}s. For a person it includes the target, so that open alarms are sent again if the
+     * person gets a new topic.
+     */
     String nameInRecords(String id) {
         Person person = people.get(id);
         return person == null ? id : person.name() + "-" + person.traits().target();
     }
 
-    /** By the id of their channel. */
+    /** Returns the people who get notifications, by channel id. */
     @Internal
     public Map<String, Person> people() {
         return Map.copyOf(people);
@@ -108,7 +111,10 @@ public final class DeliveryState {
         }
     }
 
-    /** Call it once the faults are filled in. What a test finds is certain at once, since its user has just been shown it. */
+    /**
+     * Sets how long each channel's failure counts as new. Call it after the faults are added. During a test a failure is confirmed at once,
+     * because the user has just seen it.
+     */
     void dateFailures(DeliveryState before, long now) {
         boolean isTested = alarms.stream().anyMatch(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_MS);
         channels.forEach((id, channel) -> {
@@ -128,7 +134,7 @@ public final class DeliveryState {
         return routes.get(alarm.first().value().to());
     }
 
-    /** Before anything is known. */
+    /** Returns the state before the logbook is first read. */
     public static DeliveryState empty() {
         return new DeliveryState(Roster.outside(""), List.of(), List.of(), List.of(), List.of(), List.of());
     }
@@ -137,17 +143,17 @@ public final class DeliveryState {
         return host.equals(roster.self()) || roster.keepers().contains(host);
     }
 
-    /** Whether some host is away that may know more. Without an alarm, only a host with a channel is known here. */
+    /** Returns whether a host is absent. Only hosts that offer a channel, or that an open alarm reports as missing, are known. */
     boolean missesHosts() {
         return !missing.isEmpty() || offers.stream().anyMatch(offer -> !isRunning(offer.host()));
     }
 
-    /** True from the return of a host until the watcher has ended its alarms. */
+    /** Returns whether an open alarm still reports a host as missing, although the host has rejoined the group. */
     boolean callsAMemberMissing() {
         return roster.members().stream().anyMatch(missing::contains);
     }
 
-    /** What a rule may say after {@code to}, also for hosts that are away. */
+    /** Returns the channel names that a rule may use after {@code to}, including the channels of absent hosts. */
     public Set<String> channelNames() {
         Set<String> names = new TreeSet<>();
         channels.values().stream().filter(channel -> channel.spec.kind() != Kind.PING).forEach(channel -> names.addAll(channel.names()));
@@ -159,7 +165,7 @@ public final class DeliveryState {
         return channels.values().stream().anyMatch(channel -> channel.spec.kind() == Kind.PING && channel.isRunning());
     }
 
-    /** One for each channel with buttons, by name. */
+    /** Returns a {@link Phone} for each channel with buttons, sorted by channel id. */
     @Internal
     public List<Phone> phones(Logbook logbook) {
         return channels.values().stream().filter(channel -> channel.traits.hasButtons())
@@ -171,7 +177,7 @@ public final class DeliveryState {
         return alarms.stream().anyMatch(alarm -> !alarm.isOver() && !hushed.test(alarm.id()));
     }
 
-    /** Every channel and ping, by name. */
+    /** Returns the health of every channel, including pings, sorted by channel id. */
     public List<ChannelHealth> health(Predicate<String> hushed, long now) {
         return channels.values().stream().map(channel -> {
             int waiting = waiting(channel, hushed, now);
@@ -180,25 +186,25 @@ public final class DeliveryState {
         }).toList();
     }
 
-    /** Reminders that only wait for their hourly round are not late. */
+    /** Counts the channel's overdue messages, excluding reminders that are only waiting for the next hourly batch. */
     private int waiting(ChannelState channel, Predicate<String> hushed, long now) {
         boolean inRounds = channel.traits.isReadByPeople() && !channel.rotation.isFailing();
         return (int) channel.unsent(this, hushed, now).stream()
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
-    /** What this host has found wrong with the errands of its own channels. */
+    /** Returns the problems that this host has found in the background tasks of its own channels. */
     public List<Finding> findings() {
         return List.copyOf(findings);
     }
 
-    /** Where the hosts differ on a channel. Every member finds the same. */
+    /** Returns a finding for each channel whose hosts use different ntfy topics. All members get the same result. */
     @Internal
     public List<Finding> differences() {
         return channels.values().stream().flatMap(channel -> channel.differentTopics().stream()).toList();
     }
 
-    /** By the id of each open alarm: who has been told, and who is next. The earliest come first. */
+    /** Returns the notification status of each open alarm's channels, by alarm id. Each list is sorted by state, then by time. */
     @Internal
     public Map<String, List<Told>> told(Predicate<String> hushed, long now, long wallMs) {
         Map<String, List<Told>> told = new HashMap<>();
@@ -209,14 +215,17 @@ public final class DeliveryState {
         return told;
     }
 
-    /** After how long the first channel hears of an alarm whose rule has that {@code to}; 0 also if there is no such channel. */
+    /** Returns the delay before the first channel in a rule's {@code to} list is notified, or 0 if no channel matches. */
     @Internal
     public long firstDelayMs(String to) {
         Routing.Route route = routing.route(to);
         return route.named().stream().mapToLong(route::delayOf).min().orElse(0);
     }
 
-    /** One for each channel that the message is for, and for a test one for each host that fails; none if there is no such message. */
+    /**
+     * Returns a receipt for each channel that the message is for, or an empty list if the key is unknown. A test also gets a receipt for
+     * each host whose check has failed or is pending.
+     */
     public List<Receipt> receipts(String key) {
         for (AlarmMessages alarm : alarms) {
             for (Seen<Notice> message : alarm.messages()) {

@@ -7,9 +7,9 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Says in the logbook that something was done, so that no other host does it again.
+ * A logbook entry that marks a piece of work as done, so that no other host repeats it.
  *
- * @param about the key of a memo or the id of an alarm; the mark is removed after that
+ * @param about the key of a memo or the id of an alarm; the mark is removed once that memo or alarm is gone
  */
 @Internal
 public record DoneMark(String about, String value) {

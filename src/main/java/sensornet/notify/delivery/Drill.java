@@ -11,18 +11,18 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A drill whose time has come. Unless it is put off, {@link DrillTask} rings its phones. Only the newest takes memory; the logbook's
- * history has the others.
+ * A drill (a scheduled test that asks people to tap a button on their phones) that has become due. {@link DrillTask} sends it unless it is
+ * postponed. Only the newest drill is kept in memory; earlier ones are in the logbook's history.
  *
- * @param key the same on every host, and the id in its button
- * @param at milliseconds since 1970, by a clock that most hosts agree with
- * @param obstacle why it is put off, or empty
- * @param phones the names of the channels that it is for, by their targets. A second try is only for those that the first did not reach
+ * @param key the drill's id, which is the same on every host and is used in its button
+ * @param at the time of the drill in milliseconds since 1970, by a clock that most hosts agree with
+ * @param obstacle why the drill is postponed, or empty
+ * @param phones the names of the channels to test, by target. A retry includes only those that the first attempt did not reach
  */
 @Internal
 public record Drill(String key, long at, String obstacle, Map<String, String> phones) {
     public static final String KIND = "notify.drill";
-    /** So many fit a field of the logbook. */
+    /** The number of phones that fit in one logbook field. */
     public static final int MAX_PHONES = 40;
     private static final String NEWEST = "newest";
     private static final Pattern PAIR = Pattern.compile("(\\w+)=(\\S+)");
@@ -36,12 +36,12 @@ public record Drill(String key, long at, String obstacle, Map<String, String> ph
         return Edit.put(KIND, NEWEST, Map.of("key", key, "at", Long.toString(at), "obstacle", obstacle, "phones", pairs));
     }
 
-    /** Those that it has not reached yet do not get it any more. */
+    /** Returns the edit that cancels the drill for the phones that have not received it yet. */
     public static Edit callOff() {
         return Edit.remove(KIND, NEWEST);
     }
 
-    /** Empty for an entry that this release cannot read. */
+    /** Parses a logbook entry, or returns empty if this release cannot read it. */
     public static Optional<Drill> of(LogbookEvent event) {
         if (!event.field("key").matches("[0-9a-f]{16}") || !event.field("at").matches("\\d{1,15}")) {
             return Optional.empty();

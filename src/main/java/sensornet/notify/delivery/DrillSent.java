@@ -9,13 +9,13 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The server has taken the message of a drill for one phone. Times are milliseconds since 1970.
+ * Records that the server has accepted a drill's message for one phone. Times are milliseconds since 1970.
  *
- * @param target that of the channel's traits, so a new code has not been asked
- * @param drill its key
+ * @param target the hash of the channel's destination, so a new topic counts as not yet tested
+ * @param drill the drill's key
  * @param at the time of the drill
- * @param takenAt by the server's clock, as the time of a tap is
- * @param waitsSince the time of the first drill in a row that has no answer. Without it, daily drills would never leave one for days
+ * @param takenAt when the server accepted the message, by the server's clock, which also timestamps button taps
+ * @param waitsSince the time of the first of the consecutive unanswered drills. Without it, daily drills would never become overdue
  */
 @Internal
 public record DrillSent(String target, String drill, long at, long takenAt, long waitsSince) {
@@ -26,7 +26,7 @@ public record DrillSent(String target, String drill, long at, long takenAt, long
                 "since", Long.toString(waitsSince)));
     }
 
-    /** Empty for an entry that this release cannot read. */
+    /** Parses a logbook entry, or returns empty if this release cannot read it. */
     public static Optional<DrillSent> of(LogbookEvent event) {
         if (!Stream.of("at", "taken", "since").allMatch(name -> event.field(name).matches("\\d{1,15}"))) {
             return Optional.empty();
@@ -39,7 +39,10 @@ public record DrillSent(String target, String drill, long at, long takenAt, long
         return logbook.get(KIND, target).flatMap(DrillSent::of);
     }
 
-    /** A host may die before it has recorded that it asked. The next one then asks again, after the tap has come. */
+    /**
+     * Returns whether the answer came after this message, or names this drill. An answer can be older than the message if a host failed
+     * before recording its send, and the next host sent the drill again.
+     */
     public boolean isAnsweredBy(PhoneAnswer answer) {
         return answer.at() > takenAt || answer.messages().contains(drill);
     }

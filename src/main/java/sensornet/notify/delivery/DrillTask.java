@@ -22,28 +22,28 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.Phone;
 
-/** Sends the memo of a {@link Drill} to each channel with buttons, whatever its delay, and records who was asked. */
+/** Sends a {@link Drill} to each channel with buttons, ignoring escalation delays, and records which phones it was sent to. */
 final class DrillTask implements BackgroundTask {
-    /** For a server that fails. Much later, the drill would come at a time that nobody has chosen. */
+    /** How long a drill may still be sent, as when the server is down. A much later drill would come at a time nobody chose. */
     private static final long WAIT_MS = 3_600_000;
-    /** The time between two phones. A server may accept a burst and push only its first messages. */
+    /** The interval between the messages to two phones. A server may accept a burst but push only its first messages. */
     private static final long APART_MS = 60_000;
     /** If a phone's message has not succeeded in this time, the next phone goes ahead. */
     private static final long HEAD_START_MS = 5_000;
-    /** Far more than a group has at a time, but people come and go. */
+    /** The limit on remembered phones. It is far more than a group has at one time, to allow for people who have left. */
     private static final int MAX_PHONES = 200;
 
     private final Logbook logbook;
     private final Predicate<String> hushed;
     private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
     private final KindReader<DrillSent> askedReader = new KindReader<>(DrillSent.KIND, DrillSent::of);
-    /** By channel. */
+    /** The drill that this host is sending, by channel id. */
     private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
-    /** Null unless a drill is being held. */
+    /** The drill in progress, or null if there is none. */
     private Seen<Drill> drill;
-    /** When the group may send to the next phone. */
+    /** The steady time from which the group may send to the next phone. */
     private long nextAt;
-    /** The end of the head start of this host's request, while that is under way. */
+    /** The steady time until which other phones wait for this host's running request; see {@link #HEAD_START_MS}. */
     private long busyUntil = StepTimer.AT_ONCE;
 
     DrillTask(Logbook logbook, Predicate<String> hushed) {
@@ -71,7 +71,7 @@ final class DrillTask implements BackgroundTask {
         }
     }
 
-    /** On an iPhone, the button of a drill would replace that of an alarm. */
+    /** A drill waits while an alarm needs attention, because on an iPhone the drill's button would replace the alarm's. */
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
         if (drill == null || !drill.value().phones().containsKey(traits.target())) {
@@ -81,17 +81,20 @@ final class DrillTask implements BackgroundTask {
         return !wasAsked && !state.isAnyRinging(hushed);
     }
 
-    /** After a power cut, a board without a battery takes it to be the time of the cut. So it leaves alone what was before its start. */
+    /**
+     * Returns whether this host has enough quota and was running when the drill began. It skips earlier drills because it cannot know their
+     * age: after a power failure, a board without a clock battery resumes at the time of the failure.
+     */
     private boolean maySend(LocalChannel local, DeliveryState state) {
         boolean hasSeenItBegin = state.offers.stream()
                 .anyMatch(offer -> offer.host().equals(state.roster.self()) && offer.clock() < drill.clock());
         return hasSeenItBegin && local.throttle.quotaLeft >= SCARCE;
     }
 
-    /** Asks for a step if the phone has to wait. All hosts put the phones in the same order, with the failing ones last. */
+    /** Returns whether this phone is due, or else schedules a step. All hosts use the same order, with failing phones last. */
     private boolean isNext(LocalChannel local, DeliveryState state, StepTimer timer) {
         if (!state.roster.withoutCoverage().isEmpty()) {
-            return true; // A host of release 0.9.0 would take over after a minute, and a phone could ring twice.
+            return true; // Do not wait: a host of release 0.9.0 would take over after a minute, and a phone could ring twice.
         }
         int place = state.channels.values().stream().filter(other -> other.isRunning() && hasWork(other, other.traits, state, timer.now))
                 .map(other -> other.spec.id()).sorted(Comparator.comparing(state.failedErrands::containsKey)).toList()
@@ -103,7 +106,7 @@ final class DrillTask implements BackgroundTask {
 
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
-        local.wantsQuotaOf = drill.at(); // a deputy's channel may not have asked for months
+        local.wantsQuotaOf = drill.at(); // An escalation channel's quota figure may be months old.
         if (local.knowsQuotaOf < drill.at() || !maySend(local, state) || !isNext(local, state, timer)) {
             return Optional.empty();
         }
@@ -133,7 +136,7 @@ final class DrillTask implements BackgroundTask {
         return List.of(new DrillSent(target, sent.key(), sent.at(), takenAt, waitsSince).edit());
     }
 
-    /** A channel may only be away with its hosts, so what is known of its phone stays until many have piled up. */
+    /** Removes the entries of unknown phones only above {@link #MAX_PHONES}, because their hosts may just be offline. */
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
         Set<String> present = state.channels.values().stream().map(channel -> channel.traits.target()).collect(Collectors.toSet());

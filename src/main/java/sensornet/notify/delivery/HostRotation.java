@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 final class HostRotation {
     private static final long LEAST_STAY_MS = 1_000;
 
-    /** The offers of those that run, the longest running first. */
+    /** The offers of the running hosts, longest running first. */
     final List<Seen<ChannelOffer>> hosts = new ArrayList<>();
-    /** Null if the turn has never been passed. */
+    /** The turn recorded in the logbook, or null if it has never been passed. */
     Seen<Turn> turn;
 
     /**
-     * The host that was given the turn, or else the one that has run longest. So a host that joins, or one that dies without the
-     * turn, never takes it from a host that may be sending. Null if no running host has the channel.
+     * Returns the host that was given the turn, or else the longest running host, or null if no host is running. So the turn never moves
+     * away from a host that may be sending just because another host joins or fails.
      */
     Seen<ChannelOffer> sender() {
         return hosts.stream().filter(h -> turn != null && h.host().equals(turn.value().host()) && h.clock() == turn.value().offer())
@@ -31,17 +31,17 @@ final class HostRotation {
         return turn == null ? 0 : turn.clock();
     }
 
-    /** Whether another host has the turn. One whose request ends after it was relieved has no turn to pass on. */
+    /** Returns whether another host has the turn, as when it took over while this host's request was still running. */
     boolean isWithAnother(String self) {
         return !hosts.isEmpty() && !sender().host().equals(self);
     }
 
-    /** The turn as it is, for that host. */
+    /** Returns a turn for the given host that carries over the last error and the rest of any pause that the service demanded. */
     Turn handedTo(Seen<ChannelOffer> host, long now) {
         return failure().passedTo(host, turn == null ? 0 : now - turn.since());
     }
 
-    /** The other hosts in the order in which they get the turn after this one. */
+    /** Returns the other hosts, in the order in which they get the turn after the given host. */
     List<Seen<ChannelOffer>> after(String host) {
         int index = hosts.stream().map(Seen::host).toList().indexOf(host);
         List<Seen<ChannelOffer>> others = new ArrayList<>(hosts.subList(index + 1, hosts.size()));
@@ -49,7 +49,10 @@ final class HostRotation {
         return others;
     }
 
-    /** Whether the last failure still says something: a restart of the host that saw it may have mended the URL. */
+    /**
+     * Returns whether the last attempt failed and the failure still applies. A restart of the failing host clears it, since the URL may
+     * have been fixed, unless the host still uses a destination that demanded a pause.
+     */
     boolean isFailing() {
         if (turn == null || turn.value().problem().isEmpty()) {
             return false;
@@ -62,38 +65,41 @@ final class HostRotation {
                 && restarted.value().channels().values().stream().anyMatch(entry -> entry.traits().target().equals(turn.value().target()));
     }
 
-    /** The last failure, or a turn without a problem. */
+    /** Returns the turn that records the current failure, or a placeholder with an empty problem if there is no failure. */
     Turn failure() {
         return isFailing() ? turn.value() : Turn.working("", 0);
     }
 
-    /** The turn of the next host. Empty if the logbook would learn nothing: the only host has failed as before. */
+    /**
+     * Returns the turn to write after this host failed to send. Returns empty if the host no longer has the turn, or if there is nothing
+     * new to record because the only host failed as before.
+     */
     Optional<Turn> afterFailure(String self, int failures, long backoffMs, SendResult result, String target) {
         return Stream.concat(after(self).stream(), hosts.stream()).findFirst().filter(next -> !isWithAnother(self))
                 .map(next -> Turn.afterFailure(next, failures, backoffMs, self, result, target))
                 .filter(next -> !next.host().equals(self) || next.holdMs() > 0 || !next.problem().equals(failure().problem()));
     }
 
-    /** Until when that destination has asked every host to wait. */
+    /** Returns the steady time until which the destination has asked all hosts to wait. It is in the past if there is no pause. */
     long heldUntil(String target) {
         boolean binds = turn != null && (turn.value().target().isEmpty() ? isFailing() : turn.value().target().equals(target));
         return binds ? turn.since() + turn.value().holdMs() : Long.MIN_VALUE;
     }
 
     /**
-     * Until when a host that has to wait keeps the turn. It does not know the waits of all others, so two such hosts would otherwise pass
-     * the turn back and forth as fast as the logbook takes it.
+     * Returns the steady time until which a host keeps the turn even if it cannot send yet. A host does not know how long the others must
+     * wait, so two waiting hosts would otherwise pass the turn back and forth in a tight loop.
      */
     long staysUntil() {
         return turn == null ? Long.MIN_VALUE : Math.max(backsOffUntil(), turn.since() + LEAST_STAY_MS);
     }
 
-    /** When our own pause after the last failure ends. */
+    /** Returns the steady time at which the backoff after the last failure ends, ignoring any pause that the service demanded. */
     long backsOffUntil() {
         if (!isFailing()) {
             return Long.MIN_VALUE;
         }
-        // The wait of a turn includes what the service has asked for. If it has asked, our own part is worked out again.
+        // A turn's wait includes any pause that the service demanded. In that case, recompute the backoff alone.
         Turn last = turn.value();
         return turn.since() + (last.holdMs() > 0 ? Turn.backoffMs(last.failures(), hosts.size()) : last.waitMs());
     }

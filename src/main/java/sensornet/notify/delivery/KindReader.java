@@ -27,9 +27,9 @@ final class KindReader<T> {
     }
 
     /**
-     * The values in force, in the logbook's order.
+     * Returns the current values, in logbook order.
      *
-     * @param catchingUp whether new values may be old ones that this peer had missed
+     * @param catchingUp whether newly seen values may be old ones that this peer missed; their age then comes from the wall clock
      */
     List<Seen<T>> read(Logbook logbook, long now, long wallMs, boolean catchingUp) {
         List<Seen<T>> values = new ArrayList<>();

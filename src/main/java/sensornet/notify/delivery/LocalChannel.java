@@ -23,40 +23,41 @@ import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * One channel that this host has, with what only this host knows of it. While the host has the {@link Turn}, this class says what goes out
- * next, and when. While another has it, it says when to take it over.
+ * A channel of this host, with the state that only this host knows. While the host has the {@link Turn}, this class decides what to send
+ * next, and when. Otherwise it decides when to take the turn over.
  */
 final class LocalChannel {
-    /** A burst is over when nothing has come for this time. */
+    /** A burst of messages is over when no new message has become due for this long. */
     private static final long QUIET_MS = 1_000;
     /** The longest wait for the end of a burst, and the shortest time between two messages to people. */
     private static final long BURST_MS = 5_000;
     private static final long MIN_REFUSED_MS = 10_000;
     private static final long MAX_REFUSED_MS = 3_600_000;
 
-    /** Only the delay of a person changes. */
+    /** The channel's description. It is replaced only for a person's channel, whose delay can change. */
     ChannelSpec spec;
     final ChannelTraits traits;
     final MessageThrottle throttle = new MessageThrottle();
     final ReconnectDelay reconnectDelay = new ReconnectDelay();
     final Takeover takeover = new Takeover();
-    /** How many requests of this channel have used its quota. */
+    /** Counts requests that used the channel's quota. Any increment makes {@link QuotaWatch} query the quota again. */
     long requests;
-    /** A task wants to know the quota as of that time or later, and {@link QuotaWatch} says of which time it is known. */
+    /** A task sets this steady time to request a quota figure at least that recent. */
     long wantsQuotaOf = StepTimer.AT_ONCE;
+    /** The steady time at which the last finished quota query began. */
     long knowsQuotaOf = StepTimer.AT_ONCE;
     private long begunAt;
-    /** Null unless a request is under way. */
+    /** The message or ping that is being sent, or null. */
     Delivery.Send sending;
-    /** The keys of what is being sent, and of the older messages that it makes untrue. */
+    /** The keys of the messages being sent, and of the older messages that they supersede. */
     List<String> covered = List.of();
-    /** What {@link RepeatTask} is sending. */
+    /** The notices that {@link RepeatTask} is sending again. */
     List<Notice> repeating = List.of();
-    /** Failures in a row here. Those that change nothing for other hosts are not in the logbook. */
+    /** The number of consecutive failures. It is kept locally because the logbook omits failures that affect no other host. */
     int failures;
     long notBefore = Long.MIN_VALUE;
     long heldUntil = Long.MIN_VALUE;
-    /** What may follow the present request without another look at the logbook. Each still gets a request and a record of its own. */
+    /** Messages to send after the current request without rereading the logbook. Each gets its own request and send record. */
     final Queue<Notice> following = new ArrayDeque<>();
 
     LocalChannel(ChannelSpec spec, ChannelTraits traits) {
@@ -64,18 +65,18 @@ final class LocalChannel {
         this.traits = traits;
     }
 
-    /** Until when the service has asked us to wait. A test waits only for this. */
+    /** Returns the steady time at which the pause that the service demanded ends. Tests wait for this pause, but skip the backoff. */
     long holdEndsAt(ChannelState channel) {
         long ownEnd = Math.max(heldUntil, channel.rotation.heldUntil(traits.target()));
         return Math.max(ownEnd, channel.yieldsUntil);
     }
 
-    /** When the whole pause after the last request ends: the one that the service has asked for, and our own. */
+    /** Returns the steady time at which both the service's pause and Sensornet's own backoff or sending interval are over. */
     long pauseEndsAt(ChannelState channel) {
         return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rotation.backsOffUntil()));
     }
 
-    /** When that host may try the message. A refused one comes again when it is twice as old. */
+    /** Returns when the host may try the message. A refused message is retried when its age has doubled, a forbidden one never. */
     private static long tryAt(Due message, ChannelState channel, Seen<ChannelOffer> self) {
         Seen<SendRecord> refusal = channel.refusal(message.notice(), self);
         if (refusal == null) {
@@ -89,8 +90,8 @@ final class LocalChannel {
     }
 
     /**
-     * Returns what that host may try now, and asks for a step for the rest. A refused alarm gets another try with its all-clear, which must
-     * not come alone.
+     * Returns the due messages that the given host may try now, and schedules a step for the rest. A refused alarm is retried along with
+     * its all-clear, so that the all-clear does not arrive alone.
      */
     List<Due> takeEligible(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
         Map<String, Long> triedFrom = new HashMap<>();
@@ -106,10 +107,10 @@ final class LocalChannel {
     }
 
     /**
-     * Chooses a host to pass the turn to when the service refuses this one, or makes it wait. Another may have a better token, or another
-     * destination.
+     * Chooses a host to pass the turn to when the service refuses this host or makes it wait. Another host may have a valid token, or a
+     * different destination.
      *
-     * @param held whether the service makes this host wait
+     * @param held whether the service has asked this host to wait
      */
     Optional<Seen<ChannelOffer>> chooseOtherHost(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, boolean held,
             StepTimer timer) {
@@ -130,14 +131,14 @@ final class LocalChannel {
     }
 
     /**
-     * Notes what the host with the turn owes: messages that it has left unsent, or a ping that it is not trusted with.
+     * Tracks whether the host with the turn has stalled: it leaves messages unsent, or it is degraded and responsible for pings.
      *
-     * @return when to take the turn from it; {@link Long#MAX_VALUE} for never
+     * @return the steady time at which this host should take the turn, or {@link Long#MAX_VALUE} for never
      */
     long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, StepTimer timer) {
         boolean couldSend = channel.hasUnrefused(due, self);
         if (!couldSend) {
-            // What both hosts were refused is owed only when both may try again.
+            // A message that the service refused counts as overdue only when both this host and the sender may try it again.
             List<Due> eligibleHere = takeEligible(due, channel, self, timer);
             List<Due> eligibleOnBoth = takeEligible(eligibleHere, channel, channel.rotation.sender(), timer);
             couldSend = !eligibleOnBoth.isEmpty();
@@ -159,11 +160,11 @@ final class LocalChannel {
     }
 
     /**
-     * Begins the next request, if it is time.
+     * Starts the next request if it is due, or else schedules a step.
      *
-     * @param due all that the channel lacks
-     * @param eligible those of them that this host may try; not empty
-     * @param open the open alarms that the channel knows of, and that are not hushed
+     * @param due all of the channel's due messages
+     * @param eligible the due messages that this host may try; not empty
+     * @param open the open alarms that the channel was notified of, and that are neither acknowledged nor snoozed
      */
     Optional<Delivery.Send> begin(ChannelState channel, List<Due> due, List<Due> eligible, Supplier<Stream<Notice>> open, StepTimer timer) {
         Optional<Due> test = eligible.stream().filter(message -> message.notice().state() == State.TEST).findFirst();
@@ -189,13 +190,13 @@ final class LocalChannel {
         return Optional.of(send);
     }
 
-    /** The request as it goes out at that time of day. Programs get the text of the logbook. */
+    /** Rewords the request's notices for people who read them at {@code wallMs}. Programs get the logbook's text unchanged. */
     Delivery.Send worded(Delivery.Send send, long wallMs) {
         UnaryOperator<List<Notice>> asRead = notices -> notices.stream().map(notice -> notice.asReadAt(wallMs)).toList();
         return traits.isReadByPeople() ? new Delivery.Send(spec, asRead.apply(send.notices()), asRead.apply(send.stillOpen()), null) : send;
     }
 
-    /** People get the messages of a burst as one, so the first waits a moment for more. */
+    /** Returns when to stop waiting for more messages. People get a burst of messages as one notification. */
     private static long burstEndsAt(List<Due> burst) {
         long oldest = burst.stream().mapToLong(Due::at).min().orElseThrow();
         long newest = burst.stream().mapToLong(Due::at).max().orElseThrow();
@@ -203,8 +204,8 @@ final class LocalChannel {
     }
 
     /**
-     * The reminders to add to a message. People who get one reminder are told of every open alarm. And if a logger's backlog tells of an
-     * alarm that is over, while its sensor is in alarm again now, the all-clear must not be the last word.
+     * Returns the reminders to add to a batch. A reminder to people lists every open alarm. Also, if a logger's backlog reveals a past
+     * alarm while the sensor has another alarm open, the all-clear gets a reminder so that the sensor does not appear to be fine.
      */
     private List<Notice> stillOpen(List<Notice> batch, Supplier<Stream<Notice>> open) {
         boolean isRound = traits.isReadByPeople() && batch.stream().anyMatch(notice -> notice.state() == State.REMINDER);
@@ -214,12 +215,12 @@ final class LocalChannel {
             return List.of();
         }
         Set<String> included = batch.stream().map(Notice::alarm).collect(Collectors.toSet());
-        long number = Long.parseUnsignedLong(batch.get(0).key(), 16); // gives a key that no other reminder has
+        long number = Long.parseUnsignedLong(batch.get(0).key(), 16); // This gives the reminders unique keys.
         return open.get().filter(n -> !included.contains(n.alarm()) && (isRound || ended.contains(n.subject())))
                 .map(n -> n.asReminder(number)).toList();
     }
 
-    /** Begins the next of {@link #following}, unless a request is under way. */
+    /** Starts sending the next message in {@link #following}, unless a request is running. */
     Optional<Delivery.Send> proceed(Predicate<String> hushed) {
         while (sending == null && !following.isEmpty()) {
             Notice notice = following.remove();
@@ -232,9 +233,12 @@ final class LocalChannel {
         return Optional.empty();
     }
 
-    /** A refused message must not be repeated after a later one on its subject has arrived: the last word is the present state. */
+    /**
+     * Returns the keys of the batch and of earlier due messages on the same subjects, which all count as sent. Otherwise a refused message
+     * could be retried after a later one, and the last message received would not show the current state.
+     */
     private static List<String> covered(List<Due> due, List<Due> batch) {
-        // By key, so that the first alarm does not wait for Java to generate the hash functions of these records.
+        // Compare keys, not records, so that the first alarm does not wait for the JVM to generate the records' hashCode methods.
         Set<String> sent = batch.stream().map(message -> message.notice().key()).collect(Collectors.toSet());
         Set<String> subjects = new HashSet<>();
         List<String> keys = new ArrayList<>();
@@ -257,7 +261,7 @@ final class LocalChannel {
         if (spec.kind() != ChannelSpec.Kind.PING) {
             notBefore = now + (traits.isReadByPeople() ? BURST_MS : 0);
         } else if (send.notices().isEmpty()) {
-            // From when it was due, so that neither a slow answer nor a late timer stretches the interval.
+            // Count from the ping's due time, so that neither a slow response nor a late timer stretches the interval.
             notBefore = (notBefore > begunAt - spec.delayMs() / 2 ? notBefore : begunAt) + spec.delayMs();
         }
     }

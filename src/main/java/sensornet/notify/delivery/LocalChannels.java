@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import sensornet.internal.message.ChannelTraits;
 
-/** The channels of this host. Its options stay until it stops, while people come and go. */
+/** This host's channels: those from its options, which are fixed, and those of people, which change at run time. */
 final class LocalChannels {
     private final TaskScheduler errands;
     private final Map<String, LocalChannel> options = new LinkedHashMap<>();
     private final Map<String, LocalChannel> people = new LinkedHashMap<>();
-    /** The channel of each request that has not ended. Its id would not do, since a person keeps that when she gets a new topic. */
+    /** The channel of each running request. The channel id is not enough, since a person keeps it when getting a new topic. */
     private final Map<Delivery.Send, LocalChannel> underWay = new IdentityHashMap<>();
 
-    /** @param traits by id; only the options that have some are given errands */
+    /** @param traits the channels' traits, by channel id. Options without traits run no background tasks or connection checks */
     LocalChannels(List<ChannelSpec> own, Map<String, ChannelTraits> traits, TaskScheduler errands) {
         this.errands = errands;
         for (ChannelSpec spec : own) {
@@ -26,12 +26,12 @@ final class LocalChannels {
         options.values().stream().filter(local -> traits.containsKey(local.spec.id())).forEach(errands::add);
     }
 
-    /** By id. */
+    /** Returns the channels configured by this host's options, by channel id. */
     Map<String, LocalChannel> options() {
         return options;
     }
 
-    /** Null if this host does not have it. */
+    /** Returns the channel with the given id, or null if this host does not have it. */
     LocalChannel get(String id) {
         return options.getOrDefault(id, people.get(id));
     }
@@ -41,7 +41,7 @@ final class LocalChannels {
         people.values().forEach(action);
     }
 
-    /** Adds and drops the channels of people. All others keep their timers, and so does a person whose delay has changed. */
+    /** Adds and removes people's channels to match the group's list. The remaining channels keep their timers, even if a delay changed. */
     void follow(List<PersonChannel> ofGroup) {
         Map<String, PersonChannel> wanted = new LinkedHashMap<>();
         ofGroup.stream().filter(this::canServe).forEach(channel -> wanted.put(channel.id(), channel));
@@ -62,7 +62,10 @@ final class LocalChannels {
         });
     }
 
-    /** Until the logbook has the offer of this start, a person may have the id of a new option. */
+    /**
+     * Returns whether this host has the person's base channel, and no option with the same id. The ids can collide until this host's new
+     * offer is in the logbook.
+     */
     private boolean canServe(PersonChannel channel) {
         return !options.containsKey(channel.id()) && baseOf(channel).isPresent();
     }
@@ -75,7 +78,7 @@ final class LocalChannels {
         sends.forEach(send -> underWay.put(send, get(send.channel().id())));
     }
 
-    /** Whether the channel was dropped after the request had begun. */
+    /** Returns whether the request's channel was removed or replaced after the request began. */
     boolean isDropped(Delivery.Send send) {
         return underWay.containsKey(send) && underWay.get(send) != get(send.channel().id());
     }

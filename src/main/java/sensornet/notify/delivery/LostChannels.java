@@ -12,27 +12,27 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Remembers the channels that a host had before it lost its data. For example, a host gets a new card, and the join line does not bring its
- * SMS channel. Its new {@link ChannelOffer} then replaces the old one, and the group could not tell that from a removal on purpose.
+ * Remembers the channels that a host had before it lost its data. For example, a host gets a new SD card, and the join line does not
+ * restore its SMS channel. Its new {@link ChannelOffer} then replaces the old one, which would look like a deliberate removal.
  *
- * <p>Only commands are remembered, since a join line brings all other channels back. The owner ends the finding with {@code peer retire}.
+ * <p>Only command channels are remembered, since a join line restores all others. The owner clears the finding with {@code peer retire}.
  */
 @Internal
 public final class LostChannels {
-    /** The host that writes such a value is the one that has lost the channel. */
+    /** The logbook kind of a lost channel. The entry is written by the host that lost the channel. */
     public static final String KIND = "notify.lost";
     public static final String CHANNEL = "channel";
 
     private final KindReader<String> reader = new KindReader<>(KIND, event -> Optional.of(event.field(CHANNEL)));
-    /** The clocks of the offers that this host had on its disk at the start. */
+    /** The logical clocks of the offers that were on this host's disk at startup. */
     private final List<Long> onDisk;
 
-    /** Make it before the peer meets the others. */
+    /** Must be called before the peer connects to the group, while the logbook holds only what was on disk. */
     LostChannels(Logbook logbook) {
         onDisk = logbook.all(ChannelOffer.KIND).stream().map(LogbookEvent::clock).toList();
     }
 
-    /** @param former the offer that the group has of this host, from an earlier start */
+    /** Returns an edit for each command channel of this host's previous offer that is missing because the host lost its data. */
     List<Edit> missingSince(Seen<ChannelOffer> former, Set<String> present) {
         if (onDisk.contains(former.clock())) {
             return List.of();
@@ -44,11 +44,11 @@ public final class LostChannels {
                         Edit.SUMMARY, former.host() + " restarted without its data and lost channel " + id))).toList();
     }
 
-    /** Forgets those that their host has again, and after seven days the others. */
+    /** Returns edits that forget a lost channel once its host offers it again, or after seven days. */
     List<Edit> sweep(Logbook logbook, DeliveryState state, StepTimer timer) {
         List<Edit> edits = new ArrayList<>();
         for (Seen<String> lost : reader.read(logbook, timer.now, 0, false)) {
-            // The former offer is in force for a moment longer, and is older.
+            // Only a newer offer counts, because the previous offer is replaced just after the loss is recorded.
             boolean isBack = state.offers.stream().anyMatch(offer -> offer.host().equals(lost.host()) && offer.clock() > lost.clock()
                     && offer.value().channels().containsKey(lost.value()));
             timer.whenDue(isBack ? timer.now : lost.at() + DeliveryCleanup.GIVE_UP_MS, () -> edits.add(Edit.remove(KIND, lost.key())));
@@ -56,7 +56,7 @@ public final class LostChannels {
         return edits;
     }
 
-    /** @param known the ids of the group's channels, which have findings of their own */
+    /** @param known the ids of the group's current channels, which are skipped because they have their own findings */
     public static List<Finding> findings(Logbook logbook, List<String> known) {
         return logbook.all(KIND).stream().filter(lost -> !known.contains(lost.field(CHANNEL)))
                 .map(lost -> Finding.trouble("channel_gone", lost.field(CHANNEL), "no running host has channel " + lost.field(CHANNEL),

@@ -24,8 +24,8 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.sensor.source.Reading;
 
 /**
- * Sends the messages that are no alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. And those who have heard
- * of an alarm are told who has acknowledged it, and daily that it is still open.
+ * Sends the notifications that are not alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. People who were
+ * notified of an alarm also learn who acknowledged it, and then get a daily update while it stays open.
  */
 final class MemoTask implements BackgroundTask {
     private static final String ACKNOWLEDGED = "Acknowledged";
@@ -34,23 +34,23 @@ final class MemoTask implements BackgroundTask {
     private static final long ACKNOWLEDGED_MS = 60 * MINUTE_MS;
     private static final long LASTING_MS = 12 * 60 * MINUTE_MS;
     private static final long SUMMARY_MS = 7 * 24 * 60 * MINUTE_MS;
-    /** Longer than it may take to make a report and to mail it. */
+    /** The takeover timeout for a summary with an attached report. It is longer than generating and mailing the report may take. */
     private static final long REPORT_MS = 8 * MINUTE_MS;
-    /** One tap may acknowledge many alarms, whose events arrive one by one. */
+    /** How long an update waits for others. One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
-    /** The end of a defrost waits this long for the end of another, and for a minute in all. */
+    /** How long the memo about the end of a defrost waits for another such memo. The total wait is at most a minute. */
     private static final long NEXT_END_MS = 5_000;
-    /** Far more than a host has at a time, but people come and go. */
+    /** The limit on tracked channels. It is far more than a host has at one time, to allow for people who have left. */
     private static final int MAX_CHANNELS = 1_000;
 
     /**
-     * A quiet line about an open alarm, for those who were told of it.
+     * A low-priority line about an open alarm, for the people who were notified of that alarm.
      *
-     * @param mark the end of the key of a channel's mark, which says the {@code version} once it has got the line
-     * @param validMs it is not sent later than that
+     * @param mark the key suffix of the {@link DoneMark} that stores {@code version} once a channel has received the line
+     * @param validMs the age after which the update is no longer sent
      */
     private record Update(String title, String alarm, String mark, String version, String line, long validMs) {
-        /** Its sentence has the value at that moment. The comment moves to the front, where a phone does not cut it. */
+        /** Reuses the event's text, which has the value when acknowledged. The comment goes first, where phones do not truncate it. */
         static Optional<Update> ofAcknowledgement(LogbookEvent event) {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
@@ -72,7 +72,7 @@ final class MemoTask implements BackgroundTask {
             new KindReader<>("alarm.lasting", Update::ofLasting));
     private List<Seen<Update>> updates = List.of();
     private List<Seen<Memo>> memos = List.of();
-    /** By channel: what to record when the memo under way has arrived. */
+    /** The edits to write once the memo being sent is delivered, by channel id. */
     private final Map<String, List<Edit>> records = BoundedMap.of(MAX_CHANNELS);
 
     @Override
@@ -104,13 +104,16 @@ final class MemoTask implements BackgroundTask {
         return "sent " + channel.id() + " " + about;
     }
 
-    /** The marks of what that channel has got. */
+    /** Returns the marks of the memos, updates and repeats that were sent to the channel. */
     static Stream<Seen<DoneMark>> sent(ChannelState channel, DeliveryState state) {
         String prefix = markKey(channel, "");
         return state.marks.values().stream().filter(mark -> mark.key().startsWith(prefix));
     }
 
-    /** A status that is old by the wall clock is dropped; a summary is not lost to a wrong clock. */
+    /**
+     * Returns the steady time at which the memo expires. A summary ages from when this host first saw it, so that a wrong wall clock cannot
+     * discard it. Other memos age from when they were written.
+     */
     private static long expiresAt(Seen<Memo> memo) {
         return memo.value().isSummary() ? memo.at() + SUMMARY_MS : memo.since() + BRIEF_MS;
     }
@@ -128,7 +131,7 @@ final class MemoTask implements BackgroundTask {
         if (route.named().contains(channel)) {
             return true;
         }
-        // A summary for a channel that the group does not have goes to other people, unless somebody has got it.
+        // A summary addressed to a channel that the group does not have goes to other people, unless a channel has already received it.
         boolean standsIn = route.named().isEmpty() && channel.traits.isReadByPeople() && route.standIns().contains(channel);
         return memo.isSummary() && standsIn && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
@@ -144,7 +147,10 @@ final class MemoTask implements BackgroundTask {
         return fresh.stream().filter(update -> known.contains(update.value().alarm())).toList();
     }
 
-    /** The last quarter of the quota is for alarms. "Still open" is one message a day, but each tap would cost one on each topic. */
+    /**
+     * Drops acknowledgements when only the quota's reserve for alarms is left, since each costs a message on every topic. "Still open"
+     * updates are kept, since they cost only one message a day.
+     */
     private static List<Seen<Update>> affordable(LocalChannel local, List<Seen<Update>> updates) {
         boolean hasQuota = local.throttle.quotaLeft >= RESERVE;
         return updates.stream().filter(update -> hasQuota || !update.value().title().equals(ACKNOWLEDGED)).toList();
@@ -163,7 +169,7 @@ final class MemoTask implements BackgroundTask {
                 .filter(memo -> memo.isSummary() || local.throttle.quotaLeft >= RESERVE).toList();
         List<Memo> ends = waiting.stream().filter(Memo::isWatchedAgain).toList();
         boolean areEndsDue = !ends.isEmpty() && areGathered(ends, timer);
-        // The newest first, so that one which the service refuses blocks no later one.
+        // Send the newest memo first, so that a memo that the service refuses does not block later ones.
         return waiting.stream().filter(memo -> areEndsDue || !memo.isWatchedAgain()).reduce((older, newer) -> newer)
                 .map(newest -> send(channel, newest.isWatchedAgain() ? ends : List.of(newest)));
     }
@@ -186,7 +192,7 @@ final class MemoTask implements BackgroundTask {
         return new Errand.Tell(Memo.watchedAgain(Notice.digest(String.join("", keys)), "", batch.size() + " sensors", text));
     }
 
-    /** Other memos may be left out to spare the quota. */
+    /** Only summaries and alarm updates count as overdue, because the sender may skip other memos to save quota. */
     @Override
     public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
@@ -198,7 +204,7 @@ final class MemoTask implements BackgroundTask {
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
     }
 
-    /** Makes one message of all lines that have the title of the first. */
+    /** Combines all updates that have the same title as the first into one message. */
     private Errand announce(ChannelState channel, List<Seen<Update>> untold) {
         Update first = untold.get(0).value();
         List<Update> told = untold.stream().map(Seen::value).filter(update -> update.title().equals(first.title())).toList();

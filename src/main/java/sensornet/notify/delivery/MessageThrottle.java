@@ -18,30 +18,30 @@ import sensornet.base.BoundedMap;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Holds back messages to people that can wait, so that the daily quota of the service has room for a new alarm. The reminders of all alarms
- * go out together in one round an hour, and less often once nobody has answered for long. Once half of the quota is used, an all-clear
- * waits until its sensor has been calm for a while. A sensor that hovers around its limit then stays in alarm for the reader, and its next
+ * Delays non-urgent messages to people, so that the service's daily quota has room for a new alarm. The reminders of all alarms go out in
+ * one batch (a <i>round</i>) per hour, and less often if nobody responds for a long time. Once half of the quota is used, an all-clear
+ * waits until its sensor has been in range for a while. A sensor that hovers around its limit then appears to stay in alarm, and its next
  * alarm needs no message of its own.
  */
 final class MessageThrottle {
-    /** Just under an hour, so that the hourly reminder of a single alarm does not wait. */
+    /** The minimum time between reminder rounds. It is just under an hour, so that a single alarm's hourly reminder is on time. */
     private static final long ROUND_MS = Reminders.EVERY_MS - 30_000;
     private static final int SLOWER_IN_RESERVE = 4;
     private static final int MAX_SUBJECTS = 1_000;
 
-    /** The share of today's quota that is left; 1 for a service without one. */
+    /** The fraction of today's quota that is left, or 1 if the service has no quota. */
     double quotaLeft = 1;
     private long lastRound = Long.MIN_VALUE;
-    /** When each open alarm was last seen hushed, until its next reminder. */
+    /** The steady time at which each alarm was last seen acknowledged or snoozed, by id. Kept until its next message is sent. */
     private Map<String, Long> hushedAt = Map.of();
-    /** When people last heard of each subject. */
+    /** The steady time at which people were last notified, by alarm subject. */
     private final Map<String, Long> toldAt = BoundedMap.of(MAX_SUBJECTS);
 
-    /** The last bad value that people heard of each subject. The logbook forgets a reminder when its alarm ends. */
+    /** The last alarm or reminder sent, by subject. It is kept here because the logbook drops a reminder when its alarm ends. */
     private final Map<String, Notice> lastHeard = BoundedMap.of(MAX_SUBJECTS);
     private Set<String> subjectsInAlarm = Set.of();
 
-    /** Every host follows what was sent, since the turn may come to it. */
+    /** Updates the throttle from the messages that any host has sent. Every host does this, since it may get the turn later. */
     void observe(DeliveryState state, ChannelState channel, Predicate<String> hushed, long now) {
         Map<String, Long> stillHushed = new HashMap<>();
         for (AlarmMessages alarm : state.alarms) {
@@ -73,11 +73,11 @@ final class MessageThrottle {
         }
     }
 
-    /** Those that may go now. The messages of one subject go together, so that the last word is its present state. */
+    /** Returns the messages that may be sent now. A subject's messages go together, so that the last shows its current state. */
     List<Due> admit(List<Due> due, StepTimer timer) {
         Map<String, List<Due>> bySubject = new LinkedHashMap<>();
         due.forEach(message -> bySubject.computeIfAbsent(message.notice().subject(), subject -> new ArrayList<>()).add(message));
-        // The ends of a network outage wait for each other, since they are one message.
+        // All messages about the end of a network outage wait for each other, since they are sent as one notification.
         long outageAt = bySubject.values().stream().filter(MessageThrottle::endsOutage)
                 .mapToLong(this::earliest).max().orElse(Long.MIN_VALUE);
         return timer.takeDue(bySubject.values(), ofSubject -> endsOutage(ofSubject) ? outageAt : earliest(ofSubject)).stream()
@@ -88,7 +88,7 @@ final class MessageThrottle {
         return !ofSubject.get(ofSubject.size() - 1).notice().details().outage().isEmpty();
     }
 
-    /** Whether they put a subject in alarm that was not. That never waits. */
+    /** Returns whether the messages raise a new alarm on some subject and leave it open. Such messages are never throttled. */
     static boolean hasNewAlarm(List<Due> due) {
         return due.stream().map(Due::notice).collect(Collectors.groupingBy(Notice::subject)).values().stream()
                 .anyMatch(notices -> notices.get(0).state() == State.RAISED && notices.get(notices.size() - 1).state() != State.CLEARED);
@@ -97,7 +97,7 @@ final class MessageThrottle {
     private long earliest(List<Due> ofSubject) {
         long pause = quotaLeft < RESERVE ? SLOWER_IN_RESERVE * ROUND_MS : ROUND_MS;
         List<Notice> notices = ofSubject.stream().map(Due::notice).toList();
-        // What follows a snooze or an acknowledgement is always news.
+        // Never delay a message that follows a snooze or an acknowledgement, or that ends an alarm unresolved.
         if (notices.stream().anyMatch(notice -> notice.unresolved() || wasHushed(notice.alarm()))) {
             return Long.MIN_VALUE;
         }
@@ -116,13 +116,16 @@ final class MessageThrottle {
         Due last = ofSubject.get(ofSubject.size() - 1);
         boolean isOver = last.notice().state() == State.CLEARED;
         long again = toldAt.getOrDefault(last.notice().subject(), Long.MIN_VALUE) + pause;
-        if (notices.get(0).state() == State.CLEARED) { // the reader takes it to be in alarm
+        if (notices.get(0).state() == State.CLEARED) { // The recipient still believes that the alarm is open.
             return isOver ? last.at() + pause : Math.max(again, lastRound + pause);
         }
         return isOver ? again : Long.MIN_VALUE;
     }
 
-    /** A deputy hears of the next alarm only after her delay, or never. Until that has ended too, "All clear" would be untrue. */
+    /**
+     * Returns whether the notice is an all-clear for a subject that is in alarm again. It would be misleading, because an escalation
+     * channel learns of the new alarm only after its delay, or never.
+     */
     private boolean isOvertakenAllClear(Notice notice) {
         return notice.state() == State.CLEARED && subjectsInAlarm.contains(notice.subject());
     }
@@ -133,8 +136,8 @@ final class MessageThrottle {
     }
 
     /**
-     * A slow round waits for a fresh reminder, so that its value is the present one. A host that has started since the last round does not
-     * know when that was, and goes by the number.
+     * Returns whether the reminder may start a round. When rounds are several hours apart, they wait for a fresh reminder so that its value
+     * is current. A host that started after the last round does not know its time, and uses the reminder's number instead.
      */
     private boolean beginsRound(Due reminder) {
         long number = reminder.notice().number();
@@ -145,7 +148,7 @@ final class MessageThrottle {
         return reminder.at() >= lastRound + (oneIn - 1) * Reminders.EVERY_MS + ROUND_MS;
     }
 
-    /** The news of hovering sensors counts as a round too. */
+    /** On a low quota, counts a batch with both an all-clear and a new alarm (a flapping sensor) as a reminder round. */
     void sent(List<Notice> notices, long now) {
         if (quotaLeft < SCARCE && notices.stream().anyMatch(notice -> notice.state() == State.CLEARED)
                 && notices.stream().anyMatch(notice -> notice.state() == State.RAISED) && now >= lastRound + ROUND_MS) {

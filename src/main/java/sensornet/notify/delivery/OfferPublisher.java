@@ -8,15 +8,15 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
 
-/** Keeps the {@link ChannelOffer} of this start in the logbook. */
+/** Publishes this host's {@link ChannelOffer} in the logbook at startup, and again if the offer is removed. */
 final class OfferPublisher {
     private final Logbook logbook;
     private final Map<String, LocalChannel> options;
     private final boolean checksConnections;
     private final LostChannels lost;
     /**
-     * By channel, when the group first had it. After a long cut each side has swept the offers of the other, so that none is left. If the
-     * channel then counted as new, it would not get the alarms that ended during the cut.
+     * The logical clock at which the group first had each channel, by id. In a long network partition each side removes the other's offers,
+     * so none is left afterwards. If the channel then counted as new, it would miss the alarms that ended during the partition.
      */
     private final Map<String, Long> firstClocks = new HashMap<>();
     private long clock;
@@ -29,12 +29,12 @@ final class OfferPublisher {
         this.lost = lost;
     }
 
-    /** The logical clock of its event; 0 before it is made. */
+    /** Returns the logical clock of this host's offer, or 0 before it is written. */
     long clock() {
         return clock;
     }
 
-    /** Tells the group of this host's options, unless it knows them. Returns whether it wrote. */
+    /** Writes this host's offer to the logbook, unless the logbook is up to date. Returns whether it wrote. */
     boolean write(DeliveryState state, StepTimer timer) {
         String self = state.roster.self();
         options.keySet().stream().filter(state.channels::containsKey).forEach(id -> firstClocks.put(id, state.channels.get(id).firstClock));

@@ -11,19 +11,20 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A colleague who gets alarms, as the logbook has her. The entry holds no secret: her topic follows from the salt and from the topic of her
- * base, an ntfy channel that hosts have as an option.
+ * The logbook entry of a person who gets alarms. The entry holds no secret: the person's topic is derived from the salt and the topic of
+ * the <i>base channel</i>, an ntfy channel in the hosts' options.
  *
- * <p>The salt is the key. So if one name is added on both sides of a cut, both entries stay, and no phone falls silent unnoticed.
+ * <p>The salt is the entry's key. So if the same name is added on both sides of a network partition, both entries survive, and both phones
+ * keep getting alarms.
  *
- * @param afterMs how long she leaves an alarm to the others; 0 if she is told at once
- * @param base the {@link ChannelTraits#target} of her base
+ * @param afterMs how long an alarm must stay unacknowledged before this person is notified; 0 for at once
+ * @param base the {@link ChannelTraits#target} of the base channel
  */
 @Internal
 public record Person(String name, long afterMs, String salt, String base) {
     public static final String KIND = "person";
 
-    /** Empty for an entry that this release cannot read. */
+    /** Parses a logbook entry, or returns empty if this release cannot read it. */
     public static Optional<Person> of(LogbookEvent event) {
         String name = event.field("name");
         String after = event.field("after");
@@ -32,7 +33,7 @@ public record Person(String name, long afterMs, String salt, String base) {
         return isReadable ? Optional.of(new Person(name, Long.parseLong(after), event.key(), base)) : Optional.empty();
     }
 
-    /** In the logbook's order. */
+    /** Returns all people, in logbook order. */
     public static List<Person> all(Logbook logbook) {
         return logbook.all(KIND).stream().flatMap(event -> of(event).stream()).toList();
     }
@@ -45,7 +46,7 @@ public record Person(String name, long afterMs, String salt, String base) {
         return Edit.remove(KIND, salt, Map.of(Edit.SUMMARY, summary));
     }
 
-    /** Her target does not come from her topic, since hosts without the base have to know it too. */
+    /** Returns the channel's traits. The target is not derived from the topic, since hosts without the base channel need it too. */
     public ChannelTraits traits() {
         return new ChannelTraits(ChannelSpec.Kind.NTFY.word(), Notice.digest(base + salt).substring(0, 6), true, 0);
     }

@@ -11,14 +11,15 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Roster;
 
 /**
- * The channel of a {@link Person}. Each host works out for itself who has it, and no offer in the logbook names it. Otherwise the offer of
- * a dead host would keep a removed person for seven days.
+ * The channel of a {@link Person}. It is not listed in any {@link ChannelOffer} in the logbook; each host derives which hosts can send on
+ * it. Otherwise a failed host's offer would keep a removed person for seven days.
  */
 record PersonChannel(Person person, ChannelOffer.Entry entry) {
     /**
-     * A channel begins anew with each change of its entry. So a deputy whose delay is taken away does not get last week's summaries.
+     * Returns a channel for each person. A channel counts as new after each change to the person's entry, so that a person whose delay is
+     * removed does not get last week's summaries.
      *
-     * @param offers their ids come first: if an option is called Anna too, the person's channel is {@code Anna#2}
+     * @param offers the hosts' offers, whose ids take precedence: if an option is also called Anna, the person's channel is {@code Anna#2}
      */
     static List<PersonChannel> of(List<Seen<Person>> people, List<Seen<ChannelOffer>> offers) {
         Set<String> taken = new HashSet<>();
@@ -37,7 +38,7 @@ record PersonChannel(Person person, ChannelOffer.Entry entry) {
         return channels;
     }
 
-    /** A host that offers the base of a person has her channel too, if its release knows people. */
+    /** Adds each person's channel to the offers that contain its base channel, if the host's release supports people. */
     static List<Seen<ChannelOffer>> layOver(List<Seen<ChannelOffer>> offers, List<PersonChannel> people, Roster roster) {
         return offers.stream().map(offer -> roster.withoutPeople().contains(offer.host()) ? offer : layOver(offer, people)).toList();
     }

@@ -6,24 +6,25 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.Delivery.Send;
 
 /**
- * The connection check of a person. She shares server and login with her base, so the result of the base counts as hers. Only the rights
- * to her topics are her own: one host checks those daily, and so does the host on which somebody tests her phone.
+ * Schedules the connection checks of a person's channel. The channel shares its server and login with its base channel, so it reuses the
+ * base channel's result. Only the permissions on the person's topics need a separate check. One host runs that check daily, and a host also
+ * runs it when a user tests the person's phone from there.
  *
- * <p>ntfy counts each check as two bad requests, and bans an address that makes a hundred. Three hosts that each checked twelve people
- * would get near that with one test.
+ * <p>ntfy counts each check as two bad requests, and bans an IP address after a hundred. If three hosts each checked twelve people, a
+ * single test would come close to that limit.
  */
 final class PersonCheck {
-    /** Several people may be added in a row, each with a test. */
+    /** How long a successful check of the base channel is reused, since several people may be added and tested in a row. */
     private static final long FRESH_MS = 30_000;
 
     private final LocalChannel local;
     private final ConnectionCheck own;
     private final ConnectionCheck base;
-    /** {@link StepTimer#NEVER} while another host has the daily check. */
+    /** The steady time of the next daily check, or {@link StepTimer#NEVER} while another host is responsible for it. */
     private long dailyAt = StepTimer.NEVER;
-    /** Whether her last check here has found something, or the server has refused one of her requests since. */
+    /** Whether this host's last check of the person's channel found a problem, or the server has refused a request since. */
     private boolean hasOwnTrouble;
-    /** Whether the server denies some host her topic, or this host that of her base. Rights are given topic by topic. */
+    /** Whether any host has reported HTTP 403 for the person's channel. The server grants permissions per topic. */
     private boolean areRightsInDoubt;
 
     PersonCheck(LocalChannel local, ConnectionCheck own, ConnectionCheck base) {
@@ -32,7 +33,7 @@ final class PersonCheck {
         this.base = base;
     }
 
-    /** Her base then says nothing about her, and she is checked like any channel. */
+    /** Returns whether the base channel's result cannot be reused, so that the person's channel is checked like any other. */
     private boolean standsAlone() {
         return hasOwnTrouble || areRightsInDoubt || isDenial(base.lastResult().problem());
     }
@@ -53,7 +54,7 @@ final class PersonCheck {
         List<AlarmMessages> tests = own.unansweredTests(state, timer.now);
         boolean needsFreshResult = tests.stream().anyMatch(test -> !isForAll(test) && !isAskedHere(test, state) && !canAnswer(test));
         base.checkBy(needsFreshResult ? timer.now : local.reconnectDelay.checkAt());
-        // Not the host with the turn, since that changes with each failure.
+        // The longest running host does the daily check. The host with the turn is unsuitable, since it changes with each failure.
         boolean hasRunLongest = channel.rotation.hosts.get(0).host().equals(state.roster.self());
         if (!hasRunLongest) {
             dailyAt = StepTimer.NEVER;
@@ -72,12 +73,12 @@ final class PersonCheck {
         return test.first().value().to().isEmpty();
     }
 
-    /** A test for all gives her base a fresh result by itself. */
+    /** Returns whether the base channel's result is recent enough. A test of all channels produces a new result, so it waits for that. */
     private boolean canAnswer(AlarmMessages test) {
         return base.hasResultFor(test.first().at(), isForAll(test) ? 0 : FRESH_MS);
     }
 
-    /** Answers the other tests for her, since whoever made them waits for every host. */
+    /** Answers the tests that need no separate check with the base channel's result, since a test waits for every host. */
     List<Edit> answerTests(DeliveryState state, long offer, long now) {
         if (standsAlone()) {
             return List.of();
@@ -86,7 +87,7 @@ final class PersonCheck {
                 base.lastResult(), offer);
     }
 
-    /** One of her own requests has ended. */
+    /** Handles the result of a request on the person's own channel. */
     void observe(SendResult result, boolean isCheck, long now) {
         if (isCheck) {
             boolean areButtonsRefused = result.retryAfterMs() > 0;
@@ -99,7 +100,7 @@ final class PersonCheck {
         }
     }
 
-    /** Returns what the result of a check changes for her. */
+    /** Applies a finished check of the base channel to the person's channel, if it can be reused, and returns the logbook edits. */
     List<Edit> follow(ConnectionCheck checked, long offer, long now) {
         return checked == base && !standsAlone() && !own.isRunning() ? own.finished(base.lastResult(), offer, now) : List.of();
     }

@@ -10,11 +10,11 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The last tap that has shown that a phone gets the messages of its channel.
+ * The latest button tap on a phone, which confirms that the phone receives its channel's messages.
  *
- * @param target that of the channel's traits, so a new code begins without an answer
- * @param at milliseconds since 1970, by the server's clock
- * @param messages the ids of the tests, drills and alarms that were answered last, the newest first
+ * @param target the hash of the channel's destination, so a new topic starts unconfirmed
+ * @param at the time of the tap in milliseconds since 1970, by the server's clock
+ * @param messages the ids of the most recently answered tests, drills and alarms, newest first
  */
 @Internal
 public record PhoneAnswer(String target, long at, List<String> messages) {
@@ -25,7 +25,7 @@ public record PhoneAnswer(String target, long at, List<String> messages) {
         messages = List.copyOf(messages);
     }
 
-    /** What a tap on that message records. That is nothing if the server replays the tap, or if the message has its answer. */
+    /** Returns the answer to record for a tap, or empty if the server replayed an old tap or the message is already answered. */
     public static Optional<PhoneAnswer> ofTap(Logbook logbook, String target, String message, long at) {
         PhoneAnswer before = last(logbook, target).orElse(new PhoneAnswer(target, 0, List.of()));
         if (at < before.at || before.messages.contains(message)) {
@@ -39,7 +39,7 @@ public record PhoneAnswer(String target, long at, List<String> messages) {
         return Edit.put(KIND, target, Map.of("at", Long.toString(at), "messages", String.join(" ", messages)));
     }
 
-    /** Empty for an entry that this release cannot read. */
+    /** Parses a logbook entry, or returns empty if this release cannot read it. */
     public static Optional<PhoneAnswer> of(LogbookEvent event) {
         return Optional.of(event.field("at")).filter(at -> at.matches("\\d{1,15}"))
                 .map(at -> new PhoneAnswer(event.key(), Long.parseLong(at), List.of(event.field("messages").split(" "))));

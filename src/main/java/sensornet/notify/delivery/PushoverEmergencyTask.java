@@ -15,22 +15,22 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /**
- * Pushover repeats a message with {@code priority=emergency} until somebody acknowledges it in the app. While it repeats, this class asks
- * Pushover every five seconds whether somebody has done so, because that acknowledges our alarm too. The other way round, it tells Pushover
- * to stop the repeats once all alarms of the message are acknowledged here, snoozed or over.
+ * Synchronizes acknowledgements with Pushover, which repeats a {@code priority=emergency} message until it is acknowledged in the app. This
+ * task polls every five seconds for that, because it also acknowledges the Sensornet alarm. Conversely, the task stops the repeats once all
+ * alarms of the message are acknowledged, snoozed or cleared in Sensornet.
  */
 final class PushoverEmergencyTask implements BackgroundTask {
     private static final String KIND = "notify.emergency";
-    /** The least that Pushover allows. */
+    /** The shortest polling interval that Pushover allows. */
     private static final long POLL_MS = 5_000;
-    /** Pushover repeats for three hours at most. */
+    /** The age at which an emergency is removed from the logbook. Pushover repeats a message for at most three hours. */
     private static final long FORGET_MS = 4 * 3_600_000L;
 
     private final Predicate<String> hushed;
     private final KindReader<ServiceAnswer.Emergency> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Emergency(event.field("receipt"), List.of(event.field("alarms").split(" ")))));
     private List<Seen<ServiceAnswer.Emergency>> emergencies = List.of();
-    /** By target. */
+    /** The steady time of the next poll, by target. */
     private final Map<String, Long> pollAt = new HashMap<>();
     private final Map<String, Integer> polls = new HashMap<>();
 
@@ -96,7 +96,7 @@ final class PushoverEmergencyTask implements BackgroundTask {
         if (errand instanceof Errand.StopRepeats stop) {
             return List.of(ended(local.traits.target(), stop.emergency()));
         }
-        if (errand instanceof Errand.AskReceipt ask && answer == null) { // it repeats no more
+        if (errand instanceof Errand.AskReceipt ask && answer == null) { // Pushover has stopped repeating the message.
             return List.of(ended(local.traits.target(), ask.emergency()));
         }
         return List.of();

@@ -9,21 +9,21 @@ import sensornet.internal.health.StallDetector;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Finds out whether the group has lost its way to the owner: all channels are stuck, or all channels of an open alarm that nobody has been
- * told of. The group cannot send that news itself. So it stops the pings of {@code --ping} and the renewals of {@code dark=}, and the
- * service that misses them alerts the owner.
+ * Detects that the group cannot notify its owner: either all channels are stuck, or all channels of an open alarm that nobody has been
+ * notified of. The group cannot report that itself. Instead it stops the {@code --ping} requests and the {@code dark=} renewals, so that
+ * the external service alerts the owner.
  *
  * <p>For example, the only channel is mail, and the mail server refuses the password. After a minute and a half the pings stop, and the
  * ping service reports the site as down.
  */
 final class Reachability {
-    /** Two further hosts have had their try by then. */
+    /** How long channels must be stuck before the owner counts as unreachable. It lets two other hosts take over and try first. */
     private static final long WAIT_MS = StallDetector.waitMs(3);
 
     private final StallDetector overdue = new StallDetector();
     private boolean isLost;
 
-    /** A group without channels has promised no message. */
+    /** Updates whether the owner is unreachable. That is never the case without channels, since no message is then expected. */
     void observe(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
         List<ChannelState> channels = state.channels.values().stream().filter(c -> c.spec.kind() != ChannelSpec.Kind.PING).toList();
         List<ChannelState> stuck = collectStuck(channels, state, hushed, timer);
@@ -36,7 +36,7 @@ final class Reachability {
         isLost = timer.isDue(lostAt);
     }
 
-    /** The channels of each open alarm that nobody knows of. A channel that its rule leaves out is no help, however well it works. */
+    /** Returns the channels of each open, unreported alarm. Working channels that the alarm's rule excludes do not help. */
     private static Stream<List<ChannelState>> ofUntoldAlarms(List<ChannelState> channels, DeliveryState state, Predicate<String> hushed) {
         return state.alarms.stream().filter(alarm -> !alarm.isTest() && !alarm.isOver() && !hushed.test(alarm.id()))
                 .filter(alarm -> channels.stream().noneMatch(channel -> channel.wasTold(alarm)))
@@ -61,7 +61,7 @@ final class Reachability {
         return stuck;
     }
 
-    /** A passing fault that no connection check finds counts only while a message waits: nothing else would show its end. */
+    /** A transient fault that no check has confirmed counts only while a message waits, since only a send can show its end. */
     private static boolean isStuckWith(List<Due> due, ChannelState channel) {
         return channel.rotation.isFailing() ? !due.isEmpty() : channel.isUrgent(due);
     }

@@ -9,20 +9,20 @@ import sensornet.alarm.Notice.State;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Holds back what a host believes only because it was cut off: that the others are missing, and that an old alarm still needs its
- * reminder, repeat or escalation. When its network returns, the channel may answer a moment before the other hosts do. A sensor's alarm
- * never waits here until a person has been notified of it.
+ * Delays messages that may be due only because this host was partitioned from the group: alarms about missing hosts, and reminders, repeats
+ * and escalations of earlier alarms. When the network returns, the service may be reachable shortly before the other hosts are. A sensor's
+ * own alarm is never delayed if no person has been notified of it yet.
  *
- * <p>A host learns that its network is back only by trying. So once a message of a lone host has failed, connection checks do the trying,
- * and each one that fails prolongs the wait.
+ * <p>A host can detect that its network is back only by making a request. So once an isolated host has failed to send a message, it probes
+ * with connection checks instead, and each failed check extends the delay.
  */
 final class ReconnectDelay {
     private static final long AFTER_FAILURE_MS = 30_000;
-    /** With a check that takes 10 s to time out, this still leaves the hosts 10 s to meet. */
+    /** The pause between connection checks. Even if a check takes 10 s to time out, the hosts still have 10 s to reconnect. */
     private static final long CHECK_MS = 10_000;
-    /** Then a message is tried again, since a relay may fail the check and still take messages. */
+    /** After this long a message is retried even if the checks fail, since a relay may fail the check but accept messages. */
     private static final long LONGEST_MS = 300_000;
-    /** Longer than the watcher takes to end the alarms of hosts that have met. */
+    /** The longest wait for missing-host alarms to clear after hosts reconnect. The watcher normally clears them sooner. */
     private static final long AFTER_MEETING_MS = 25_000;
 
     private DeliveryState state = DeliveryState.empty();
@@ -49,7 +49,7 @@ final class ReconnectDelay {
         }
         noteResult(result, now);
         if (!result.isSent() && now >= triedAt + LONGEST_MS) {
-            // Right after a failed check, the network is least likely to have just returned.
+            // Retry the message now: right after a failed check, the network is least likely to have just returned.
             cutOffUntil = now;
             checkAt = StepTimer.NEVER;
         }
@@ -64,12 +64,12 @@ final class ReconnectDelay {
         }
     }
 
-    /** When the connection has to be checked for the sake of this wait. */
+    /** Returns the steady time of the next connection check that this delay needs, or {@link StepTimer#NEVER}. */
     long checkAt() {
         return checkAt;
     }
 
-    /** Returns those that need not wait, and asks for a step for the rest. */
+    /** Returns the messages that need not wait, and schedules a step for the rest. */
     List<Due> admit(List<Due> due, ChannelSpec channel, StepTimer timer) {
         Set<String> newAlarms = due.stream().map(Due::notice).filter(notice -> notice.state() == State.RAISED).map(Notice::alarm)
                 .collect(Collectors.toCollection(HashSet::new));
@@ -87,7 +87,7 @@ final class ReconnectDelay {
     private long endsAt(Notice notice, Set<String> newAlarms) {
         long ofCutOff = state.missesHosts() ? cutOffUntil : StepTimer.AT_ONCE;
         if (!notice.details().missing().isEmpty()) {
-            // After a meeting they wait for each other, so that one message tells of the whole outage.
+            // After hosts reconnect, wait until all their alarms have cleared, so that one message reports the whole outage.
             return Math.max(ofCutOff, state.callsAMemberMissing() ? metAt + AFTER_MEETING_MS : StepTimer.AT_ONCE);
         }
         boolean isOfOpenAlarm = notice.state() == State.RAISED || notice.state() == State.REMINDER;

@@ -15,14 +15,14 @@ import sensornet.logbook.Edit;
 import sensornet.notify.delivery.ChannelState.Due;
 
 /**
- * Repeats an unanswered alarm once on each channel with buttons, because an ntfy server can accept a message and never push it. The logbook
- * gets only a {@link DoneMark}: a host of release 0.9.0 would send a {@link Notice} to programs too.
+ * Repeats an unacknowledged alarm once on each channel with buttons, because an ntfy server can accept a message and never push it. The
+ * repeat is recorded as a {@link DoneMark}, not a {@link Notice}, which a host of release 0.9.0 would also send to programs.
  */
 final class RepeatTask implements BackgroundTask {
     private static final long AFTER_MS = 5 * 60_000;
     /** A repeat waits this long for the repeats of other alarms, so that they need only one push. */
     private static final long GATHER_MS = 30_000;
-    /** This long after the alarm, a repeat that could not be sent is left to the hourly reminder. */
+    /** An unsent repeat is dropped this long after the alarm was sent, since the hourly reminder will follow. */
     private static final long GIVE_UP_MS = 30 * 60_000;
     /** Reminders count from 1, so this number gives the repeat its own key. */
     private static final long NUMBER = 0;
@@ -60,13 +60,13 @@ final class RepeatTask implements BackgroundTask {
         }
         long sentAt = alarm.messages().stream().filter(channel::isSent).mapToLong(channel::sentAt).min().orElseThrow();
         Seen<DoneMark> mark = state.marks.get(markKey(channel.spec, alarm.id()));
-        // A person with a new code gets the open alarms again, so the mark of her old topic does not count.
+        // A person who gets a new topic is sent the open alarms again, so a repeat on the old topic does not count.
         boolean wasRepeated = mark != null && (!channel.isPerson || mark.value().value().equals(channel.traits.target()));
         boolean wasReminded = channel.sentAt(alarm.last()) > sentAt;
         return wasRepeated || wasReminded || now >= sentAt + GIVE_UP_MS ? StepTimer.NEVER : sentAt + AFTER_MS;
     }
 
-    /** Returns the repeats that may be sent now, and asks for a step for the rest. */
+    /** Returns the repeats that may be sent now, and schedules a step for the rest. */
     private List<Notice> takeDue(LocalChannel local, DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         List<Due> all = new ArrayList<>();
@@ -82,7 +82,7 @@ final class RepeatTask implements BackgroundTask {
                 .map(repeat -> new Due(repeat.notice().asReminder(NUMBER), repeat.at())).toList();
         List<Due> due = local.reconnectDelay.admit(reminders, local.spec, timer);
         if (!due.isEmpty()) {
-            local.wantsQuotaOf = firstAt; // Another host may have sent the alarm.
+            local.wantsQuotaOf = firstAt; // Refresh the quota, since another host may have sent the alarm.
         }
         boolean hasQuota = local.knowsQuotaOf >= firstAt && local.throttle.quotaLeft >= SCARCE;
         return hasQuota ? due.stream().map(repeat -> repeat.notice().asReadAt(wallMs)).toList() : List.of();

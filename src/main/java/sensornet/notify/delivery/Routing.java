@@ -18,22 +18,23 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * {@link Rank} says which channels are chosen to stand in.
  */
 final class Routing {
-    /** A host that only restarts sends its messages itself. */
+    /** How long stand-in channels wait, so that a host that is only restarting can still send its own messages. */
     private static final long RESTART_MS = 10_000;
 
     private final Collection<ChannelState> channels;
     private final List<Seen<SendRecord>> records;
 
     /**
-     * @param named the channels that it is meant for, running or not
-     * @param lost the names for which the {@code standIns} are told, after {@code graceMs}
-     * @param taken the keys of the messages that the lost channels got before they went
+     * @param named the channels that the message is addressed to, whether or not a running host has them
+     * @param lost the addressed names that no running host has. The {@code standIns} are notified instead, after {@code graceMs}
+     * @param taken the keys of the messages that the lost channels had already received
      */
     record Route(List<ChannelState> named, List<String> lost, List<ChannelState> standIns, long graceMs, Set<String> taken) {
 
         /**
-         * How long that channel leaves the alarm to others. A person's delay is for the owner, so if the alarm goes only to people, the
-         * earliest is told at once. An option keeps its {@code after=}, since it may be a siren.
+         * Returns the channel's effective delay in milliseconds. A {@link Person}'s delay lets the owner respond first, so if the alarm
+         * goes only to such people, the earliest of them is notified at once. A {@code --notify} channel keeps its {@code after=}, since it
+         * may be a siren.
          */
         long delayOf(ChannelState channel) {
             boolean isFirst = named.stream().allMatch(other -> other.isPerson
@@ -41,14 +42,14 @@ final class Routing {
             return isFirst ? 0 : channel.spec.delayMs();
         }
 
-        /** The message as a stand-in gets it. */
+        /** Returns the message with a note that explains why a stand-in channel gets it. */
         Notice explained(Notice n) {
             String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);
             return n.withNote(note);
         }
     }
 
-    /** Who stands in for a lost channel, the best first. People come before programs, which may be sirens. */
+    /** The order of preference for channels that replace a lost channel. People come before programs, which may be sirens. */
     private enum Rank {
         PEOPLE, ESCALATION_TO_PEOPLE, PROGRAM, ESCALATION_TO_PROGRAM
     }
@@ -58,7 +59,7 @@ final class Routing {
         this.records = records;
     }
 
-    /** @param to names with commas between them, or empty for all */
+    /** @param to comma-separated channel names, or empty for all channels */
     Route route(String to) {
         List<String> names = UserText.list(to);
         List<ChannelState> named = channels.stream().filter(c -> names.isEmpty() || c.names().stream().anyMatch(names::contains)).toList();
@@ -72,7 +73,7 @@ final class Routing {
         return new Route(named, lost, standIns(named), named.stream().allMatch(ChannelState::isRunning) ? 0 : RESTART_MS, taken);
     }
 
-    /** The running channels of the best rank; none if the message goes to one of those anyway. */
+    /** Returns the running channels of the best rank, or none if the message is already addressed to one of them. */
     private List<ChannelState> standIns(List<ChannelState> named) {
         Rank best = channels.stream().filter(ChannelState::isRunning).map(Routing::rank).min(Comparator.naturalOrder()).orElse(Rank.PEOPLE);
         List<ChannelState> fittest = channels.stream().filter(channel -> channel.isRunning() && rank(channel) == best).toList();

@@ -1,13 +1,13 @@
 package sensornet.notify.delivery;
 
 /**
- * A value of the logbook, with the time when this peer first saw it and the time when it was written. Both are milliseconds on this peer's
- * own monotonic clock, because the wall clocks of hosts may differ by years. The two are equal unless the peer has missed the event. For
- * example, a peer that starts and finds an alarm of five minutes ago has {@code at} now, and {@code since} five minutes earlier.
+ * A logbook value, with the times when this peer first saw it and when it was written. Both are milliseconds on this peer's steady
+ * (monotonic) clock, because the wall clocks of hosts may differ by years. The two are equal unless the peer missed the event. For example,
+ * if a peer starts and finds a five-minute-old alarm, {@code at} is now and {@code since} is five minutes earlier.
  *
- * @param clock the logical clock of its event
- * @param at when this peer first saw it. What is deleted or given up counts from here, so no wrong clock loses a message
- * @param since when it was written: as {@code at}, or earlier by the wall clock if this peer was away. Waits count from here
+ * @param clock the logical clock of the event that wrote the value
+ * @param at when this peer first saw the value. Expiry counts from here, so that a wrong wall clock cannot discard a message
+ * @param since when the value was written, estimated from the wall clock if this peer missed the event. Delays count from here
  */
 record Seen<T>(String key, String host, long clock, T value, long at, long since) {
 }

@@ -7,12 +7,12 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Why one host cannot send on one channel. It is in the logbook for as long as that lasts: {@link ConnectionCheck} writes it, and
- * {@link ChannelState#faults} is what pings, metrics and findings read.
+ * A logbook entry that says why one host cannot send on one channel. {@link ConnectionCheck} writes it, and removes it when the fault ends.
+ * Pings, metrics and findings read it through {@link ChannelState#faults}.
  *
- * @param offer the clock of that host's {@link ChannelOffer}. A fault ends with it, since a restart may have mended the URL
- * @param isRefusal the service has said no, so waiting will not help
- * @param isFoundByCheck a connection check has found it, and so a later check will see its end. Else only a message can
+ * @param offer the logical clock of the host's {@link ChannelOffer}. A new offer ends the fault, since a restart may have fixed the URL
+ * @param isRefusal whether the service rejected the request, so that waiting will not help
+ * @param isFoundByCheck whether a connection check found the fault, so that a later check can clear it. Otherwise only a message can
  * @param test the id of the test that failed, or empty
  */
 record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isFoundByCheck, String test) {

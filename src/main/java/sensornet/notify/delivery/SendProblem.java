@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import sensornet.base.Internal;
 
 /**
- * The parts of a problem such as "on lab1, dark=: HTTP 403, forbidden". Released types and the logbook carry only that text, so it is
- * parsed here. Only its beginning counts, because the rest may quote a server.
+ * The parts of an error text such as "on lab1, dark=: HTTP 403, forbidden". The released API and the logbook carry only the text, so it has
+ * to be parsed. Only its beginning is interpreted, because the rest may quote a server.
  *
  * @param task {@link #LISTENING}, {@link #DARK} or empty
- * @param httpStatus 0 if there is none, and so is {@code smtpStatus}
+ * @param httpStatus the HTTP status, or 0 if there is none; likewise for {@code smtpStatus}
  */
 @Internal
 public record SendProblem(String task, int httpStatus, int smtpStatus, String detail) {

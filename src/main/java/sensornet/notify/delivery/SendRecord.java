@@ -10,15 +10,15 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * A host has sent these messages to a channel, or was refused.
+ * A logbook entry that says that a host sent messages to a channel, or that the service refused them.
  *
- * @param shownAs the channel in the entry's sentence: a person's name without her target. It has no field, and is not read back
- * @param keys at most {@link #MAX_KEYS}
- * @param offer the clock of that host's {@link ChannelOffer}. A refusal ends with it, since a restart may have mended the URL
+ * @param shownAs the channel's name in the entry's summary, which omits a person's target. It is not stored as a field
+ * @param keys the keys of the messages, at most {@link #MAX_KEYS}
+ * @param offer the logical clock of the host's {@link ChannelOffer}. A new offer ends a refusal, since a restart may have fixed the URL
  */
 record SendRecord(String channel, String shownAs, List<String> keys, Verdict verdict, String problem, long offer) {
     static final String KIND = "delivery";
-    /** What fits into one field. */
+    /** The number of message keys that fit in one logbook field. */
     static final int MAX_KEYS = 100;
 
     Edit edit(String host) {

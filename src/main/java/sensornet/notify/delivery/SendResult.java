@@ -3,11 +3,11 @@ package sensornet.notify.delivery;
 import sensornet.internal.message.ServiceAnswer;
 
 /**
- * How one try ended.
+ * The result of one request to a notification service.
  *
- * @param problem one line without secrets, since it goes into the logbook; empty if it was sent
- * @param retryAfterMs how long the service asks everybody to wait
- * @param answer null unless the service said something that matters later
+ * @param problem the error, or empty on success. It is one line without secrets, since it is written to the logbook
+ * @param retryAfterMs how long the service asks all hosts to wait
+ * @param answer data from the response that is needed later, or null
  */
 public record SendResult(Verdict verdict, String problem, long retryAfterMs, ServiceAnswer answer) {
     public static final SendResult SENT = new SendResult(Verdict.SENT, "", 0);
@@ -16,17 +16,17 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
         this(verdict, problem, retryAfterMs, null);
     }
 
-    /** Sent, with that answer. */
+    /** Creates a successful result with the service's answer. */
     public SendResult(ServiceAnswer answer) {
         this(Verdict.SENT, "", 0, answer);
     }
 
-    /** What to do next. */
+    /** The kind of outcome, which determines whether and how soon the request is retried. */
     public enum Verdict {
         SENT,
-        /** The network or the service has a passing fault: try again soon. */
+        /** The network or the service failed temporarily, so the request is retried soon. */
         FAILED,
-        /** The service said no. Somebody may repair it, so the message is repeated rarely, and later ones may pass it. */
+        /** The service rejected the message. It is retried occasionally in case the cause is fixed, and does not block later ones. */
         REFUSED,
         /** As {@code REFUSED}, but the service forbids repeating the request. */
         FORBIDDEN
@@ -48,7 +48,7 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
         return new SendResult(Verdict.FORBIDDEN, problem, 0);
     }
 
-    /** Whether the server works, and only wants fewer requests. */
+    /** Returns whether the server answered HTTP 429, Too Many Requests. */
     boolean isTooMany() {
         return SendProblem.parse(problem).httpStatus() == 429;
     }

@@ -5,32 +5,32 @@ import java.util.Map;
 import sensornet.base.BoundedMap;
 
 /**
- * All topics share the requests that ntfy allows an address. So when the server has made one of them wait, all people of that base wait,
- * and then try one after the other. Otherwise a dozen people would take each request that becomes free from the owner, and their refused
- * tries would get the address banned.
+ * Shares ntfy's rate limit, which applies per IP address, among the topics of one server. When the server pauses one topic, all people on
+ * the same base channel (see {@link Person}) wait, and then try one at a time. Otherwise a dozen people's channels would take every free
+ * request from the owner's channel, and their rejected attempts would get the address banned.
  */
 final class SharedPause {
-    /** In this time twelve people have tried their alarms. All other requests come after that. */
+    /** The time that twelve people's channels need to try their alarms in turn. Their background requests wait this much longer. */
     static final long ROUND_MS = 6_000;
-    /** A little longer than the pause that follows ntfy's "too many requests", so that the base goes first. */
+    /** How long people's channels wait. It is a little longer than the pause after HTTP 429, so that the base channel goes first. */
     private static final long PAUSE_MS = 11_000;
-    /** Time for the next refusal to reach all hosts. */
+    /** The interval between two people's attempts. It lets all hosts learn of a new rejection before the next attempt. */
     private static final long APART_MS = 500;
-    /** If the base fails more often than this, giving way does not help it. */
+    /** People's channels stop waiting for a base channel with more consecutive failures than this, since waiting does not help. */
     private static final int MAX_YIELDS = 3;
     private static final int MAX_BASES = 100;
 
-    /** @param target of the topic that had to wait */
+    /** @param target the hash that identifies the topic that the server paused */
     private record Pause(long since, String target) {
     }
 
-    /** By base. The logbook forgets a pause as soon as its channel gets through. */
+    /** The latest pause, by base channel. It is kept here because the logbook forgets a pause once the paused channel succeeds. */
     private final Map<String, Pause> latest = BoundedMap.of(MAX_BASES);
 
     /**
-     * Notes new pauses, and tells the channel of each person until when it has to wait.
+     * Records new pauses, and sets {@link ChannelState#yieldsUntil} on the channels of the affected people.
      *
-     * @param turns at alarms, and at all other tasks
+     * @param turns the turns for sending alarms and for all background tasks
      */
     void holdBack(List<PersonChannel> people, List<Seen<Turn>> turns, DeliveryState state) {
         for (PersonChannel channel : people) {
@@ -41,7 +41,7 @@ final class SharedPause {
         for (int i = 0; i < people.size(); i++) {
             Pause pause = latest.get(people.get(i).person().base());
             if (pause != null) {
-                // Whoever was refused comes last, so that a topic which never gets through blocks no other.
+                // The paused topic goes last, so that a topic that always fails does not block the others.
                 int place = Math.floorMod(i - targets.indexOf(pause.target) - 1, people.size());
                 state.channels.get(people.get(i).id()).yieldsUntil = pause.since + PAUSE_MS + place * APART_MS;
             }

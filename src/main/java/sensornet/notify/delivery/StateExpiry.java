@@ -1,12 +1,15 @@
 package sensornet.notify.delivery;
 
-/** Decides how long {@link Delivery} may reuse its state. If each message needed a full step, a burst would cost the square of its size. */
+/** Decides how long {@link Delivery} may reuse its state. Rebuilding it for each message would make a burst take quadratic time. */
 final class StateExpiry {
-    /** With fewer alarms than this, reading the logbook at each step costs nothing worth saving. */
+    /** With fewer alarms than this, the state is cheap enough to rebuild at every step. */
     private static final int MANY_ALARMS = 100;
-    /** With more, the state is reused even if there are new messages: for 50 ms with 500 alarms. */
+    /** The state is reused for 1 ms per this many alarms, even if new messages arrive. For example, 500 alarms give 50 ms. */
     private static final int ALARMS_PER_MS = 10;
-    /** On a slow host one step takes longer than that, so a burst may keep new background tasks waiting for this long. */
+    /**
+     * How long the state may be reused while an unchanged burst is sent, which may delay new background tasks. It is needed on slow hosts,
+     * where a single step outlasts the normal reuse time.
+     */
     private static final long BURST_MS = 1_000;
 
     private long expiresAt = StepTimer.AT_ONCE;

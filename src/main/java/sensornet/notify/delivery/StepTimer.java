@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * The time of one step of {@link Delivery}, and when the next step has to run. Delivery has no other timer, so whoever waits for a time has
- * to ask for a step at that time, and has to ask again in each step until it has come. One step too many does no harm.
+ * Holds the current time of one {@link Delivery} step, and collects the time of the next step. Times are milliseconds on the steady clock.
+ * There is no other timer, so code that waits for a deadline must request it again in every step. An extra step is harmless.
  */
 final class StepTimer {
-    /** A time that never comes. */
+    /** A deadline that is never due. */
     static final long NEVER = Long.MAX_VALUE;
-    /** A time that has always come. */
+    /** A deadline that is always due. */
     static final long AT_ONCE = Long.MIN_VALUE;
 
     final long now;
@@ -22,19 +22,19 @@ final class StepTimer {
         this.now = now;
     }
 
-    /** Whether that time has come. Whoever waits for it also has to call {@link #lookAgainAt}. */
+    /** Returns whether the time has been reached. It schedules nothing, so a caller that waits must also call {@link #lookAgainAt}. */
     boolean isDue(long time) {
         return time <= now;
     }
 
-    /** Asks for a step at that time, unless it has come already. */
+    /** Schedules a step no later than the given time. Does nothing if that time is already due. */
     void lookAgainAt(long time) {
         if (!isDue(time)) {
             next = Math.min(next, time);
         }
     }
 
-    /** Runs the action now if that time has come. Otherwise it only asks for a step at that time. */
+    /** Runs the action now if the time is due. Otherwise schedules a step for that time, without keeping the action. */
     void whenDue(long time, Runnable action) {
         if (isDue(time)) {
             action.run();
@@ -43,7 +43,7 @@ final class StepTimer {
         }
     }
 
-    /** Returns the items whose time has come, in their order, and asks for a step for the rest. The collection is not changed. */
+    /** Returns the items that are due, in order, and schedules a step for the rest. The collection is not changed. */
     <T> List<T> takeDue(Collection<T> items, ToLongFunction<T> timeOf) {
         List<T> due = new ArrayList<>();
         for (T item : items) {

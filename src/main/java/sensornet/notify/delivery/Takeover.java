@@ -4,26 +4,26 @@ import java.util.List;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.health.StallDetector;
 
-/** Says when this host takes the {@link Turn} at a job from another host that has it, but does not do the work. */
+/** Decides when this host takes the {@link Turn} from another host that has stalled. */
 final class Takeover {
     private final StallDetector overdue = new StallDetector();
-    /** The takeover before which the quota was last asked for. */
+    /** The planned takeover time for which the quota was last queried. */
     private long askedBefore;
 
     /**
-     * Work that is due, and whose end the logbook would show.
+     * Work that the host with the turn should be doing now.
      *
-     * @param progress changes whenever some of it was done
-     * @param patienceMs for how long the next host waits for that
+     * @param progress a value that changes whenever the logbook shows that some of the work was done
+     * @param patienceMs how long the next host waits for progress before it takes over
      */
     record Owed(Object progress, long patienceMs) {
     }
 
     /**
-     * Call it, or {@link #rest}, in each step. Each new turn gets the whole time.
+     * Updates the stall timer, which restarts with each new turn and any progress. Call this or {@link #rest} in every step.
      *
-     * @param owed null if nothing is
-     * @return when to take the turn; {@link Long#MAX_VALUE} for never
+     * @param owed the outstanding work, or null if there is none
+     * @return the steady time at which to take the turn, or {@link Long#MAX_VALUE} for never
      */
     long at(HostRotation rotation, Seen<ChannelOffer> self, Owed owed, long now) {
         if (owed == null) {
@@ -35,7 +35,7 @@ final class Takeover {
                 StallDetector.waitMs(place) * owed.patienceMs() / StallDetector.PATIENCE_MS, now);
     }
 
-    /** The other host may only be sparing the quota. So this one asks for it once, shortly before it would take the turn at that time. */
+    /** Triggers one quota query shortly before the takeover at {@code at}, because the other host may just be saving quota. */
     void askForQuotaBefore(long at, LocalChannel local, StepTimer timer) {
         if (at != askedBefore) {
             timer.whenDue(at - StallDetector.PATIENCE_MS / 2, () -> {
@@ -50,12 +50,12 @@ final class Takeover {
     }
 
     /**
-     * Pings and listening leave no trace in the logbook, so nobody sees whether they are done. They count as owed while the host with the
-     * turn is known to be degraded, and this one is in better shape. Else null.
+     * Returns presumed outstanding work if the host with the turn is more degraded than this host, or else null. This covers pings and
+     * listening for buttons, whose progress the logbook does not show.
      */
     static Owed suspected(HostRotation rotation, Seen<ChannelOffer> self, DegradedHosts degraded) {
         DegradedHosts.Standing ofSender = degraded.standing(rotation.sender().host(), rotation.turnClock());
         boolean isBetter = degraded.standing(self.host(), 0).compareTo(ofSender) < 0;
-        return isBetter ? new Owed("", StallDetector.PATIENCE_MS / 4) : null; // the wait is short, since noticing the fault took time
+        return isBetter ? new Owed("", StallDetector.PATIENCE_MS / 4) : null; // Wait less, as detecting the fault took time.
     }
 }

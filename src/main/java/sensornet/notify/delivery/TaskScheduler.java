@@ -21,24 +21,23 @@ import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * Decides when this host makes the requests that are not about alarms: those of each {@link BackgroundTask}, connection checks, and
- * questions about the quota.
+ * Schedules this host's background requests: those of each {@link BackgroundTask}, connection checks, and quota queries.
  *
- * <p>Hosts take turns at a task as they do at a channel, but each task has a {@link Turn} of its own. So if a daily summary fails, only the
- * turn for summaries moves on or pauses, and no alarm is delayed. A member that runs release 0.3.0 knows no such tasks, so it is never
- * given their turn, though it may have the turn for alarms.
+ * <p>Hosts take turns at a task as they do at a channel, but each task has its own {@link Turn}. So if a daily summary fails, only that
+ * task's turn moves on or pauses, and no alarm is delayed. A host of release 0.3.0 has no background tasks, so it never gets a task's turn,
+ * though it may have the turn for alarms.
  */
 final class TaskScheduler {
     private static final String TURN = "notify.turn";
     private static final long FULL_MS = 1_000;
     private static final long FORGET_MS = 60_000;
-    /** A stream that has not failed by now is open. */
+    /** A stream of button taps counts as working if it has not failed within this time. */
     private static final long OPEN_MS = 25_000;
-    /** Tries use up the requests that alarms need, and a refusal rarely ends by itself. */
+    /** Tasks back off longer than alarms by these factors: retries use requests that alarms need, and refusals tend to persist. */
     private static final int SLOWER = 2;
     private static final int SLOWER_IF_REFUSED = 30;
     private static final int MAX_EDITS = 500;
-    /** Between the checks of ntfy topics: a server allows few requests at a time, and alarms need them. */
+    /** The interval between the checks of different ntfy topics. A server allows few requests at a time, and alarms need them. */
     private static final long STAGGER_MS = 15_000;
 
     final RepeatTask repeats = new RepeatTask();
@@ -49,14 +48,14 @@ final class TaskScheduler {
     private final Map<String, LocalChannel> localChannels = new HashMap<>();
     private final Map<String, QuotaWatch> quotas = new LinkedHashMap<>();
     private final Map<String, ConnectionCheck> checks = new LinkedHashMap<>();
-    /** For the channels of people, these say when the entry in {@link #checks} runs. */
+    /** The scheduler for each person's entry in {@link #checks}, by channel id. */
     private final Map<String, PersonCheck> peopleChecks = new LinkedHashMap<>();
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private final KindReader<Turn> turnReader = new KindReader<>(TURN, Turn::of);
     private final KindReader<DoneMark> markReader = new KindReader<>(DoneMark.KIND, DoneMark::of);
     private final KindReader<SendFault> faultReader = new KindReader<>(SendFault.KIND, SendFault::of);
     private List<Seen<Turn>> turns = List.of();
-    /** Of the tasks that have work, by key. */
+    /** The host rotation of each task that has work, by task key. */
     private final Map<String, HostRotation> rotations = new HashMap<>();
     private long offer;
 
@@ -66,13 +65,13 @@ final class TaskScheduler {
         final BackgroundTask task;
         final LocalChannel local;
         final Takeover takeover = new Takeover();
-        /** Null unless an errand is under way. */
+        /** The request in progress, or null. */
         Send running;
         long begunAt;
         boolean isCalledOff;
         int failures;
         long notBefore = Long.MIN_VALUE;
-        /** What a full logbook did not take. Until it does the job rests, or it would do the same again. */
+        /** The edits that a full logbook rejected. The job pauses until they are written, or it would repeat its work. */
         List<Edit> unrecorded = List.of();
 
         Job(String key, BackgroundTask task, LocalChannel local) {
@@ -116,7 +115,7 @@ final class TaskScheduler {
         }
     }
 
-    /** Do not call {@link #finished} for its requests afterwards. */
+    /** Removes a channel with its tasks and checks. Do not call {@link #finished} for its requests afterwards. */
     void remove(LocalChannel local) {
         localChannels.remove(local.spec.id());
         checks.remove(local.spec.id());
@@ -129,11 +128,11 @@ final class TaskScheduler {
         return !checks.isEmpty();
     }
 
-    /** Also adds the faults, the marks, the findings and the failures of errands to the state. */
+    /** Reads the tasks' logbook entries, and adds the faults, marks, findings and task failures to {@code state}. */
     void read(DeliveryState state, BackgroundTask.Reading reading) {
         turns = reading.of(turnReader);
         reading.of(faultReader).forEach(state::add);
-        // A mark is removed after its memo: in this order no memo is seen without it.
+        // Read marks before memos. A mark is removed after its memo, so the cleanup cannot make a sent memo look unsent.
         reading.of(markReader).forEach(mark -> state.marks.put(mark.key(), mark));
         tasks.forEach(task -> task.read(reading));
         rotations.clear();
@@ -164,18 +163,18 @@ final class TaskScheduler {
         });
     }
 
-    /** @param ownOffer the clock of this host's offer */
+    /** Returns the requests to start now. {@code ownOffer} is the logical clock of this host's {@link ChannelOffer}. */
     List<Send> step(DeliveryState state, long ownOffer, StepTimer timer) {
         offer = ownOffer;
         List<Send> sends = new ArrayList<>();
-        for (PersonCheck person : peopleChecks.values()) { // first, since she may ask for a check of her base
+        for (PersonCheck person : peopleChecks.values()) { // People go first, as they may request a check of their base channel.
             person.next(state, timer).ifPresent(sends::add);
             append(person.answerTests(state, offer, timer.now));
         }
         checks.keySet().stream().filter(id -> !peopleChecks.containsKey(id))
                 .forEach(id -> checks.get(id).next(state, timer).ifPresent(sends::add));
         jobs.values().forEach(job -> next(job, state, timer).ifPresent(sends::add));
-        quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // last, since a job may have asked for it
+        quotas.values().forEach(quota -> quota.next(timer).ifPresent(sends::add)); // This runs last, as a job may request the quota.
         if (degraded.sweeps(state.roster)) {
             List<Seen<Turn>> idle = turns.stream().filter(turn -> !rotations.containsKey(turn.key())).toList();
             Stream<Edit> oldTurns = timer.takeDue(idle, turn -> turn.at() + FORGET_MS).stream().map(turn -> Edit.remove(TURN, turn.key()));
@@ -221,9 +220,9 @@ final class TaskScheduler {
         return host.host().equals(state.roster.self()) && host.clock() == offer;
     }
 
-    /** The stream of taps is a request that does not end by itself. This calls it off if need be, or records that it works. */
+    /** Supervises the open-ended stream of button taps: cancels it if necessary, or records that it works again. */
     private void watchStream(Job job, boolean hasTurn, DeliveryState state, StepTimer timer) {
-        // A host that was behind has ignored the taps for alarms that it did not know. A new stream replays them.
+        // Also cancel after catching up on an alarm: taps for it were ignored while it was unknown, and a new stream replays them.
         job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
                 .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
         if (hasTurn && rotations.get(job.key).isFailing()) {
@@ -241,16 +240,16 @@ final class TaskScheduler {
     }
 
     /**
-     * The time that the job has to wait for: first the end of its own pause, and then the moment that is kept for alarms.
+     * Returns the earliest steady time at which the job might run. It waits out its own pause, and then lets alarms go first.
      *
-     * @param rotation null if the task has no work
+     * @param rotation the task's host rotation, or null if the task has no work
      */
     private static long readyAt(Job job, HostRotation rotation, DeliveryState state, long now) {
         if (job.running != null || rotation == null) {
             return StepTimer.NEVER;
         }
         long pauseEndsAt = Math.max(job.notBefore, Math.max(rotation.backsOffUntil(), rotation.heldUntil(job.local.traits.target())));
-        ChannelState channel = state.channels.get(job.local.spec.id()); // null while the logbook has not taken this host's offer
+        ChannelState channel = state.channels.get(job.local.spec.id()); // This may be null until this host's offer is written.
         if (now < pauseEndsAt || channel == null) {
             return pauseEndsAt;
         }
@@ -258,12 +257,12 @@ final class TaskScheduler {
         return job.listens() ? afterOtherPeople : Math.max(afterOtherPeople, keptForAlarmsUntil(job.local, channel.rotation));
     }
 
-    /** After a pause that the service has asked for, a waiting alarm gets the first request. */
+    /** Returns the steady time until which tasks wait, so that an alarm goes first after a pause that the service demanded. */
     private static long keptForAlarmsUntil(LocalChannel local, HostRotation alarms) {
         return alarms.failure().holdMs() == 0 ? StepTimer.AT_ONCE : alarms.heldUntil(local.traits.target()) + FULL_MS;
     }
 
-    /** As of the last {@link #read}. */
+    /** Returns the turns of the background tasks, as of the last {@link #read}. */
     List<Seen<Turn>> turns() {
         return turns;
     }
@@ -272,10 +271,10 @@ final class TaskScheduler {
         return jobs.values().stream().anyMatch(job -> job.isCalledOff && send.equals(job.running));
     }
 
-    /** Any request has ended: the answer to an alarm may begin a task. */
+    /** Handles the result of any request. That includes alarms, which update the faults and may start a Pushover emergency. */
     void finished(Send send, SendResult result, long now) {
         ConnectionCheck check = checks.get(send.channel().id());
-        if (check != null) { // what a full logbook does not take, the next try writes
+        if (check != null) { // If a full logbook rejects these edits, the next attempt writes them.
             boolean isCheck = send.errand() instanceof Errand.Prove;
             append(isCheck ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
             Optional.ofNullable(peopleChecks.get(send.channel().id())).ifPresent(person -> person.observe(result, isCheck, now));
@@ -321,7 +320,7 @@ final class TaskScheduler {
         }
     }
 
-    /** Returns what the logbook did not take. */
+    /** Appends the edits to the logbook. Returns them if the logbook is full, or else an empty list. */
     private List<Edit> append(List<Edit> edits) {
         try {
             if (!edits.isEmpty()) {

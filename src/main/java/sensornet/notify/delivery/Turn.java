@@ -9,22 +9,22 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.SendResult.Verdict;
 
 /**
- * Which host sends on a channel. The host that has the turn passes it on, and never while it sends. Another gets it otherwise only by a
- * {@link Takeover}.
+ * A logbook entry that says which host sends on a channel, or runs a background task. The holder passes the turn on, but never while it is
+ * sending. If the holder stalls, another host gets the turn by a {@link Takeover}.
  *
- * @param offer the clock of that host's {@link ChannelOffer}: a host that restarts has lost its turn
- * @param failures tries in a row that failed, on any host
- * @param waitMs the back-off before the next try
- * @param holdMs the part of it that the service asked for, which also holds for a test
- * @param problem of the last try, or empty
- * @param target the destination that asked for {@code holdMs}; empty from a member of release 0.3.0
+ * @param offer the logical clock of the holder's {@link ChannelOffer}, so a host loses its turn when it restarts
+ * @param failures the number of consecutive failed attempts, on any host
+ * @param waitMs the total wait before the next attempt
+ * @param holdMs the part of the wait that the service demanded, which also applies to tests
+ * @param problem the error of the last attempt, or empty
+ * @param target the destination that demanded {@code holdMs}; empty if a host of release 0.3.0 wrote the entry
  */
 record Turn(String host, long offer, int failures, long waitMs, long holdMs, String problem, boolean broken, String target) {
     static final String KIND = "sender";
     static final int MAX_PROBLEM = 400;
-    /** A service that asks for a longer pause is asked again after this time. */
+    /** The longest pause that is honoured. A service that demands more is tried again after this time. */
     static final long MAX_WAIT_MS = 24 * 3_600_000L;
-    /** After such a pause an alarm is too late, so the channel shows as broken. */
+    /** If the service demands a pause at least this long, alarms would arrive too late, so the channel is shown as broken. */
     static final long BROKEN_HOLD_MS = 600_000;
     private static final long BRIEF_HOLD_MS = 10_000;
     private static final long SHOWN_HOLD_MS = 60_000;
@@ -34,7 +34,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
         return new Turn(host, offer, 0, 0, 0, "", false, "");
     }
 
-    /** The turn of that host after a failure. */
+    /** Returns the turn for the host {@code next}, after a failed attempt on the host {@code self}. */
     static Turn afterFailure(Seen<ChannelOffer> next, int failures, long backoffMs, String self, SendResult result, String target) {
         long hold = holdMs(result);
         String pause = hold < SHOWN_HOLD_MS ? "" : "; it must wait " + DurationText.words(hold) + " before the next try";
@@ -47,19 +47,20 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
         return Math.max(0, Math.min(MAX_WAIT_MS, result.retryAfterMs()));
     }
 
-    /** Whether the service is only busy for a moment. That is no fault of this host, and a test can wait for it. */
+    /** Returns whether the service is only briefly rate limiting. This host is not at fault, and a test can wait for the retry. */
     static boolean isBriefPause(SendResult result) {
         return result.isTooMany() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
     }
 
-    /** The same for another host, that much later. */
+    /** Returns this turn for another host, without the backoff, and with {@code elapsedMs} deducted from the service's pause. */
     Turn passedTo(Seen<ChannelOffer> next, long elapsedMs) {
         return new Turn(next.host(), next.clock(), problem.isEmpty() ? 0 : failures + 1, 0, Math.max(0, holdMs - elapsedMs), problem,
                 broken, target);
     }
 
     /**
-     * Every host tries once at once. Then the pause grows by a fifth each time, so a message is late by about a fifth of the outage.
+     * Returns the delay before the next attempt. Each host first tries once without delay. Then the delay grows by 20 % per failure, up to
+     * two minutes, so a message follows the end of an outage within about a fifth of the outage's length.
      *
      * @param hosts how many running hosts have the channel
      */
