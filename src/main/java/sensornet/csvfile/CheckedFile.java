@@ -9,17 +9,17 @@ import sensornet.base.Internal;
 import sensornet.base.file.LiveFiles;
 
 /**
- * A file that is open for reading. If a peer in this process writes it, each byte is checked against its {@link WrittenFiles}. Any other
- * file is read as it is. Not thread-safe.
+ * Reads a file and detects corruption. If a peer in this process writes the file, every read is verified against the checksums in that
+ * peer's {@link WrittenFiles}. Any other file is read without verification. Not thread-safe.
  */
 @Internal
 public final class CheckedFile implements Closeable, PageSums.Source {
     private final FileChannel channel;
-    /** Null if nothing is known of the file. */
+    /** The file's checksums, or null if the file is read without verification. */
     private final PageSums sums;
     private final PageSums.Source source;
 
-    /** Checks nothing. */
+    /** Wraps a channel without verifying any reads. */
     public CheckedFile(FileChannel channel) {
         this.channel = channel;
         this.sums = null;
@@ -37,16 +37,16 @@ public final class CheckedFile implements Closeable, PageSums.Source {
     }
 
     /**
-     * Finds the file as {@link LiveFiles#open} does.
+     * Opens the file for reading through {@link LiveFiles#open}.
      *
-     * @throws DamagedFile it is being rebuilt
+     * @throws DamagedFile if the file is being rebuilt, or has disappeared after the peer wrote to it
      */
     public static CheckedFile open(Path file) throws IOException {
         WrittenFiles files = WrittenFiles.around(file);
         return files == null ? new CheckedFile(LiveFiles.open(file)) : files.open(file.toFile().getName());
     }
 
-    /** What is read from this is not checked. */
+    /** Returns the underlying channel. Reading from it bypasses the checksums. */
     public FileChannel channel() {
         return channel;
     }
@@ -56,9 +56,9 @@ public final class CheckedFile implements Closeable, PageSums.Source {
     }
 
     /**
-     * Reads up to {@code length} bytes; returns how many, -1 at the end.
+     * Reads up to {@code length} bytes. Returns the number of bytes read, or -1 at the end of the file.
      *
-     * @throws DamagedFile they, or others of their pages, are not those that were written
+     * @throws DamagedFile if a page that contains the requested bytes does not match its checksum
      */
     @Override
     public int read(long at, byte[] into, int offset, int length) throws IOException {

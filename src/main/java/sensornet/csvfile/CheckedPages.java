@@ -6,14 +6,14 @@ import java.util.function.Supplier;
 /** Reads a file in whole pages, and hands out only bytes of pages that match their checksums. Not thread-safe. */
 final class CheckedPages implements PageSums.Source {
     static final int MOST_AT_ONCE = 256 * 1024;
-    /** The hash of a report has more than a hundred files open. */
+    /** The largest buffer that is kept between reads. It is small because hashing a report's data opens over a hundred files at once. */
     private static final int MOST_HELD = 80 * 1024;
 
     private final PageSums.Source file;
     private final PageSums sums;
     private final Supplier<DamagedFile> onDamage;
     private byte[] bytes = {};
-    /** What {@link #bytes} holds, or null. It is kept because readers of short blocks ask for the same pages several times. */
+    /** The pages cached in {@link #bytes}, or null. Callers that read short blocks request the same pages several times. */
     private PageSums.Pages held;
 
     CheckedPages(PageSums.Source file, PageSums sums, Supplier<DamagedFile> onDamage) {
@@ -22,7 +22,7 @@ final class CheckedPages implements PageSums.Source {
         this.onDamage = onDamage;
     }
 
-    /** Reads all that is asked for and that the file has, up to {@link #MOST_AT_ONCE}. */
+    /** Reads all the requested bytes, stopping early only at the end of the file or after {@link #MOST_AT_ONCE} bytes. */
     @Override
     public int read(long at, byte[] into, int offset, int length) throws IOException {
         int wanted = Math.min(length, MOST_AT_ONCE);
@@ -43,7 +43,10 @@ final class CheckedPages implements PageSums.Source {
         return count;
     }
 
-    /** False at the end of the file. It goes round again only if a merge has cut the file meanwhile, which is no damage. */
+    /**
+     * Reads, verifies and caches the pages that hold the requested bytes. Returns false at the end of the file. Retries if a merge
+     * truncated the file during the read, since a mismatch then does not indicate damage.
+     */
     private boolean load(long at, int wanted) throws IOException {
         held = null;
         for (PageSums.Pages pages = sums.around(at, wanted); pages != null; pages = sums.around(at, wanted)) {
@@ -58,7 +61,7 @@ final class CheckedPages implements PageSums.Source {
         return false;
     }
 
-    /** False if the file is too short, or the disk cannot read it there. */
+    /** Reads the pages into {@link #bytes}. Returns false if the file is too short or the disk reports a read error. */
     private boolean fill(PageSums.Pages pages) throws IOException {
         if (bytes.length < pages.length()) {
             bytes = new byte[pages.length()];
@@ -66,7 +69,7 @@ final class CheckedPages implements PageSums.Source {
         try {
             return file.fill(pages.from(), bytes, pages.length()) == pages.length();
         } catch (IOException e) {
-            if (e.getClass() != IOException.class) { // an error of the disk has no class of its own; an interrupt has
+            if (e.getClass() != IOException.class) { // A disk error is a plain IOException; an interrupt throws a subclass.
                 throw e;
             }
             return false;

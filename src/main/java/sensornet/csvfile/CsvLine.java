@@ -3,7 +3,7 @@ package sensornet.csvfile;
 import java.util.Arrays;
 import sensornet.payload.Scan;
 
-/** What a line of a CSV file says without being split into cells. It is {@code buf[from..to)}, without its newline. */
+/** Inspects a CSV line directly in a byte buffer. The line is {@code buf[from..to)}, without its newline. */
 public final class CsvLine {
     private static final int MOST_DIGITS = 18;
 
@@ -20,19 +20,19 @@ public final class CsvLine {
         return i > from && i < to && buf[i] == ',' ? n : -1;
     }
 
-    /** Where the timestamp begins, in a line that has a {@link #sequence}. */
+    /** Returns the index in {@code buf} where the timestamp begins. The line must start with a {@link #sequence} number. */
     public static int timeAt(byte[] buf, int from, int to) {
         return Scan.indexOf(buf, from, to, (byte) ',') + 1;
     }
 
-    /** The sensor that the line names; null if it does not begin like a row. The beginning of a line is enough. */
+    /** Returns the line's sensor id, or null if the line does not begin like a data row. The line may be incomplete. */
     public static String sensor(byte[] buf, int from, int to) {
         int end = Scan.indexOf(buf, from, to, (byte) '\n');
         CsvRow row = new CsvRow().read(buf, from, end);
         return row.fields() > CsvHeader.BEFORE_VALUES && sequence(buf, from, end) > 0 ? row.text(CsvHeader.SENSOR) : null;
     }
 
-    /** The end of the line without its last empty fields. So a column that was added later changes nothing. */
+    /** Returns the line's end index without trailing empty fields, so that adding a column later does not change the result. */
     public static int end(byte[] buf, int from, int to) {
         int end = to;
         while (end > from && buf[end - 1] == ',') {
@@ -41,7 +41,7 @@ public final class CsvLine {
         return end;
     }
 
-    /** How many fields the first {@code length} bytes hold. */
+    /** Returns the number of fields in the first {@code length} bytes of the row. */
     public static int fields(byte[] row, int length) {
         int fields = 1;
         for (int i = 0; i < length; i++) {
@@ -51,9 +51,10 @@ public final class CsvLine {
     }
 
     /**
-     * Checks that a peer can have written the line: each value has exactly one spelling.
+     * Checks that the line has the form that a peer writes: printable ASCII without spaces or quotes, and no leading zero in the sequence
+     * number.
      *
-     * @return the sequence number if it is a row of that sensor with so many fields (0: any number), otherwise -1
+     * @return the sequence number if the line is a row of {@code sensor} with {@code fields} fields (0 allows any number), otherwise -1
      */
     public static long checked(byte[] buf, int from, int to, byte[] sensor, int fields) {
         long seq = sequence(buf, from, to);
@@ -70,7 +71,7 @@ public final class CsvLine {
                 field++;
                 start = i + 1;
             } else if (buf[i] <= ' ' || buf[i] == '"' || buf[i] == 127) {
-                return -1; // bytes above 127 are negative and end here too
+                return -1; // This also rejects non-ASCII bytes, which are negative.
             }
         }
         return field == fields || fields == 0 ? seq : -1;

@@ -11,12 +11,12 @@ public final class CsvName {
         return sensor + SUFFIX;
     }
 
-    /** Whether a file of that name counts as a sensor's. */
+    /** Returns whether a file with this name is treated as a sensor's CSV file. */
     public static boolean matches(String file) {
         return file.endsWith(SUFFIX);
     }
 
-    /** @param file a name that {@link #matches}, or that of a copy with a further ending */
+    /** Returns the sensor id in a CSV file's name. The name may have another extension after {@link #SUFFIX}, as copies do. */
     public static String sensor(String file) {
         return file.substring(0, file.lastIndexOf(SUFFIX));
     }

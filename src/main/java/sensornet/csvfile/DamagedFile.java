@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import sensornet.base.Internal;
 
-/** A CSV file does not hold what its peer wrote. The peer knows, and rebuilds it. The message is for whoever asked. */
+/** Thrown if a CSV file differs from what its peer wrote. The peer rebuilds the file on its own. The message is meant for the user. */
 @Internal
 public final class DamagedFile extends IOException {
     private static final long serialVersionUID = 1;

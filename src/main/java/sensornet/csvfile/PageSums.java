@@ -9,23 +9,24 @@ import java.util.zip.CRC32C;
 import sensornet.base.Internal;
 
 /**
- * The checksums of what one file has to hold, one for each page. That of a page is a sum over the CRCs of its pieces, so two pages can
- * become one without being read, when memory is short. One thread adds and cuts, and any thread reads. The monitor is never held during
- * disk work.
+ * The expected checksums of one file, one per page. A page consists of 8 KiB pieces, and its checksum is a weighted sum of their CRCs. Two
+ * pages can therefore be merged to save memory, without reading them.
+ *
+ * <p>One thread appends and truncates, and any thread may read. The monitor is not held while the checked file is read.
  */
 @Internal
 public final class PageSums {
-    /** Also the shortest page. */
+    /** The number of bytes that one CRC covers, which is also the minimum page length. */
     static final int PIECE = 8 * 1024;
-    /** Joining fewer pages than these would save nothing. */
+    /** Merging the pages of a file with fewer pages than this would not save memory. */
     private static final int FEW = 16;
 
-    /** Reads as {@link java.nio.channels.FileChannel} does: returns how many bytes, -1 at the end. */
+    /** Reads bytes at a position, like {@link java.nio.channels.FileChannel}. Returns the byte count, or -1 at the end of the file. */
     @FunctionalInterface
     public interface Source {
         int read(long at, byte[] into, int offset, int length) throws IOException;
 
-        /** Fills {@code into} from its start with so many bytes, or as many as there are. Returns how many. */
+        /** Reads {@code length} bytes into the start of {@code into}, or fewer if the file ends. Returns the number of bytes read. */
         default int fill(long at, byte[] into, int length) throws IOException {
             int done = 0;
             for (int n = 0; n >= 0 && done < length; done += Math.max(0, n)) {
@@ -35,7 +36,11 @@ public final class PageSums {
         }
     }
 
-    /** Whole pages, except at the end of the file, as they were after so many cuts. */
+    /**
+     * A snapshot of the checksums of consecutive pages. Only the file's last page may be partial.
+     *
+     * @param cuts how often the file had been truncated when the snapshot was taken
+     */
     record Pages(long from, int length, int pageLength, int[] sums, long cuts) {
         boolean match(byte[] bytes) {
             CRC32C crc = new CRC32C();
@@ -56,12 +61,15 @@ public final class PageSums {
     private long length;
     private long cuts;
 
-    /** @param wantedPageLength asked before more memory is taken */
+    /** @param wantedPageLength consulted when the checksum array is full, to decide whether to merge pages or grow the array */
     PageSums(IntSupplier wantedPageLength) {
         this.wantedPageLength = wantedPageLength;
     }
 
-    /** The factor shows pieces that have changed places. It is odd, so it loses no bit. An empty piece counts 0. */
+    /**
+     * Returns a piece's contribution to its page's checksum, which is 0 for an empty piece. The CRC is weighted by position to detect
+     * swapped pieces. The weight is odd, so the multiplication loses no bits.
+     */
     private static int share(CRC32C piece, long at) {
         return (int) (piece.getValue() * (at / PIECE * 2 + 1));
     }
@@ -74,7 +82,7 @@ public final class PageSums {
         return cuts;
     }
 
-    /** Call it after the bytes are in the file, so that no reader misses them there. */
+    /** Adds appended bytes to the checksums. Call this after writing them, so that no reader expects bytes that the file lacks. */
     public synchronized void add(byte[] bytes, int offset, int count) {
         for (int done = 0; done < count; ) {
             if (length / pageLength == sums.length) {
@@ -107,9 +115,9 @@ public final class PageSums {
     }
 
     /**
-     * Call it before the file is cut, so that no reader expects bytes that are gone.
+     * Truncates the checksums. Call this before truncating the file, so that no reader expects bytes that are gone.
      *
-     * @param checked gives what stays of the last page. Unchecked bytes would make damage look right
+     * @param checked reads the remaining part of the last page. It must verify the bytes, or damage would get a valid checksum
      */
     public void cut(long newLength, Source checked) throws IOException {
         byte[] rest;
@@ -127,12 +135,12 @@ public final class PageSums {
         }
     }
 
-    /** Only at a start, before anybody reads. */
+    /** Discards all checksums. Call this only at startup, before there are any readers. */
     public synchronized void clear() {
         length = 0;
     }
 
-    /** Writes what {@link #load} reads. */
+    /** Writes the checksums in the format that {@link #load} reads. */
     public synchronized void save(DataOutput out) throws IOException {
         out.writeInt(pageLength);
         out.writeInt((int) lastPiece.getValue());
@@ -141,7 +149,7 @@ public final class PageSums {
         }
     }
 
-    /** Forgets what it has, and takes the checksums that were saved of a file of that length. */
+    /** Replaces the checksums with those that {@link #save} wrote when the file had {@code savedLength} bytes. */
     public synchronized void load(DataInput in, long savedLength) throws IOException {
         int savedPageLength = in.readInt();
         if (savedPageLength < PIECE || Integer.bitCount(savedPageLength) != 1) {
@@ -156,7 +164,7 @@ public final class PageSums {
         }
     }
 
-    /** Whether the file has the right bytes in the pages from {@code from} up to before {@code to}. */
+    /** Returns whether all pages that overlap the byte range {@code [from, to)} match their checksums. */
     public boolean match(Source file, long from, long to) throws IOException {
         for (long at = from; at < to; ) {
             Pages pages = around(at, (int) Math.min(to - at, CheckedPages.MOST_AT_ONCE));
@@ -169,7 +177,7 @@ public final class PageSums {
         return true;
     }
 
-    /** The pages that hold the bytes from {@code at} on, at most so many; null if the file ends before them. */
+    /** Returns the file's pages that overlap {@code bytes} bytes from position {@code at}, or null if none of those bytes exist. */
     synchronized Pages around(long at, int bytes) {
         if (at >= length) {
             return null;

@@ -3,19 +3,19 @@ package sensornet.csvfile;
 import java.util.zip.CRC32C;
 import sensornet.base.Internal;
 
-/** Goes on with a checksum that was saved. Java's {@link CRC32C} cannot be set, so it gets four bytes that lead there. */
+/** Resumes a CRC from a saved value. Java's {@link CRC32C} has no setter, so it is fed four bytes that produce that value. */
 @Internal
 public final class ResumedCrc {
-    /** That of CRC-32C, with its lowest power in the highest bit. */
+    /** The CRC-32C polynomial in reversed form, with its lowest power in the highest bit. */
     private static final int POLYNOMIAL = 0x82f63b78;
 
     private ResumedCrc() {
     }
 
-    /** Afterwards, {@code crc} is as if it had got the bytes whose checksum is {@code value}. */
+    /** Puts {@code crc} into the state that it would have after processing data whose checksum is {@code value}. */
     public static void set(CRC32C crc, long value) {
         int register = ~(int) value;
-        for (int bit = 0; bit < Integer.SIZE; bit++) { // the steps of four bytes, backwards
+        for (int bit = 0; bit < Integer.SIZE; bit++) { // Run the CRC backwards over four bytes.
             register = register < 0 ? (register ^ POLYNOMIAL) << 1 | 1 : register << 1;
         }
         crc.reset();

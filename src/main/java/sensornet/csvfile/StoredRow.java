@@ -3,17 +3,17 @@ package sensornet.csvfile;
 import java.util.List;
 
 /**
- * A row of a sensor's CSV file that may be kept, unlike a {@link CsvRow}.
+ * An immutable row of a sensor's CSV file. Unlike a {@link CsvRow}, it stays valid after the next row is read.
  *
- * @param timestamp as it is written
- * @param values the digits of each quantity, in the order of the file's columns; empty where the reading has none
+ * @param timestamp the timestamp as written in the file
+ * @param values the text of each quantity's value, in column order; an empty string where the reading has no value
  */
 public record StoredRow(long sequence, String timestamp, String sensor, List<String> values) {
     public StoredRow {
         values = List.copyOf(values);
     }
 
-    /** Milliseconds since 1970; {@link SensorFile#NO_TIME} if there is no such day or hour. */
+    /** Returns the timestamp in milliseconds since 1970, or {@link SensorFile#NO_TIME} if it is not a valid date and time. */
     public long millis() {
         return SensorFile.millis(timestamp);
     }

@@ -14,40 +14,45 @@ import sensornet.base.Internal;
 import sensornet.base.file.LiveFiles;
 
 /**
- * What the CSV files of a running peer have to hold, and which of them were found to differ. The checksums come from the bytes on their
- * way to the disk, so there is no moment at which damage could pass for content. A start loads those that were saved with the store's note,
- * and takes the others from the bytes that it compares with the journal.
+ * Holds the checksums of a running peer's CSV files, and tracks which files are damaged. Checksums are computed from the bytes being
+ * written, so damage on disk is never mistaken for valid content. At startup, the store loads the checksums saved in {@link #SAVED}, and
+ * computes the rest from the bytes that it compares with the journal.
  *
- * <p>Readers find this by the file's directory, which only one peer can have. So {@link CheckedFile#open} needs no more than a path, and no
- * reader can forget the check. Any thread.
+ * <p>Instances are registered by data directory, which belongs to one peer only. {@link CheckedFile#open} therefore needs only a path, and
+ * no reader can forget the check. Thread-safe.
  */
 @Internal
 public final class WrittenFiles {
     /** The file in which the store saves the checksums. Without it, the next startup reads all rows. */
     public static final String SAVED = "checked-pages";
-    /** One for each peer that runs in this process. */
+    /** The instance of each peer that runs in this process, by absolute data directory. */
     private static final Map<Path, WrittenFiles> BY_DIRECTORY = new ConcurrentHashMap<>();
     private static final int LONGEST_PAGE = 4 << 20;
     private static final long FIRST_PAUSE = Duration.ofSeconds(1).toNanos();
     private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
     private static final long FORGOTTEN_AFTER = Duration.ofDays(1).toNanos();
 
-    /** Work on the disk. */
+    /** The disk operation that renames or deletes a file for {@link WrittenFiles#move}. */
     @FunctionalInterface
     public interface Change {
         void make() throws IOException;
     }
 
-    /** @param file the one that had the name then. Once another has it, the damage is repaired */
+    /**
+     * Damage that was detected in a file. Times are in nanoseconds.
+     *
+     * @param file the damaged file's checksums. The damage counts as repaired once the file name maps to another instance
+     * @param pause how long after detection the rebuild is due
+     */
     private record Damage(PageSums file, long foundAt, long pause) {
     }
 
     private final Path directory;
     private final LongSupplier nanos;
     private final long memory;
-    /** By name. The monitor makes a change of names, and the opening of a file by a reader, one step each. */
+    /** The checksums by file name. {@link #move} and {@link #open} hold the monitor, so a reader never sees a half-done rename. */
     private final Map<String, PageSums> files = new ConcurrentHashMap<>();
-    /** The last one of each name. */
+    /** The most recently detected damage, by file name. */
     private final Map<String, Damage> damages = new ConcurrentHashMap<>();
 
     /** @param memory about how many bytes the checksums may take */
@@ -57,12 +62,12 @@ public final class WrittenFiles {
         this.nanos = nanos;
     }
 
-    /** Null if no peer of this process has the file's directory. */
+    /** Returns the instance for the file's directory, or null if no peer in this process uses that directory. */
     static WrittenFiles around(Path file) {
         return BY_DIRECTORY.get(file.toAbsolutePath().resolveSibling(""));
     }
 
-    /** From now on, readers are checked. */
+    /** Registers this instance, so that files that are opened in its directory from then on are verified. */
     public void publish() {
         BY_DIRECTORY.put(directory, this);
     }
@@ -71,12 +76,12 @@ public final class WrittenFiles {
         BY_DIRECTORY.remove(directory, this);
     }
 
-    /** Null if nothing is known of the file. */
+    /** Returns the checksums of the named file, or null if the file is unknown. */
     public PageSums find(String name) {
         return files.get(name);
     }
 
-    /** Those of an empty file, if nothing was known of it. */
+    /** Returns the checksums of the named file. An unknown file is first registered as empty. */
     public PageSums findOrBegin(String name) {
         return files.computeIfAbsent(name, unknown -> new PageSums(this::wantedPageLength));
     }
@@ -94,7 +99,7 @@ public final class WrittenFiles {
     /**
      * Renames or deletes a file together with its checksums.
      *
-     * @param to null if the file is deleted, or is no CSV file any more
+     * @param to the new name, or null if the file is deleted or is no longer a CSV file
      */
     public synchronized void move(String from, String to, Change change) throws IOException {
         change.make();
@@ -104,7 +109,7 @@ public final class WrittenFiles {
         }
     }
 
-    /** A file that is being rebuilt gets no new rows, so even its sound pages would give an answer that is too short. */
+    /** Opens a file for reading. Refuses a file that is being rebuilt: it gets no new rows, so results would be incomplete. */
     synchronized CheckedFile open(String name) throws IOException {
         Path file = directory.resolve(name);
         if (isToBeRebuilt(name)) {
@@ -122,13 +127,13 @@ public final class WrittenFiles {
         }
     }
 
-    /** The names of the files that a peer of this process has written there, whether they are still there or not. */
+    /** Returns the names of the files that a peer in this process tracks in the directory, even if they are missing from disk. */
     public static List<String> in(Path directory) {
         WrittenFiles files = BY_DIRECTORY.get(directory.toAbsolutePath());
         return files == null ? List.of() : files.names();
     }
 
-    /** Reads from {@code file}, and throws {@link DamagedFile} instead of bytes that differ. For one thread. */
+    /** Wraps {@code file} in a source that throws {@link DamagedFile} on a checksum mismatch. The source is not thread-safe. */
     public PageSums.Source checked(String name, PageSums sums, PageSums.Source file) {
         return new CheckedPages(file, sums, () -> {
             onDamage(name, sums);
@@ -136,10 +141,11 @@ public final class WrittenFiles {
         });
     }
 
-    /** A disk that spoils each new copy must not be worn further by them, so a file waits twice as long each time. */
+    /** Schedules a rebuild. The delay doubles if the damage recurs, so that constant rebuilds do not wear out a failing disk. */
     private void onDamage(String name, PageSums sums) {
         try {
-            Files.deleteIfExists(directory.resolve(SAVED)); // The peer may stop before the repair.
+            // Makes the next startup check all rows, in case the peer stops before the repair.
+            Files.deleteIfExists(directory.resolve(SAVED));
         } catch (IOException e) {
             // A later read finds the damage again. The logger is not a field, so that commands which only read files need not load it.
             LoggerFactory.getLogger(WrittenFiles.class).debug("Cannot delete {}: {}", SAVED, e.toString());
@@ -147,14 +153,14 @@ public final class WrittenFiles {
         long now = nanos.getAsLong();
         damages.compute(name, (same, last) -> {
             if (files.get(name) != sums || (last != null && last.file == sums)) {
-                return last; // it is replaced already, or known
+                return last; // The file has already been replaced, or this damage is already recorded.
             }
             boolean isAgain = last != null && now - last.foundAt < FORGOTTEN_AFTER;
             return new Damage(sums, now, isAgain ? Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * last.pause)) : 0);
         });
     }
 
-    /** Ends the pause of a damaged file. The store has met the damage itself, and gives the file no more rows. */
+    /** Makes a damaged file's rebuild due now. Called when the store itself hits the damage and stops appending to the file. */
     public void hurry(String name) {
         damages.computeIfPresent(name, (same, last) -> new Damage(last.file, nanos.getAsLong() - last.pause, last.pause));
     }
@@ -164,7 +170,7 @@ public final class WrittenFiles {
         return damage != null && damage.file == files.get(name) && nanos.getAsLong() - damage.foundAt >= damage.pause;
     }
 
-    /** The damaged files that should be rebuilt now. Never waits. */
+    /** Returns the names of the damaged files whose rebuild is due. Never blocks. */
     public List<String> toBeRebuilt() {
         return damages.isEmpty() ? List.of() : damages.keySet().stream().filter(this::isToBeRebuilt).toList();
     }

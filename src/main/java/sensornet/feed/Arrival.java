@@ -1,31 +1,34 @@
 package sensornet.feed;
 
 /**
- * What a reading means for the present state of its sensor, as {@link SensorClock} decides it.
+ * Classifies a reading as its sensor's current value or as an old row. {@link SensorClock} classifies all but imported readings.
  *
- * @param heard when it was measured, in milliseconds since 1970 on this host's clock: the timestamp, corrected by the known error of
- *     the sensor's clock, and never in the future
+ * @param heard when the reading was measured, in milliseconds since 1970 on this host's wall clock. This is its timestamp, corrected by the
+ *     known error of the sensor's clock, and never in the future
  */
 public record Arrival(Kind kind, long heard) {
     public enum Kind {
-        /** Measured just now. */
+        /** The reading was measured just now. */
         LIVE,
         /**
-         * The newest that is known of its sensor, but not known to be measured just now: it was delayed, or a start found it on disk. A
-         * newer one may follow at once.
+         * The sensor's newest known reading, which may not be fresh: it was delayed, or was read from disk at startup. A newer reading may
+         * follow immediately.
          */
         LATE,
-        /** Late by about an hour or more, but it came by itself from a clock that was never seen right. Most likely that is behind. */
+        /**
+         * The reading looks at least 50 minutes old, but arrived outside a backlog. The sensor has never been on time, so its clock is
+         * probably behind.
+         */
         UNDATED,
-        /** Late by about an hour or more, and it came in a rush with earlier rows: from an old file, or from a merge. */
+        /** The reading is at least 50 minutes old, and arrived in a burst with earlier rows, as from an old file or a merge. */
         BACKLOG,
         /** The sensor has a newer reading. */
         OLD,
-        /** Declared as imported, see {@link ImportedRows}. */
+        /** The reading is marked as imported; see {@link ImportedRows}. */
         IMPORTED
     }
 
-    /** Whether the reading is now its sensor's present value. */
+    /** Returns whether the reading becomes its sensor's current value. */
     public boolean isPresent() {
         return kind != Kind.OLD && kind != Kind.IMPORTED;
     }

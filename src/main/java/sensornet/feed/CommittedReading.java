@@ -10,39 +10,39 @@ import sensornet.payload.QuantityNames;
 import sensornet.payload.Times;
 
 /**
- * A reading that has its place in the record. Time and values keep the digits that the sensor sent.
+ * A reading that is committed to the replicated log. The timestamp and values keep the digits that the sensor sent.
  *
- * @param sequence its number in this history; a merge can give it another one
- * @param timestamp in UTC, as recorded
- * @param values those of {@link #USUAL} that it has, in that order, then the further ones by name
- * @param origin the start of the peer that took it, {@code id/incarnation}; empty if it was read from a CSV file
- * @param counter the origin's own count, from 1 on; with the origin it identifies the reading in every history. 0 without an origin
+ * @param sequence the reading's position in the log, which a merge can change
+ * @param timestamp the time in UTC, as recorded
+ * @param values the reading's {@link #USUAL} quantities in that order, followed by its extra fields sorted by name
+ * @param origin the peer process that took the reading, as {@code id/incarnation}; empty if the reading comes from a CSV file
+ * @param counter counts the origin's readings from 1; 0 without an origin. Origin and counter identify the reading even after a merge
  */
 public record CommittedReading(long sequence, String sensor, String timestamp, List<Value> values, String origin, long counter) {
     /** The quantities for which every CSV file has a column. */
     public static final List<String> USUAL = List.copyOf(QuantityNames.COLUMNS.subList(3, QuantityNames.COLUMNS.size()));
-    /** What {@link #millis} returns for a day or an hour that does not exist. */
+    /** Returned by {@link #millis} if the timestamp is not a valid date and time. */
     public static final long NO_TIME = Long.MIN_VALUE;
 
     /**
      * One measured quantity.
      *
      * @param quantity the name of its column, such as {@code temperature_c}
-     * @param digits never empty
+     * @param digits the value as text; never empty in a reading
      */
     public record Value(String quantity, String digits) {
-        /** The order of a reading's values. */
+        /** Sorts the {@link #USUAL} quantities first, and then the extra fields by name. */
         public static final Comparator<Value> ORDER =
                 Comparator.comparingInt((Value value) -> value.isFurther() ? USUAL.size() : USUAL.indexOf(value.quantity))
                         .thenComparing(Value::quantity);
 
-        /** NaN if the digits are no number; infinite if it is too large. */
+        /** Parses the digits. Returns NaN if they are not a number, and an infinity if the number overflows a double. */
         public double number() {
             byte[] text = digits.getBytes(StandardCharsets.ISO_8859_1);
             return Numbers.end(text, 0, text.length) == text.length ? Numbers.value(text, 0, text.length) : Double.NaN;
         }
 
-        /** Whether it is none of {@link #USUAL}. */
+        /** Returns whether this is an extra field, meaning any quantity that is not in {@link #USUAL}. */
         public boolean isFurther() {
             return !USUAL.contains(quantity);
         }
@@ -52,7 +52,7 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
         values = List.copyOf(values);
     }
 
-    /** The reading that {@code payload} has just parsed. */
+    /** Creates a reading from the fields that {@code payload} has just parsed. */
     static CommittedReading of(long sequence, Payload payload, String origin, long counter) {
         List<Value> values = new ArrayList<>(USUAL.size() + payload.further());
         for (int i = 0; i < USUAL.size(); i++) {
@@ -80,7 +80,7 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
         return valid ? Times.millis(text, 0, text.length) : NO_TIME;
     }
 
-    /** The digits of that quantity; empty if the reading lacks it. */
+    /** Returns the quantity's value as recorded text, or "" if the reading lacks it. */
     public String digits(String quantity) {
         for (Value value : values) {
             if (value.quantity.equals(quantity)) {
@@ -90,17 +90,17 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
         return "";
     }
 
-    /** The value of that quantity; NaN if the reading lacks it. */
+    /** Returns the quantity's value, or NaN if the reading lacks it. */
     public double number(String quantity) {
         return new Value(quantity, digits(quantity)).number();
     }
 
-    /** The id of the peer that took the reading; empty without an origin. */
+    /** Returns the id of the peer that took the reading, or "" if the origin is unknown. */
     public String host() {
         return origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
 
-    /** The same reading with other values. */
+    /** Returns a copy with the given values instead. */
     public CommittedReading with(List<Value> others) {
         return new CommittedReading(sequence, sensor, timestamp, others, origin, counter);
     }

@@ -18,22 +18,28 @@ import sensornet.feed.Arrival.Kind;
 import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 
-/** Judges each reading by the clock of its sensor and tells the followers. Memory: about 200 bytes a sensor. One thread at a time. */
+/**
+ * Classifies each reading as current or old with its sensor's {@link SensorClock}, and delivers it to the followers. Uses about 200 bytes
+ * per sensor. Only one thread may dispatch at a time.
+ */
 final class Dispatcher {
-    /** So many readings of each sensor are handed over when the others are skipped. */
+    /** How many of each sensor's newest readings are delivered when the feed skips ahead. */
     static final int NEWEST = 16;
-    /** Of the readings that an undone import has covered, the last so many of a sensor are handed over again. */
+    /** The most readings per sensor to redeliver after an undo because they were mistaken for imported rows. The last ones are kept. */
     private static final int MOST_FREED = 10_000;
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(Dispatcher.class));
 
     private static final class Track {
         private SensorClock clock = new SensorClock();
-        /** The last number that was handed over. A CSV file may be ahead of the journal's reader, which then brings rows again. */
+        /** The highest sequence number seen. It filters out journal rows that were already delivered from the CSV file. */
         private long sequence;
-        /** The time of the present value; none if there are only imported rows. */
+        /** The timestamp of the sensor's current value in milliseconds, or {@code NO_TIME} if the sensor has only imported rows. */
         private long present = CommittedReading.NO_TIME;
 
-        /** In a merge, rows can come before their import is known, and are then taken for measured ones. */
+        /**
+         * Returns whether the sensor's displayed value may be one of the undone rows. During a merge, imported rows can arrive before their
+         * import is known, and are then mistaken for measured readings.
+         */
         boolean mayShow(List<UndoneImports.Rows> undone) {
             return present == CommittedReading.NO_TIME || undone.stream().anyMatch(rows -> rows.spans(present));
         }
@@ -43,11 +49,11 @@ final class Dispatcher {
     private final LongSupplier wallClock;
     private final List<Follower> followers = new CopyOnWriteArrayList<>();
     private final Map<String, Track> tracks = new HashMap<>();
-    /** Sensors whose present value may be among skipped rows, with the number after which those begin. */
+    /** Maps each sensor whose current value may have been skipped to the sequence number after which the skipped rows begin. */
     private final Map<String, Long> unsure = new LinkedHashMap<>();
     private volatile ImportedRows imported = ImportedRows.NONE;
     private volatile UndoneImports.Source undos = () -> UndoneImports.NONE;
-    /** What the followers have been told. */
+    /** The undone imports that have already been applied to the followers. */
     private volatile UndoneImports undone = UndoneImports.NONE;
 
     Dispatcher(PastReadings past, LongSupplier wallClock) {
@@ -67,7 +73,7 @@ final class Dispatcher {
         imported = rows;
     }
 
-    /** Call it before the start, which needs no revision: the files are read without undone rows. */
+    /** Sets the source of undone imports. Call this before startup. Existing undos need no {@link #revise}: file reads omit their rows. */
     void undone(UndoneImports.Source source) {
         undos = source;
         undone = source.now();
@@ -78,22 +84,23 @@ final class Dispatcher {
         return undone;
     }
 
-    /** Any thread. */
+    /** Returns whether the undone imports may have changed since they were last applied. Any thread may call this. */
     boolean needsRevision() {
         return undos.now() != undone;
     }
 
     /**
-     * Tells the followers of imports that were undone since the last call.
+     * Notifies the followers of imports that were undone since the last call, and redelivers the affected readings.
      *
-     * @param upTo later readings are still to come
+     * @param upTo the sequence number that the feed has reached; later readings will be delivered normally
      */
     void revise(Positions positions, long upTo) {
         UndoneImports now = undos.now();
         Map<String, List<UndoneImports.Rows>> news = new HashMap<>();
         now.bySensor().forEach((sensor, all) -> all.stream().filter(rows -> !undone.of(sensor).contains(rows))
                 .forEach(rows -> news.computeIfAbsent(sensor, id -> new ArrayList<>()).add(rows)));
-        // In this order: a follower that began to read the files before the undo must not take the undone rows for measured ones.
+        // Notify the followers before the release, which stops rows from counting as imported. Otherwise a follower that began to read the
+        // files before the undo would mistake the undone rows for measured readings.
         news.forEach((sensor, rows) -> each(follower -> follower.undone(sensor, track(sensor).mayShow(rows))));
         undos.release(now);
         news.forEach((sensor, rows) -> {
@@ -130,7 +137,7 @@ final class Dispatcher {
         }
     }
 
-    /** Hands over what led up to each sensor's present value. */
+    /** Delivers each sensor's current value and the readings just before it, at startup. */
     void start() throws IOException {
         for (String sensor : past.sensors()) {
             try {
@@ -155,7 +162,7 @@ final class Dispatcher {
         tell(reading, arrival.isPresent() ? new Arrival(Kind.LATE, arrival.heard()) : arrival);
     }
 
-    /** The journal keeps undone rows, and brings them to a host that was away, or again after a merge. */
+    /** Delivers new journal readings. Skips rows of undone imports, which stay in the journal and can arrive in a catch-up or merge. */
     void readings(List<CommittedReading> batch) {
         long now = wallClock.getAsLong();
         for (CommittedReading reading : batch) {
@@ -165,7 +172,7 @@ final class Dispatcher {
         }
     }
 
-    /** Hands over the newest readings of each sensor among those after that number. */
+    /** Skips ahead, delivering only each sensor's newest readings with sequence numbers above {@code after}. */
     void skip(long after) throws IOException {
         for (String sensor : past.sensors()) {
             Track track = tracks.get(sensor);
@@ -183,7 +190,7 @@ final class Dispatcher {
                 if (last != null && last.kind() == Kind.LIVE) {
                     unsure.remove(sensor);
                 } else if (last == null && !undone.of(sensor).isEmpty()) {
-                    start(sensor); // undone rows may fill the end of its file
+                    start(sensor); // Search further back, since the end of the file may hold only undone rows.
                 } else if (newest.size() == NEWEST || !undone.of(sensor).isEmpty()) {
                     unsure.putIfAbsent(sensor, known);
                 }
@@ -193,7 +200,7 @@ final class Dispatcher {
         }
     }
 
-    /** Whether a reading after that number has been handed over. */
+    /** Returns whether a reading with a higher sequence number has already been processed. */
     boolean isAhead(long sequence) {
         return tracks.values().stream().anyMatch(track -> track.sequence > sequence);
     }
@@ -206,7 +213,7 @@ final class Dispatcher {
         return !unsure.isEmpty();
     }
 
-    /** Looks for present values that were skipped, until the deadline in {@link System#nanoTime}. */
+    /** Finds and delivers current values that {@link #skip} missed. Stops at {@code deadline}, a {@link System#nanoTime} value. */
     void makeSure(long deadline) {
         for (Iterator<Map.Entry<String, Long>> all = unsure.entrySet().iterator(); all.hasNext() && System.nanoTime() - deadline < 0;) {
             Map.Entry<String, Long> next = all.next();
@@ -232,7 +239,7 @@ final class Dispatcher {
         }
     }
 
-    /** The clocks stay: the readings that were cut off come again, and until then the newest of them is still the present value. */
+    /** Rewinds after a merge. Keeps the sensor clocks: the removed readings will come again, and their newest stays the current value. */
     void rewoundTo(long sequence) {
         tracks.values().forEach(track -> track.sequence = Math.min(track.sequence, sequence));
         unsure.replaceAll((sensor, after) -> Math.min(after, sequence));
@@ -274,7 +281,7 @@ final class Dispatcher {
         each(follower -> follower.reading(reading, arrival));
     }
 
-    /** A defect in one follower must not silence the others. */
+    /** Calls every follower. Exceptions are logged, so that a bug in one follower does not affect the others. */
     private void each(Consumer<Follower> call) {
         for (Follower follower : followers) {
             try {

@@ -1,35 +1,34 @@
 package sensornet.feed;
 
 /**
- * Follows the committed record. All calls come from the thread {@code feed}, one at a time and without any lock. A slow follower delays
- * the other followers, but never a reading.
+ * A listener for the committed readings of the replicated log. All calls come from the {@code feed} thread, one at a time and outside the
+ * protocol's monitor. A slow follower delays the other followers, but never the recording of readings.
  */
 public interface Follower {
     /**
-     * The next reading. The readings of one sensor come in the order of the record. At a start, and in a flood, the feed skips ahead: it
-     * then hands over only the newest readings of each sensor, sensor by sensor, and without their origin. If the present
-     * value was among the skipped ones, it follows when the flood is over.
+     * Receives the next reading. Each sensor's readings arrive in log order. At startup and under heavy load, the feed skips ahead: it
+     * delivers only the newest readings, sensor by sensor and without their origin. If a sensor's current value was skipped, it is
+     * delivered once the load drops.
      */
     void reading(CommittedReading reading, Arrival arrival);
 
-    /**
-     * A merge has replaced the record after that number. The readings that were there are not lost: they come again, with other numbers.
-     */
+    /** Called when a merge has replaced the log after {@code sequence}. The removed readings arrive again with new sequence numbers. */
     void rewoundTo(long sequence);
 
-    /** The readings up to that number have expired. */
+    /** Called when the readings up to and including {@code sequence} have expired. */
     void expiredUpTo(long sequence);
 
     /**
-     * An import into that sensor was undone, and its rows never come again. Next come, without their origin, the readings that were
-     * taken for imported ones because of it.
+     * Called when an import into the sensor was undone. Its rows are never delivered again. Any measured readings that were mistaken for
+     * rows of that import are redelivered next, without their origin.
      *
-     * @param withValue whether the sensor's value may be among the rows. Then the readings that lead up to its true one come too
+     * @param withValue whether the sensor's current value may be an undone row. If so, its true current value and the readings just before
+     *     that value are redelivered too
      */
     default void undone(String sensor, boolean withValue) {
     }
 
-    /** Everything that was committed a moment ago has been handed over. The first call ends the start. */
+    /** Called after each pass, when the feed has processed the readings committed so far. The first call marks the end of startup. */
     default void caughtUp() {
     }
 }

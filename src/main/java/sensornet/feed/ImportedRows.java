@@ -1,10 +1,10 @@
 package sensornet.feed;
 
-/** Knows which rows were imported from files. They are never live, whatever their times say. An undone import does not count. */
+/** Identifies the rows that were imported from files, ignoring undone imports. Such rows are never live, whatever their timestamps. */
 @FunctionalInterface
 public interface ImportedRows {
     ImportedRows NONE = (sensor, millis) -> false;
 
-    /** Whether a row of that sensor and time (milliseconds since 1970) was imported. Asked for every reading; must not block. */
+    /** Returns whether the sensor's row at this time (ms since 1970) was imported. Called for every reading, so it must not block. */
     boolean contains(String sensor, long millis);
 }

@@ -7,17 +7,17 @@ import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 
 /**
- * What a reader of the journal needs in order to notice a merge or an expiry.
+ * A snapshot of the journal's metadata, from which a reader can detect a merge or an expiry.
  *
- * @param trimmed the readings up to here have expired
- * @param resets grows with each cut of the journal, before anything else is written to the place of what was cut
- * @param marks the journal's view list
+ * @param trimmed the sequence number up to which readings have expired
+ * @param resets increases with each truncation of the journal, before the truncated part is overwritten
+ * @param marks the journal's list of membership views
  */
 public record JournalViews(long trimmed, long resets, ViewId tag, List<ViewMark> marks) {
     /**
-     * Gives the same object as long as nothing has changed. Any thread.
+     * Returns a thread-safe supplier of the current snapshot. It supplies the same instance until the metadata changes.
      *
-     * @param monitor guards the journal; held for a few comparisons
+     * @param monitor the lock that guards the journal; held only briefly
      */
     public static Supplier<JournalViews> of(Object monitor, JournalState journal) {
         return new Supplier<>() {

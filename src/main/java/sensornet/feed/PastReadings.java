@@ -5,34 +5,34 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Looks up the record by sensor, at a cost that follows the answer and not the length of the record. The readings have no origin. A
- * sensor without readings gives an empty answer. Any thread; the calls read files.
+ * Looks up past readings by sensor. The cost depends on the size of the result, not of the history. The returned readings have no origin,
+ * and a sensor without readings gives an empty result. Thread-safe, but calls block on file reads.
  */
 public interface PastReadings {
-    /** The ids of all sensors that have readings, in no order. */
+    /** Returns the ids of all sensors that have readings, in no particular order. */
     List<String> sensors() throws IOException;
 
     /**
-     * The sensor's present value and the readings that led up to it, oldest first. Old rows that were recorded after it are left out.
+     * Returns the sensor's current value and the readings just before it, oldest first. Omits old rows that were recorded later.
      *
-     * @param most how many at most
+     * @param most the maximum number of readings to return
      * @param now this host's wall clock, in milliseconds since 1970
      */
     List<CommittedReading> recent(String sensor, int most, long now) throws IOException;
 
-    /** Does some milliseconds of the work that {@link #recent} may need, such as building an index. True if none is left. */
+    /** Spends a few milliseconds on work that {@link #recent} may need, such as indexing. Returns true if no such work remains. */
     default boolean prepare(String sensor) throws IOException {
         return true;
     }
 
-    /** The last {@code most} readings of the sensor among those with a number above {@code sequence}, in the order of the record. */
+    /** Returns up to {@code most} of the sensor's last readings with sequence numbers above {@code sequence}, in log order. */
     List<CommittedReading> after(String sensor, long sequence, int most) throws IOException;
 
     /**
-     * Hands over all readings of a span of time, in the order of the record. Imported rows make that differ from the order of time.
+     * Passes the sensor's readings in a period to {@code sink}, in log order. With imported rows, log order differs from time order.
      *
-     * @param from milliseconds since 1970
-     * @param to the same, exclusive
+     * @param from the start, in milliseconds since 1970
+     * @param to the exclusive end, in milliseconds since 1970
      */
     void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException;
 }

@@ -15,26 +15,29 @@ import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 
 /**
- * Tells followers what is committed. Its thread sleeps until the store {@linkplain #wake wakes} it, and then reads the journal through a
- * channel of its own, so no reading waits for a follower.
+ * Delivers committed readings to the followers. The feed's thread sleeps until the store {@linkplain #wake wakes} it, and then reads the
+ * journal through its own file channel, so recording never waits for a follower.
  *
- * <p>A peer records readings much faster than followers can use them. So the feed reads at most {@link #PER_SECOND} one by one. If more
- * come, it skips ahead, and takes only the newest of each sensor from the ends of the CSV files. A start does the same. Slow sensors thus
- * lose nothing beside a fast one, and the cost follows the number of sensors, not of readings.
+ * <p>A peer can record readings much faster than followers can process them, so the feed delivers at most {@link #PER_SECOND} a second
+ * individually. Above that rate, and at startup, it skips ahead and takes only each sensor's newest readings from the ends of the CSV
+ * files. A fast sensor therefore cannot crowd out slow ones, and the cost depends on the number of sensors, not of readings.
  */
 public final class RecordFeed implements AutoCloseable {
     static final int PER_SECOND = 25_000;
-    /** What may come at once after a calm time, beside two readings of every sensor. A flood is read this far before it is noticed. */
+    /** How many readings, plus two per sensor, may arrive in a burst after a quiet period before the feed starts to skip. */
     static final int BURST = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RecordFeed.class);
     private static final int BATCH = 1_024;
-    /** Between two passes, so that a steady stream wakes the thread for many readings at a time. */
+    /** The pause between two passes, so that a steady stream of readings is handled in batches. */
     private static final long REST_MS = 10;
-    /** After a skip: so many times as long as it took, within these limits. The longer one is below what makes a sensor quiet. */
+    /**
+     * After a skip, the feed pauses for this multiple of the time that the pass took, within the two limits below. The upper limit is short
+     * enough that no sensor appears quiet because of the pause.
+     */
     private static final int SKIP_REST = 50;
     private static final long LEAST_SKIP_REST_MS = 1_000;
     private static final long MOST_SKIP_REST_MS = 3_000;
-    /** Work that can wait gets a slice of this length after each pause. */
+    /** The time slice for recovering skipped current values. The feed's thread runs at most one slice per {@link #PAUSE_MS}. */
     private static final long SLICE_MS = 20;
     private static final long PAUSE_MS = 250;
     private static final long START_WAIT_MS = 10_000;
@@ -52,7 +55,7 @@ public final class RecordFeed implements AutoCloseable {
     /** Held during a pass; guards the dispatcher and the fields below. */
     private final Object passing = new Object();
     private Replay replay;
-    /** Where to go on after a failure; null before the start. */
+    /** The log position from which to resume after a failure, or null until startup has finished. */
     private String position;
     private long expired;
     private long allowance = BURST;
@@ -60,13 +63,13 @@ public final class RecordFeed implements AutoCloseable {
     private long slicedAt = System.nanoTime();
 
     private volatile Thread thread;
-    /** The followers have been told the record up to this number; -1 before the start. */
+    /** The sequence number up to which the followers have been notified, or -1 before the first pass. */
     private volatile long told = -1;
     private volatile boolean skipping;
 
     /**
-     * @param directory of the peer's data
-     * @param delivered up to which number the readings are committed and in the CSV files
+     * @param directory the peer's data directory
+     * @param delivered supplies the sequence number up to which readings are committed and written to the CSV files
      */
     public RecordFeed(Path directory, Supplier<JournalViews> views, LongSupplier delivered, PastReadings past) {
         this(directory, views, delivered, past, System::currentTimeMillis);
@@ -82,22 +85,22 @@ public final class RecordFeed implements AutoCloseable {
         this.dispatcher = new Dispatcher(past, wallClock);
     }
 
-    /** Call it before {@link #start}. Followers are told in the order in which they were added. */
+    /** Registers a follower. Call this before {@link #start}. Followers are notified in the order in which they were added. */
     public void add(Follower follower) {
         dispatcher.add(follower);
     }
 
-    /** From now on, these rows arrive as {@link Arrival.Kind#IMPORTED}. Any thread. */
+    /** Sets which rows are delivered as {@link Arrival.Kind#IMPORTED}. Any thread may call this. */
     public void imported(ImportedRows rows) {
         dispatcher.imported(rows);
     }
 
-    /** Call it before {@link #start}, and {@link #wake} after each undo. */
+    /** Sets the source of undone imports. Call this before {@link #start}, and call {@link #wake} after each undo. */
     public void undone(UndoneImports.Source source) {
         dispatcher.undone(source);
     }
 
-    /** What the followers know to be undone. {@link #changes} grows when it becomes another object. */
+    /** Returns the undone imports that have been applied to the followers. {@link #changes} increases when this instance is replaced. */
     public UndoneImports undone() {
         return dispatcher.undone();
     }
@@ -112,32 +115,32 @@ public final class RecordFeed implements AutoCloseable {
         }
     }
 
-    /** Says that the record may have changed. Takes nanoseconds unless a thread has to be woken. Any thread. */
+    /** Signals that the log may have changed. Takes only nanoseconds unless a thread must be woken. Any thread may call this. */
     public void wake() {
         commits.raise();
     }
 
-    /** Up to which number the record can be read. */
+    /** Returns the sequence number up to which readings are committed and can be read. */
     public long delivered() {
         return delivered.getAsLong();
     }
 
-    /** Up to which number the followers have been told the record; -1 before the start. */
+    /** Returns the sequence number up to which the followers have been notified, or -1 before the first pass. */
     public long told() {
         return told;
     }
 
-    /** For a reader that needs every reading and sets its own pace: from that number of the present history on. */
+    /** Opens a replay from sequence number {@code first}, for a consumer that needs every reading and reads at its own pace. */
     public Replay replayFrom(long first) throws IOException {
         return Replay.from(directory, views, delivered(), first);
     }
 
-    /** The same, after a {@linkplain Positions position}. */
+    /** Opens a replay of every reading after the given log {@linkplain Positions position}. */
     public Replay replayAfter(String after) throws IOException {
         return new Replay(directory, views, after);
     }
 
-    /** Grows whenever the record may have changed. */
+    /** Returns a counter that increases whenever the log may have changed. */
     public long changes() {
         return commits.count();
     }
@@ -148,8 +151,8 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     /**
-     * Waits until the followers know what is committed and undone now: for a moment at most, longer during the start, and not in a
-     * flood. If the feed has no thread, the caller's thread tells them. Not for a follower.
+     * Waits until the followers have received all commits and undos so far. Waits at most 200 ms, or 10 s during startup, and not at all
+     * while the feed is skipping. If the feed has no thread, the calling thread runs a pass. Followers must not call this.
      */
     public void catchUp() {
         if (thread == null) {
@@ -194,7 +197,7 @@ public final class RecordFeed implements AutoCloseable {
         }
     }
 
-    /** Tells the followers what is new. Returns how many milliseconds to rest. */
+    /** Delivers new events to the followers. Returns how many milliseconds to pause before the next pass. */
     private long pass() {
         synchronized (passing) {
             long began = System.nanoTime();
@@ -218,7 +221,7 @@ public final class RecordFeed implements AutoCloseable {
         }
     }
 
-    /** False if readings are due that could not be read. */
+    /** Delivers pending rewinds, expiries, undos and readings. Returns false if readings were pending but none could be read. */
     private boolean advance() throws IOException {
         open();
         long cuts = replay.cuts();
@@ -226,15 +229,15 @@ public final class RecordFeed implements AutoCloseable {
         if (common >= 0) {
             dispatcher.rewoundTo(common);
         } else if (replay.cuts() != cuts && dispatcher.isAhead(replay.next() - 1)) {
-            dispatcher.rewoundTo(replay.next() - 1); // rows that were taken from the CSV files may be among those that were cut off
+            dispatcher.rewoundTo(replay.next() - 1); // The truncation may have removed rows that were already delivered from the CSV files.
         }
         if (replay.first() - 1 > expired) {
             expired = replay.first() - 1;
             dispatcher.expiredUpTo(expired);
-            replay.skipTo(replay.next()); // lets go of a deleted file, whose space is wanted
+            replay.skipTo(replay.next()); // This releases any deleted journal file, so that its disk space is freed.
         }
         long end = delivered();
-        // Between a cut and the end of its batch, the store still names the old end. A skip may have gone there.
+        // After a truncation, the store reports the old end until its batch finishes, so a skip may have overshot the real end.
         if (end < replay.next() - 1 && end >= replay.first() - 1 && replay.skipTo(end + 1)) {
             dispatcher.rewoundTo(end);
         }
@@ -260,7 +263,7 @@ public final class RecordFeed implements AutoCloseable {
         if (replay == null && position != null) {
             replay = replayAfter(position);
         } else if (replay == null) {
-            long end = delivered(); // first: the views must reach up to it
+            long end = delivered(); // Read this before the views, which must cover this sequence number.
             replay = replayAfter(new Positions(views.get().marks()).of(end));
             dispatcher.start();
             position = replay.position();
@@ -268,7 +271,8 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     private void readUpTo(long end) throws IOException {
-        for (int empty = 0; replay.next() <= end && empty < 2;) { // one batch is empty where the journal goes on in another file
+        // A single empty batch is normal where the journal continues in another file.
+        for (int empty = 0; replay.next() <= end && empty < 2;) {
             List<CommittedReading> batch = replay.read(end, BATCH);
             dispatcher.readings(batch);
             empty = batch.isEmpty() ? empty + 1 : 0;
@@ -279,7 +283,7 @@ public final class RecordFeed implements AutoCloseable {
         }
     }
 
-    /** A token bucket. */
+    /** Applies the rate limit with a token bucket. Takes one token per reading, or returns false if there are too few. */
     private boolean allows(long readings) {
         long millis = millisSince(allowedAt);
         allowedAt += TimeUnit.MILLISECONDS.toNanos(millis);
@@ -308,7 +312,7 @@ public final class RecordFeed implements AutoCloseable {
         }
     }
 
-    /** Does not wait: a pass that is under way ends by itself. */
+    /** Stops the feed without waiting for its thread, which finishes any pass in progress. */
     @Override
     public void close() {
         closing.raise();

@@ -3,50 +3,53 @@ package sensornet.feed;
 import sensornet.feed.Arrival.Kind;
 
 /**
- * The rule that tells a sensor's present value from an old row. One instance judges the readings of one sensor, in the order of the
- * record. Pure; not thread-safe.
+ * Decides whether a reading is its sensor's current value or an old row. One instance classifies the readings of one sensor, in log order.
+ * It does no I/O and reads no clock. Not thread-safe.
  *
- * <p>Neither order alone will do. By sequence, an import replaces the present value. By timestamp, a clock that steps back, or one
- * reading dated next year, freezes the sensor. So the newest timestamp wins, with two exceptions. A time in the future sets no bar beyond
- * the present. And timestamps that advance as fast as this host's clock come from a running clock, however wrong it is: an import or
- * a backlog covers hours in a second. Readings that keep coming while their timestamps stand still or crawl are live for the same reason.
+ * <p>Log order alone would let an import replace the current value. Timestamp order alone would freeze the sensor after its clock is set
+ * back, or after one reading dated next year. So the newest timestamp wins, with these exceptions:
+ * <ul>
+ * <li>A timestamp in the future does not make readings dated now or later count as old.
+ * <li>Timestamps that advance as fast as this host's clock are live, however wrong they are. An import or backlog covers hours in a second.
+ * <li>Readings that keep arriving while their timestamps barely advance are also live, because the sensor's clock has stopped.
+ * </ul>
  */
 public final class SensorClock {
-    /** A reading that arrives within this time of when its clock lets one expect it is live. */
+    /** A reading is on time if it arrives within this tolerance of its timestamp, corrected for the sensor's known clock error. */
     public static final long PUNCTUAL_MS = 10_000;
-    /** Two readings must arrive this far apart to show the speed of their clock. */
+    /** Two readings must arrive at least this far apart to measure the speed of the sensor's clock. Closer ones form a burst. */
     private static final long WATCH_MS = 2_000;
-    /** Many timestamps are whole seconds. */
+    /** The tolerance for comparing timestamps, since many have a resolution of one second. */
     private static final long JITTER_MS = 1_000;
-    /** A wrong time zone is an hour off; a delay on the way is seldom so long. */
+    /** An offset of this size suggests a wrong clock: a wrong time zone is an hour off, but delivery rarely takes that long. */
     private static final long FAR_MS = 50 * 60_000;
-    /** So many slow steps in a row show a clock that has stopped. One is also a pause in an old file. */
+    /** This many consecutive slow steps mean that the sensor's clock has stopped. A single one could be a pause in reading an old file. */
     private static final int SLOW_STEPS = 2;
     private static final long NONE = Long.MIN_VALUE;
 
     /** How far the sensor's clock is behind this host's. */
     private long behind;
-    /** Readings before this time of the sensor's clock are old. */
+    /** Readings with a timestamp before this time, on the sensor's clock, are classified as old. */
     private long newest = NONE;
-    /** A reading that did not fit the known clock, and when it arrived. */
+    /** The timestamp and wall-clock arrival time of an outlier: a reading that did not fit the known clock offset. */
     private long oddTime = NONE;
     private long oddArrival;
-    /** How much older that reading was than the newest of its upload. */
+    /** How many milliseconds older the outlier was than the newest reading of the same upload. */
     private long oddAge;
     private boolean wasPunctual;
-    /** The greatest delay in the present rush of readings, and when its last one arrived. */
+    /** The greatest delay in the current burst of readings, in milliseconds, and the arrival time of the burst's last reading. */
     private long greatestDelay;
     private long lastArrival;
-    /** The reading from which the clock's next step is measured, and when it arrived. */
+    /** The timestamp and arrival time of the reading from which {@link #hasStopped} measures the next step of the sensor's clock. */
     private long stepTime = NONE;
     private long stepArrival;
     private int slowSteps;
 
     /**
-     * Judges the next reading.
+     * Classifies the next reading, and updates the estimate of the sensor's clock error.
      *
-     * @param time its {@link CommittedReading#millis}
-     * @param now this host's wall clock when it arrived. For rows that are read from the past, pass one value for all
+     * @param time the reading's {@link CommittedReading#millis}
+     * @param now this host's wall clock when the reading arrived. For rows read from the history, pass the same value for all
      */
     public Arrival judge(long time, long now) {
         if (time == CommittedReading.NO_TIME) {
@@ -57,9 +60,9 @@ public final class SensorClock {
             return new Arrival(Kind.LIVE, now);
         }
         if (!isPunctual(time, now) && Math.abs(now - time) <= PUNCTUAL_MS) {
-            adopt(time, 0); // the wrong clock has been set
+            adopt(time, 0); // The sensor's clock was wrong and has been corrected.
         }
-        // The first row of an upload has waited, which is no error of the clock. So the newest row of the last upload tells that.
+        // An upload's first row is old because it was buffered, so measure the clock error from the previous upload's newest row.
         long error = oddAge > JITTER_MS ? oddArrival - oddTime - oddAge : now - time;
         if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
             adopt(time, error);
@@ -78,7 +81,7 @@ public final class SensorClock {
             newest = time;
             return new Arrival(late(now - heard), heard);
         } else if (time + behind - now < FAR_MS) {
-            newest = now - behind; // a clock that is a little ahead: the rest of its upload may be older
+            newest = now - behind; // The sensor's clock is slightly ahead, and the remaining rows of this upload may be older.
         }
         return new Arrival(Kind.LIVE, heard);
     }
@@ -105,7 +108,7 @@ public final class SensorClock {
         return slowSteps == SLOW_STEPS;
     }
 
-    /** Whether a reading of that time would be an old row, or the present value once more. */
+    /** Returns whether a reading with this timestamp would be an old row or a repeat of the current value. */
     boolean hasReached(long time) {
         return time <= newest;
     }
@@ -119,7 +122,7 @@ public final class SensorClock {
         newest = Math.min(newest, time);
     }
 
-    /** Whether as much time lies between this reading and an earlier odd one as between their arrivals. */
+    /** Returns whether the sensor's clock has advanced about as much as this host's since the last outlier. Updates the outlier. */
     private boolean keepsPace(long time, long now) {
         long waited = now - oddArrival;
         if (oddTime != NONE && waited >= 0 && waited < WATCH_MS) {

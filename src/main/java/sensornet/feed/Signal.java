@@ -22,7 +22,7 @@ final class Signal {
         }
     }
 
-    /** Waits until the count is no longer {@code seen}, for {@code millis} at most. False if it still is. */
+    /** Waits up to {@code millis} for the count to differ from {@code seen}. Returns false on timeout. */
     synchronized boolean await(long seen, long millis) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(millis);
         long began = System.nanoTime();

@@ -7,19 +7,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What an event says. The constructor throws IllegalArgumentException, with one line for the user, for anything past a limit.
+ * The content of a logbook event. If a limit is exceeded, the constructor throws IllegalArgumentException with a one-line message for the
+ * user.
  *
- * @param kind which feature it belongs to, such as {@code rule}: 1-32 of {@code a-z 0-9 _ . -}, beginning with a letter
+ * @param kind the type of entry, such as {@code rule}: 1-32 characters from {@code a-z 0-9 _ . -}, beginning with a letter
  * @param key any text of up to {@link #MAX_KEY} characters
- * @param fields up to {@link #MAX_FIELDS}, named like kinds, each any text of up to {@link #MAX_TEXT} characters
+ * @param fields up to {@link #MAX_FIELDS} texts of up to {@link #MAX_TEXT} characters each; their names have the same syntax as a kind
  */
 public record Edit(Action action, String kind, String key, Map<String, String> fields) {
     public static final int MAX_KEY = 1_000;
     public static final int MAX_TEXT = 2_000;
     public static final int MAX_FIELDS = 32;
-    /** Key, field names and values together, in UTF-8. */
+    /** The maximum combined size of the key, field names and field values, in UTF-8 bytes. */
     public static final int MAX_BYTES = 8_192;
-    /** The field with a sentence for people, which {@code peer logbook} prints in place of the others. */
+    /** The name of the field with a human-readable sentence, which {@code peer logbook} prints instead of the other fields. */
     public static final String SUMMARY = "summary";
     private static final int MAX_NAME = 32;
 
@@ -29,7 +30,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
         PUT,
         /** Removes the values that its author had seen. The key then takes no memory. */
         REMOVE,
-        /** Nothing: it is only in the history. */
+        /** Changes no value. The event appears only in the logbook's history. */
         LOG
     }
 
@@ -58,7 +59,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
         return remove(kind, key, Map.of());
     }
 
-    /** @param fields for the history, such as why */
+    /** Creates a removal whose {@code fields} add details to the history, such as the reason. */
     public static Edit remove(String kind, String key, Map<String, String> fields) {
         return new Edit(Action.REMOVE, kind, key, fields);
     }
@@ -69,7 +70,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
 
     private static void checkName(String name) {
         boolean fine = !name.isEmpty() && name.length() <= MAX_NAME;
-        for (int i = 0; fine && i < name.length(); i++) { // no regular expression: a start checks every event
+        for (int i = 0; fine && i < name.length(); i++) { // A regex would be slow: every event is checked at startup.
             char c = name.charAt(i);
             boolean isLetter = c >= 'a' && c <= 'z';
             boolean isDigit = c >= '0' && c <= '9';
@@ -81,7 +82,7 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
         }
     }
 
-    /** Returns the size in UTF-8. Half a surrogate pair has no UTF-8 form, so other hosts would get another text. */
+    /** Validates the text, and returns its UTF-8 size. Rejects unpaired surrogates, which would reach other hosts altered. */
     static int checkText(String what, String text, int limit) {
         if (text.length() > limit) {
             throw new IllegalArgumentException(what + " has " + text.length() + " characters; shorten it to " + limit);

@@ -3,7 +3,7 @@ package sensornet.logbook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** As many events as fit into one message. The first one always fits. */
+/** Collects as many encoded events as fit into one message. The first event always fits. */
 public final class EventBatch {
     private static final int MAX_BYTES = 48 * 1_024;
     private static final int MAX_EVENTS = 1_000;
@@ -11,7 +11,7 @@ public final class EventBatch {
     private final List<String> events = new ArrayList<>();
     private int bytes;
 
-    /** Takes the text of an event, unless the batch is full. */
+    /** Adds an encoded event, or returns false if it does not fit. */
     public boolean offer(String event) {
         if (events.size() == MAX_EVENTS || bytes + event.length() > MAX_BYTES) {
             return false;

@@ -1,11 +1,11 @@
 package sensornet.logbook;
 
 /**
- * The identity of an event. Each start of a peer is a new origin, so a cleared or restored directory or a torn tail never makes
- * an id come twice.
+ * The unique id of a logbook event. A peer picks a new origin at every startup, so ids are not reused even if its data directory is cleared
+ * or restored, or the end of its file is lost in a crash.
  *
- * @param origin random bits, drawn at the start of the peer that wrote the event
- * @param counter 1, 2, 3... within the origin
+ * @param origin a random number that the writing peer chose at startup
+ * @param counter the event's number within its origin, starting at 1
  */
 public record EventId(long origin, long counter) implements Comparable<EventId> {
     @Override

@@ -8,28 +8,28 @@ import java.util.List;
 import sensornet.model.IdRange;
 
 /**
- * What a peer knows of its own logbook file. A <i>position</i> is a number of events in the order of their arrival here, so it
- * means something only to this process. That order puts each event after all that its host had seen. Not thread-safe.
+ * The in-memory index of this peer's logbook file. A <i>position</i> counts events in their order of arrival at this peer, so positions
+ * differ between peers. In that order, each event follows all events that its writer had seen. Not thread-safe.
  */
 public final class EventLog {
-    /** The index has the ids of each block of so many events. A peer that lacks one event gets its block again. */
+    /** The number of events per index block. If a peer lacks an event, sending resumes at the start of that event's block. */
     private static final int BLOCK = 1_024;
 
     private final LogbookState state = new LogbookState();
     private final List<List<IdRange>> fullBlocks = new ArrayList<>();
     private IdSet lastBlock = new IdSet();
-    /** The events that the file has, or is about to get. These are those of the state, unless the file has lost some. */
+    /** The ids of the events in the file or queued for it. This is the id set of {@link #state}, unless the file has lost events. */
     private IdSet held = state.ids();
-    /** The events from {@link #stored} on, as text. */
+    /** The encoded events that are not on disk yet, starting at position {@link #stored}. */
     private final Deque<String> unwritten = new ArrayDeque<>();
     private long unwrittenBytes;
     private long end;
     private long digest;
 
     /**
-     * Takes the next event of the file, before anything else is added.
+     * Loads the next event from the file. The whole file must be loaded before new events are added.
      *
-     * @return false if it was there already; then it takes no position, and must be taken out of the file
+     * @return false for a duplicate, which gets no position and must be removed from the file
      */
     public boolean recover(LogbookEvent event) {
         if (held.contains(event.id())) {
@@ -55,7 +55,7 @@ public final class EventLog {
         return z ^ z >>> 31;
     }
 
-    /** Takes an event that is not on disk yet. False if it was there already. */
+    /** Adds an event that is not on disk yet. Returns false if it is a duplicate. */
     boolean add(LogbookEvent event, String text) {
         if (!recover(event)) {
             return false;
@@ -65,7 +65,7 @@ public final class EventLog {
         return true;
     }
 
-    /** The file has only the events of {@code left} now. The others count as missing, and get another position when they come again. */
+    /** Notes that the repaired file holds only the events of {@code left}. A lost event gets a new position when it is added again. */
     void keepOnly(EventLog left) {
         unwritten.forEach(text -> left.recover(EventText.decode(text)));
         held = new IdSet();
@@ -87,17 +87,17 @@ public final class EventLog {
         return state;
     }
 
-    /** How many events there are. */
+    /** Returns the position after the last event, including events that are not on disk yet. */
     public long end() {
         return end;
     }
 
-    /** How many of them are forced to disk. */
+    /** Returns the position before which all events are synced to disk. */
     public long stored() {
         return end - unwritten.size();
     }
 
-    /** Equal on two peers if they hold the same events, in whatever order. */
+    /** Returns a hash of the event ids, which is equal on two peers that hold the same events in any order. */
     public long digest() {
         return digest;
     }
@@ -106,7 +106,7 @@ public final class EventLog {
         return unwrittenBytes;
     }
 
-    /** The events from a position that is not below {@link #stored}, as many as fit into one message. */
+    /** Returns as many events as fit into one message, starting at a position that must be at least {@link #stored}. */
     List<String> unwrittenFrom(long position) {
         EventBatch batch = new EventBatch();
         Iterator<String> events = unwritten.stream().skip(position - stored()).iterator();
@@ -117,7 +117,10 @@ public final class EventLog {
         return batch.events();
     }
 
-    /** A position before which every event of the origins {@code from} to {@code to} (unsigned) is in {@code theirs}. */
+    /**
+     * Returns the start of the first block with an event that {@code theirs} lacks, or the log's end if there is none. Considers only the
+     * origins {@code from} to {@code to}, unsigned and inclusive.
+     */
     long firstMissing(IdSet theirs, long from, long to) {
         for (int block = 0; block <= fullBlocks.size(); block++) {
             for (IdRange range : block < fullBlocks.size() ? fullBlocks.get(block) : lastBlock.ranges(0, BLOCK)) {

@@ -10,13 +10,14 @@ import java.util.Map;
 import sensornet.payload.Ids;
 
 /**
- * The one spelling of an event, in the file and on the wire: {@code id|clock|time|host|author|action|kind|key|replaces|name=value|...}.
- * It is printable ASCII without spaces or commas, since users' text is percent-encoded, with {@code +} for a space.
+ * The canonical encoding of an event, in the file and on the wire: {@code
+ * id|clock|time|host|author|action|kind|key|replaces|name=value|...}. It is printable ASCII without spaces or commas, since users' text is
+ * percent-encoded, with {@code +} for a space.
  */
 public final class EventText {
-    /** Above the longest event, and below the longest line of the wire. */
+    /** The maximum encoded length. It exceeds the longest valid event, and is below the wire protocol's line limit. */
     public static final int MAX_LENGTH = 32_768;
-    /** The highest counter, clock and time, as on the wire. */
+    /** The maximum value of a counter, logical clock or time. The wire protocol has the same limit. */
     static final long MAX_NUMBER = 100_000_000_000_000_000L;
     private static final int FIXED_PARTS = 9;
     private static final String ESCAPED = "%+,|";
@@ -37,7 +38,7 @@ public final class EventText {
         return out.toString();
     }
 
-    /** @throws IllegalArgumentException unless {@link #encode} writes just this text for some event */
+    /** @throws IllegalArgumentException unless the text is exactly what {@link #encode} produces for some event */
     public static LogbookEvent decode(String text) {
         check(text.length() <= MAX_LENGTH, "too long");
         List<String> parts = List.of(text.split("\\|", -1));
@@ -57,7 +58,7 @@ public final class EventText {
         Edit edit = new Edit(Edit.Action.valueOf(parts.get(5).toUpperCase(Locale.ROOT)), parts.get(6), unescape(parts.get(7)), fields);
         LogbookEvent event = new LogbookEvent(id(parts.get(0)), number(parts.get(1), 1), number(parts.get(2), 0), parts.get(3),
                 unescape(parts.get(4)), replaces, edit);
-        check(encode(event).equals(text), "not the one spelling"); // also finds bad escapes and bad UTF-8
+        check(encode(event).equals(text), "not the one spelling"); // The round trip also detects bad escapes and bad UTF-8.
         return event;
     }
 

@@ -10,11 +10,12 @@ import sensornet.model.ViewId;
 import sensornet.wire.Message;
 
 /**
- * The exchange of events with one partner during one view. Both ends do the same: each finds the first position of the other's log
- * that it may lack, pulls from there on, and says how much of it is safe. Any message may be lost or come twice.
+ * Synchronises the logbook with one partner during one view. The protocol is symmetric: each side finds the first position in the other's
+ * log that it may lack, pulls events from there, and acknowledges those that are safely on disk. Any message may be lost or duplicated.
+ * Runs under the {@link GroupView} monitor.
  */
 final class Exchange {
-    /** A partner that has brought nothing for so long is not waited for any more. Alarms must not depend on it. */
+    /** After this long without progress, this peer stops waiting to catch up, so that a stalled partner cannot block alarms. */
     static final long PATIENCE_MS = 10_000;
     private static final long FIRST_RETRY_MS = 1_000;
     private static final long LAST_RETRY_MS = 8_000;
@@ -23,7 +24,7 @@ final class Exchange {
     /** The highest origin, unsigned. */
     private static final long LAST_ORIGIN = -1;
 
-    /** The partner's events before {@code theirs} are among this peer's events before {@code ours}. */
+    /** A pending acknowledgement: the partner's events before position {@code theirs} are in this peer's log before {@code ours}. */
     private record Receipt(long theirs, long ours) {
     }
 
@@ -33,31 +34,31 @@ final class Exchange {
     private final Member partner;
     private final ViewId view;
 
-    // This peer as the receiver.
+    // State for receiving events from the partner.
     /** While the two logs are compared, the first origin that is still to be compared. */
     private long comparingFrom;
     private boolean comparing = true;
-    /** This peer holds the partner's events before this position. */
+    /** The next position to pull from the partner's log. This peer has received all events before it. */
     private long next = Long.MAX_VALUE;
     private boolean pullDue;
     private boolean complete;
     private boolean givenUp;
-    /** An event was not taken, so nothing after it may be reported as safe. */
+    /** Whether a received event was rejected. If so, no later position may be acknowledged. */
     private boolean refused;
     private final Deque<Receipt> receipts = new ArrayDeque<>();
     private long reported;
     private long progressAt;
 
-    // This peer as the sender.
-    /** The request that waits for an answer, or null. */
+    // State for sending events to the partner.
+    /** The partner's unanswered pull request, or null. */
     private Message.LogbookPull pull;
     private boolean reading;
     private boolean heard;
-    /** The own events between these positions came from the partner, and need not go back. */
+    /** The events in this peer's log from this position up to {@link #echoTo} came from the partner, and need not be sent back. */
     private long echoFrom;
     private long echoTo;
     private long acknowledged;
-    /** When the partner last owed no acknowledgement, or gave one. */
+    /** The last time at which the partner acknowledged new events, or had none left to acknowledge. */
     private long answeredAt;
 
     private long retryMs = FIRST_RETRY_MS;
@@ -73,28 +74,28 @@ final class Exchange {
         putOffRetry();
     }
 
-    /** An exchange with the same partner that begins by comparing the logs. */
+    /** Returns a new exchange with the same partner, which starts over by comparing the logs. */
     Exchange anew() {
         return new Exchange(group, replication, log, partner);
     }
 
-    /** Whether this peer holds all that the partner and those behind it held when the view began, or waits for that no more. */
+    /** Returns whether this peer has received the partner's backlog (see {@link #isComplete}), or has given up waiting for it. */
     boolean isCaughtUp() {
         return complete || givenUp;
     }
 
-    /** As {@link #isCaughtUp}, but to have given up does not count. */
+    /** Returns whether this peer has received all events that the partner, and the peers it relays for, held when the view began. */
     boolean isComplete() {
         return complete;
     }
 
-    /** Whether events have been waiting in either direction, and none got through. The fault may be on either end, or behind one. */
+    /** Returns whether pending events in either direction have stalled. The cause may be either end, or a peer that it relays for. */
     boolean isStuck() {
         return (!complete && group.now() - progressAt >= PATIENCE_MS)
                 || (acknowledged < log.end() && group.now() - answeredAt >= PATIENCE_MS);
     }
 
-    /** The partner and those behind it have this peer's events before this position on disk. */
+    /** Returns the position before which the partner, and the peers it relays for, have this peer's events on disk. */
     long acknowledged() {
         return acknowledged;
     }
@@ -115,7 +116,7 @@ final class Exchange {
 
     // ---- receiving
 
-    /** Sends the request that is due now, or sends it again. */
+    /** Sends or resends the current request: a page of ids while comparing logs, or else a pull if the write queue has room. */
     void request() {
         if (comparing) {
             List<IdRange> page = log.held().ranges(comparingFrom, PAGE);
@@ -172,7 +173,11 @@ final class Exchange {
         request();
     }
 
-    /** @param safe this peer and its other partners have its events before this position on disk */
+    /**
+     * Acknowledges the partner's events that are safely stored, and retries a postponed pull.
+     *
+     * @param safe the position in this peer's log before which this peer and its other partners have all events on disk
+     */
     void report(long safe) {
         long before = reported;
         while (!receipts.isEmpty() && receipts.peek().ours() <= safe) {
@@ -192,20 +197,20 @@ final class Exchange {
         if (m.fromOrigin() == 0 && m.digest() == log.digest()) {
             group.send(partner, new Message.LogbookStart(view, 0, LAST_ORIGIN, log.end()));
         } else {
-            echoTo = echoFrom; // the partner may have lost what it once sent
+            echoTo = echoFrom; // The partner may have lost events that it sent earlier, so stop skipping them.
             IdSet held = new IdSet();
             m.ranges().forEach(held::add);
             long position = log.firstMissing(held, m.fromOrigin(), m.toOrigin());
             group.send(partner, new Message.LogbookStart(view, m.fromOrigin(), m.toOrigin(), position));
         }
         if (!heard && comparing) {
-            request(); // the first one may have come before the partner had installed the view
+            request(); // Ask again, since the first request may have arrived before the partner installed the view.
         }
         heard = true;
     }
 
     /**
-     * Answers the waiting request, if there is anything to say.
+     * Answers the partner's pending pull if there are new events, or if the partner has yet to learn that it has caught up.
      *
      * @param settled whether this peer has caught up with its other partners
      */
@@ -229,7 +234,7 @@ final class Exchange {
         reading = false;
         if (pull != null && pull.next() == from) {
             if (events.isEmpty()) {
-                pull = null; // the partner asks again, after a pause
+                pull = null; // The read failed. The partner retries its pull after a delay.
             } else {
                 answer(from + events.size(), events, settled);
             }
@@ -253,13 +258,13 @@ final class Exchange {
 
     // ---- repair
 
-    /** Says the last words again. With {@code asks}, the partner does so too. */
+    /** Resends the current request and the last acknowledgement. If {@code asks} is true, the partner does the same. */
     void repeat(boolean asks) {
         request();
         group.send(partner, new Message.LogbookStored(view, reported, asks));
     }
 
-    /** Returns whether the partner was given up just now. Nothing is sent while both ends are level. */
+    /** Retries with backoff unless both logs are in sync. Returns true on the tick at which this peer gives up waiting to catch up. */
     boolean onTick() {
         if (complete && acknowledged == log.end()) {
             putOffRetry();

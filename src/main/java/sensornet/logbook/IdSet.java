@@ -7,7 +7,7 @@ import sensornet.model.IdRange;
 
 /** A set of event ids, held as ranges: usually one for each origin, however many events it wrote. Not thread-safe. */
 final class IdSet {
-    /** From the first id of a range to its last counter. No two ranges touch. */
+    /** Maps the first id of each range to the range's last counter. Adjacent and overlapping ranges are always merged. */
     private final TreeMap<EventId, Long> ranges = new TreeMap<>();
 
     boolean contains(EventId id) {

@@ -6,26 +6,26 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The logbook as features see it: for each kind and key at most one value, the same on all hosts that hold the same events.
- * An edit wins over all that its host had seen. Of concurrent puts the last in {@link LogbookEvent#ORDER} wins, and a put
- * survives a concurrent removal.
+ * A replicated map with at most one value for each kind and key. Hosts that hold the same events have the same values. An edit overrides
+ * all edits that its host had seen. Among concurrent puts, the last in {@link LogbookEvent#ORDER} wins, and a put survives a concurrent
+ * removal.
  *
- * <p>Any thread may call any method, and only {@link #history} blocks. Listeners and callbacks are called one at a time, in
- * order, with no lock held, and never from within the call that caused them. They may call the logbook, and must return quickly.
+ * <p>Any thread may call any method, and only {@link #history} blocks. Listeners and callbacks are called one at a time, in order, with no
+ * lock held, and never from within the call that caused them. They may call the logbook, and must return quickly.
  */
 public interface Logbook {
 
-    /** How an append ended. The events stay in force either way, and go on spreading. */
+    /** The result of an append. In both cases, the events stay in effect and continue to be replicated. */
     enum Outcome {
-        /** Every keeper of the view has them on disk. */
+        /** Every member of the view that keeps a logbook has the events on disk. */
         CONFIRMED,
-        /** Not within 30 seconds, or this peer stopped. */
+        /** The events were not confirmed within 30 seconds, or this peer stopped first. */
         UNCONFIRMED
     }
 
-    /** Told of changes after they were made, so the state may be further by then. */
+    /** Receives changes asynchronously, so the logbook may have changed again by the time of the call. */
     interface Listener {
-        /** An event is new on this peer: its own or another's, winning or not. {@link #get} has the value of its key. */
+        /** Called for each new local or remote event, even one that lost a conflict. Use {@link #get} for the key's current value. */
         default void onEvent(LogbookEvent event) {
         }
 
@@ -33,28 +33,28 @@ public interface Logbook {
         }
     }
 
-    /** The put that is in force for that key. */
+    /** Returns the put event that holds the key's current value, or empty if the key has none. */
     Optional<LogbookEvent> get(String kind, String key);
 
-    /** The puts in force of that kind, one for each key, in {@link LogbookEvent#ORDER}. */
+    /** Returns the current put event of each key of this kind, in {@link LogbookEvent#ORDER}. */
     List<LogbookEvent> all(String kind);
 
     Roster roster();
 
-    /** The listener hears of what happens from now on: add it first, then read the state. */
+    /** Registers a listener for future changes. To miss none, add the listener first and then read the state. */
     void addListener(Listener listener);
 
     /**
-     * Makes one event of each edit. They are in force on this peer when the call returns, also without a view or a quorum. Other
-     * peers get them in this order, and a crash may keep only the first ones.
+     * Appends one event for each edit. The events are in effect on this peer when the call returns, even without a view or a quorum. Other
+     * peers receive them in this order. The append is not atomic: a crash may keep only the first events.
      *
-     * @param author who asked for it; empty if the peer acts by itself
-     * @param done called once
-     * @throws LogbookFullException nothing was appended
+     * @param author the user who requested the change, or an empty string if the peer acts on its own
+     * @param done called once with the outcome
+     * @throws LogbookFullException if there is no room, in which case nothing was appended
      */
     List<LogbookEvent> append(String author, List<Edit> edits, Consumer<Outcome> done);
 
-    /** One edit, for a caller that does not wait for the confirmation. */
+    /** Appends one edit, for a caller that does not need the confirmation. */
     default LogbookEvent append(String author, Edit edit) {
         return append(author, List.of(edit), outcome -> { }).get(0);
     }

@@ -3,19 +3,19 @@ package sensornet.logbook;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What the logbook asks of the world, beside sending. Called under the monitor: each method only queues. */
+/** The disk I/O and callbacks that the logbook requests. Methods run under the {@code GroupView} monitor, and only queue work. */
 public interface LogbookEffects {
 
-    /** Append the text of an event to the file and force it, trying until that succeeds; then call {@link Replication#onStored}. */
+    /** Appends an encoded event to the file and fsyncs it, retrying until that succeeds. Then calls {@link Replication#onStored}. */
     void write(String event);
 
     /**
-     * Read an {@link EventBatch} from a position that is on disk.
+     * Reads one {@link EventBatch} from the file, starting at a position that is already on disk.
      *
-     * @param done to be called under the monitor; with no events if the file cannot be read
+     * @param done called under the monitor with the events, or with an empty list if the file cannot be read
      */
     void read(long position, Consumer<List<String>> done);
 
-    /** Run a listener or a callback without the monitor, in the order of these calls. */
+    /** Runs a listener or callback outside the monitor. Calls run in the order in which they were queued. */
     void announce(Runnable call);
 }

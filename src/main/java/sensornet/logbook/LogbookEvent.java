@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One entry of the logbook. It never changes.
+ * One immutable entry of the logbook.
  *
- * @param clock logical: above that of every event that its host had seen
- * @param timeMs the wall clock of its host, in milliseconds since 1970. It is for people and timers, and decides no conflict
- * @param host the id of the peer that wrote it
- * @param author who asked for it, up to {@link #MAX_AUTHOR} characters; empty if the peer acted by itself
- * @param replaces the values of its kind and key that its host held
+ * @param clock a logical (Lamport) clock, greater than that of every event that the writer had seen
+ * @param timeMs the writer's wall time in milliseconds since 1970, used for display and timers but never to resolve conflicts
+ * @param host the id of the peer that wrote the event
+ * @param author the user who requested the change, up to {@link #MAX_AUTHOR} characters; empty if the peer acted on its own
+ * @param replaces the ids of the puts that this event supersedes: those that the writer held for the same kind and key
  */
 public record LogbookEvent(EventId id, long clock, long timeMs, String host, String author, List<EventId> replaces, Edit edit) {
     public static final int MAX_AUTHOR = 128;
     public static final int MAX_REPLACES = 32;
-    /** Total, the same on every host, and an event comes after all that its host had seen. */
+    /** A total order that is the same on every host, and in which each event follows all events that its writer had seen. */
     public static final Comparator<LogbookEvent> ORDER = Comparator.comparingLong(LogbookEvent::clock).thenComparing(LogbookEvent::id);
 
     public LogbookEvent {

@@ -11,11 +11,11 @@ import java.util.Set;
 import sensornet.internal.capacity.LogbookShare;
 
 /**
- * The state that follows from a set of events, in whatever order they are added: the puts that no event replaces. Since an event
- * names what it replaces, a removed key needs no tombstone, and memory does not grow with the history. Not thread-safe.
+ * The logbook's current values: the put events that no other event replaces. The order in which events are added does not matter. Since an
+ * event names the puts that it replaces, a removed key needs no tombstone, and memory does not grow with the history. Not thread-safe.
  */
 public final class LogbookState {
-    /** Estimates of the heap that things take, in bytes. */
+    /** The estimated heap sizes of a put, a field and an id, in bytes. */
     private static final int PUT_BYTES = 500;
     private static final int FIELD_BYTES = 130;
     private static final int ID_BYTES = 100;
@@ -24,17 +24,17 @@ public final class LogbookState {
     }
 
     private final IdSet ids = new IdSet();
-    /** By kind and key. More than one put for a key means that they were concurrent; the last one wins. */
+    /** The unreplaced puts, by kind and key. Several puts for one key were concurrent; the last in the list wins. */
     private final Map<String, Map<String, List<LogbookEvent>>> values = new HashMap<>();
-    /** Holds the result of {@link #all} for a kind until its next event, because every step of the alarms and of delivery asks for it. */
+    /** Caches {@link #all} for each kind until its next event, because every alarm step and delivery step calls that method. */
     private final Map<String, List<LogbookEvent>> sortedByKind = new HashMap<>();
     /** Puts that were replaced before they arrived. */
     private final Set<Slot> replacedEarly = new HashSet<>();
-    /** By the ordinal of the share. */
+    /** The estimated heap use of each {@link LogbookShare}, indexed by its ordinal. */
     private final long[] valueBytes = new long[LogbookShare.values().length];
     private long clock;
 
-    /** Returns false if the event was there already. */
+    /** Applies the event, or returns false if it is a duplicate. */
     public boolean add(LogbookEvent event) {
         if (ids.contains(event.id())) {
             return false;
@@ -68,7 +68,7 @@ public final class LogbookState {
         return true;
     }
 
-    /** The event that makes this edit after all that is here. It is not added yet. */
+    /** Creates an event for the edit, ordered after all known events. It does not add the event. */
     public LogbookEvent next(EventId id, long timeMs, String host, String author, Edit edit) {
         List<EventId> replaces = edit.action() == Edit.Action.LOG ? List.of()
                 : puts(edit.kind(), edit.key()).stream().limit(LogbookEvent.MAX_REPLACES).map(LogbookEvent::id).toList();
@@ -97,17 +97,17 @@ public final class LogbookState {
         return ids;
     }
 
-    /** How many puts of that key nothing has replaced. */
+    /** Returns the number of unreplaced puts for the key. */
     int concurrent(String kind, String key) {
         return puts(kind, key).size();
     }
 
-    /** About how much of the heap that share takes. */
+    /** Returns the share's estimated heap use. */
     public long bytes(LogbookShare share) {
         return share == LogbookShare.STARTS ? (long) ids.rangeCount() * ID_BYTES : valueBytes[share.ordinal()];
     }
 
-    /** @throws LogbookFullException these edits of this peer would make a share grow beyond its limit */
+    /** @throws LogbookFullException if these local edits would make a share grow beyond its limit */
     void checkRoom(List<Edit> edits) {
         Map<LogbookShare, Long> growths = new EnumMap<>(LogbookShare.class);
         edits.forEach(edit -> growths.merge(LogbookShare.of(edit.kind()), growth(edit), Long::sum));
@@ -118,7 +118,7 @@ public final class LogbookState {
         });
     }
 
-    /** The share that has no room for this event of another peer; empty if the event can be taken. */
+    /** Returns the share that is too full for this event from another peer, or empty if the event can be accepted. */
     Optional<LogbookShare> lacksRoom(LogbookEvent event) {
         EventId id = event.id();
         if (bytes(LogbookShare.STARTS) >= LogbookShare.STARTS.limit() && !ids.contains(id)
@@ -128,13 +128,13 @@ public final class LogbookState {
         return Optional.of(LogbookShare.of(event.kind())).filter(share -> !fits(event, share.limit() + LogbookShare.MERGE_BYTES));
     }
 
-    /** By how much {@link #bytes} changes if this peer makes that edit. */
+    /** Returns the change in {@link #bytes} that this local edit would cause. */
     private long growth(Edit edit) {
         long replaced = edit.action() == Edit.Action.LOG ? 0 : bytesOf(puts(edit.kind(), edit.key()));
         return (edit.action() == Edit.Action.PUT ? bytesOf(edit) : 0) - replaced;
     }
 
-    /** Whether the event's share is below the limit, or would not grow by it. */
+    /** Returns whether the event's share is below the limit, or the event is a duplicate or frees more memory than it uses. */
     boolean fits(LogbookEvent event, long limit) {
         if (bytes(LogbookShare.of(event.kind())) < limit || ids.contains(event.id())) {
             return true;

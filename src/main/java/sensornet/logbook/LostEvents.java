@@ -4,16 +4,16 @@ import java.util.Map;
 import sensornet.base.Internal;
 
 /**
- * What a start could not read of its logbook. Nobody knows the ids, but damage keeps the length of a file. So all is back when other
- * hosts have sent as many bytes of events that are old enough to have stood in it.
+ * Tracks the recovery of logbook events that were unreadable at startup. Their ids are unknown, but corruption preserves a file's length.
+ * So recovery is complete when other hosts have sent the lost number of bytes, in events old enough to have been in the file.
  */
 @Internal
 public final class LostEvents {
-    /** One put for each loss, by the host that had it. It rings until it is removed. */
+    /** The logbook kind under which a host records each loss. The entry keeps an alarm open until it is removed. */
     public static final String KIND = "host.loss";
-    /** A line has a checksum, a space and a line feed beside its event. */
+    /** The bytes that a line of the file adds to its event: a checksum, a space and a line feed. */
     private static final int FRAME = 10;
-    /** A file is dated by a coarser clock than its last event. */
+    /** The tolerance for the file's modification time, which comes from a coarser clock than the events' timestamps. */
     private static final long SLACK_MS = 100;
 
     private final long writtenMs;
@@ -25,7 +25,7 @@ public final class LostEvents {
         this.writtenMs = writtenMs;
     }
 
-    /** The put that says that so many bytes are lost. It needs an origin of its own. */
+    /** Records the loss of {@code bytes} bytes, and returns the put that reports it. No other event may use {@code origin}. */
     public LogbookEvent note(long bytes, String host, LogbookState left, long origin, long timeMs) {
         EventId id = new EventId(origin, 1);
         missing = bytes;
@@ -33,7 +33,7 @@ public final class LostEvents {
         return left.next(id, timeMs, host, "", Edit.put(KIND, key, Map.of(Edit.SUMMARY, "Host " + host + " found its logbook damaged")));
     }
 
-    /** Removes the put when nothing is missing any more. Call it before the protocol starts. */
+    /** Adds a listener that removes the loss entry once all lost bytes are recovered. Call this before the protocol starts. */
     public void awaitIn(Logbook logbook) {
         logbook.addListener(new Logbook.Listener() {
             @Override

@@ -23,19 +23,19 @@ import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
 /**
- * Keeps the logbooks of a view equal. The first keeper is the hub: it has an {@link Exchange} with each other keeper, and they have
- * one with it. The hub is usually the leader, so the logbook needs no links of its own. Every method runs under the
- * {@link GroupView} monitor.
+ * Replicates the logbook among a view's <i>keepers</i>, the members that store a logbook. The first keeper is the hub, and runs an
+ * {@link Exchange} with every other keeper. The hub is usually the leader, so the logbook needs no links of its own. Every method runs
+ * under the {@link GroupView} monitor.
  *
- * <p>A hub that cannot pass events on must not part the others. So a keeper whose exchange is stuck opens a <i>bypass</i>: a further
- * exchange, with the second keeper as its hub. It only spreads events, and counts neither for a confirmation nor for catching up.
+ * <p>A stalled hub must not isolate the other keepers. So a keeper whose exchange is stuck opens a <i>bypass</i>: an additional exchange,
+ * with the second keeper as its hub. A bypass only spreads events, and counts neither for a confirmation nor for catching up.
  *
  * <p>See "Logbook replication" in docs/protocol.md.
  */
 public final class Replication implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
     static final long CONFIRM_WITHIN_MS = 30_000;
-    /** While so much waits for the disk, nothing is pulled. Own appends may go on to twice that. */
+    /** The disk backlog at which this peer stops pulling events. Local appends are accepted up to twice this size. */
     private static final long MAX_UNWRITTEN_BYTES = 1 << 20;
     private static final int MAX_WAITING = 10_000;
 
@@ -50,7 +50,7 @@ public final class Replication implements ViewListener {
     private final Map<Identity, Exchange> bypasses = new LinkedHashMap<>();
     private final List<Logbook.Listener> listeners = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
-    /** With whom this peer may have a bypass in this view. */
+    /** The members with which this peer may open a bypass in this view. */
     private List<Member> bypassPartners = List.of();
     private long counter;
     private Roster roster;
@@ -58,8 +58,8 @@ public final class Replication implements ViewListener {
     private boolean warnedOfFull;
 
     /**
-     * @param log with the events of the file
-     * @param origin random, and drawn anew at each start
+     * @param log the log, already loaded from the logbook file
+     * @param origin the origin of this peer's event ids, chosen randomly at each startup
      */
     public Replication(GroupView group, EventLog log, LogbookEffects effects, long origin) {
         this.group = group;
@@ -74,7 +74,7 @@ public final class Replication implements ViewListener {
         return roster;
     }
 
-    /** The partners with which the exchange is stuck, and this peer itself while it has the whole logbook of no partner. */
+    /** Returns the ids of partners whose exchange is stuck, plus this peer's id if it has partners but has caught up with none. */
     public List<String> lagging() {
         boolean lacks = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
         return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),
@@ -89,16 +89,16 @@ public final class Replication implements ViewListener {
         listeners.add(listener);
     }
 
-    // ---- own events
+    // ---- local events
 
-    /** As {@link Logbook#append}; {@code timeMs} is the wall clock. */
+    /** Implements {@link Logbook#append}. {@code timeMs} is the current wall-clock time. */
     public List<LogbookEvent> append(long timeMs, String author, List<Edit> edits, Consumer<Logbook.Outcome> done) {
         Edit.checkText("the author", author, LogbookEvent.MAX_AUTHOR);
         checkRoom(edits);
         List<LogbookEvent> events = new ArrayList<>();
         for (Edit edit : edits) {
             while (edit.action() != Edit.Action.LOG && log.state().concurrent(edit.kind(), edit.key()) > LogbookEvent.MAX_REPLACES) {
-                make(timeMs, author, Edit.remove(edit.kind(), edit.key())); // one event cannot name them all
+                make(timeMs, author, Edit.remove(edit.kind(), edit.key())); // The key has more puts than one event can replace.
             }
             events.add(make(timeMs, author, edit));
         }
@@ -122,7 +122,7 @@ public final class Replication implements ViewListener {
 
     private LogbookEvent next(long timeMs, String author, Edit edit) {
         EventId id = new EventId(origin, ++counter);
-        while (log.state().ids().contains(id)) { // only a faulty peer can have sent it
+        while (log.state().ids().contains(id)) { // The id is only taken if a faulty peer has used this peer's origin.
             id = new EventId(origin, ++counter);
         }
         long time = Math.max(0, Math.min(timeMs, EventText.MAX_NUMBER));
@@ -139,13 +139,13 @@ public final class Replication implements ViewListener {
         }
     }
 
-    // ---- for the exchanges
+    // ---- called by Exchange
 
     boolean hasRoom() {
         return log.unwrittenBytes() < MAX_UNWRITTEN_BYTES;
     }
 
-    /** Takes an event of another peer. Returns whether this peer holds it now. */
+    /** Adds an event from another peer. Returns false if the event is malformed or the logbook has no room for it. */
     boolean receive(String text) {
         LogbookEvent event;
         try {
@@ -176,28 +176,29 @@ public final class Replication implements ViewListener {
         });
     }
 
-    // ---- what happens
+    // ---- callbacks
 
     public void onMessage(Member from, Message.OfLogbook message) {
         if (bypassPartners.stream().map(Member::identity).anyMatch(from.identity()::equals) && group.view().id().equals(message.view())) {
             openBypasses();
         }
         Exchange exchange = exchanges.getOrDefault(from.identity(), bypasses.get(from.identity()));
-        if (exchange != null && group.view().id().equals(message.view())) { // else one of the two is about to get the next view
+        // If the views differ, one of the two peers is about to install the next view, so the message is dropped.
+        if (exchange != null && group.view().id().equals(message.view())) {
             exchange.onMessage(message);
             advance();
         }
     }
 
-    /** The events before that position are forced to disk. */
+    /** Called when the events before {@code position} have been synced to disk. */
     public void onStored(long position) {
         log.onStored(position);
         advance();
     }
 
     /**
-     * The file has lost events, and has those of {@code left}. What is in force is written again from memory. For the rest, this
-     * peer compares its log with its partners' anew, as at the beginning of a view.
+     * Called after a repair has reduced the file to the events in {@code left}. Rewrites the current puts from memory. To recover the other
+     * events, this peer compares its log with its partners' again, as at the beginning of a view.
      */
     public void onRepaired(EventLog left, long timeMs) {
         log.keepOnly(left);
@@ -207,7 +208,8 @@ public final class Replication implements ViewListener {
                 add(put, EventText.encode(put));
             }
         }
-        if (exchanges.isEmpty()) { // nobody may have the event that replaced a put, which would count again after a start
+        // No partner can resend a lost event that replaced a put, so the old put would take effect again after a restart.
+        if (exchanges.isEmpty()) {
             Set<LogbookEvent> stay = Set.copyOf(inForce);
             left.state().puts().stream().filter(put -> !stay.contains(put)).forEach(put -> removeAgain(put, timeMs));
         }
@@ -218,7 +220,7 @@ public final class Replication implements ViewListener {
         advance();
     }
 
-    /** It names only that put, so a later one of the same key stays in force. */
+    /** Appends a removal that names only this put, so a later put for the same key stays in effect. */
     private void removeAgain(LogbookEvent put, long timeMs) {
         LogbookEvent all = next(timeMs, "", Edit.remove(put.kind(), put.key()));
         LogbookEvent one = new LogbookEvent(all.id(), all.clock(), all.timeMs(), all.host(), "", List.of(put.id()), all.edit());
@@ -254,7 +256,7 @@ public final class Replication implements ViewListener {
         }
     }
 
-    /** The first of these keepers has all others as its partners, and they have it. */
+    /** Returns this peer's partners: all other keepers if it is first in the list (the hub), and otherwise just the hub. */
     private List<Member> partnersAmong(List<Member> keepers) {
         return keepers.get(0).identity().equals(group.me()) ? keepers.subList(1, keepers.size()) : keepers.subList(0, 1);
     }
@@ -311,7 +313,7 @@ public final class Replication implements ViewListener {
         }
     }
 
-    /** Does whatever has become possible. */
+    /** Answers pending pulls, reports progress to the partners, updates the roster, and completes waiting appends. */
     private void advance() {
         int behind = 0;
         long lowest = log.stored();
@@ -322,7 +324,7 @@ public final class Replication implements ViewListener {
             lowest = Math.min(lowest, exchange.acknowledged());
         }
         for (Exchange exchange : exchanges.values()) {
-            // What a partner is told leaves out that partner itself, or the two would wait for each other.
+            // The progress reported to a partner excludes that partner's own, or the two peers would wait for each other.
             exchange.serve(behind == (exchange.isCaughtUp() ? 0 : 1));
             exchange.report(exchange.acknowledged() == lowest ? secondLowest : lowest);
         }

@@ -27,13 +27,13 @@ import sensornet.feed.SensorClock;
 import sensornet.internal.series.RowMask;
 import sensornet.payload.Ids;
 
-/** Past readings from the CSV files of a data directory: from their ends, or through their time indexes. Any thread. */
+/** Reads past readings from a data directory's CSV files, from their ends or through their time indexes. Thread-safe. */
 public final class CsvReadings implements PastReadings {
     private static final int BEFORE = CsvHeader.BEFORE_VALUES;
-    /** For building an index that is missing: about a billion rows. */
+    /** The time limit for building a missing index, enough for about a billion rows. */
     private static final long INDEX_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** The readings that lead up to one in the middle of a file are taken from the blocks of this time before it. */
+    /** How far back to search for the readings that precede a reading in the middle of a file. */
     private static final long LEAD_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final SensorHistory history;
@@ -45,7 +45,7 @@ public final class CsvReadings implements PastReadings {
     @Override
     public List<String> sensors() throws IOException {
         try (Stream<Path> files = LiveFiles.list(history.directory())) {
-            // A file that has vanished counts too: a report has to wait for it, not leave its sensor out.
+            // Include files that have vanished, so that a report waits for their rebuild instead of omitting the sensor.
             return Stream.concat(files.map(file -> file.toFile().getName()), WrittenFiles.in(history.directory()).stream()).distinct()
                     .filter(CsvName::matches).map(CsvName::sensor).filter(Ids::isId).collect(Collectors.toList());
         } catch (UncheckedIOException e) {
@@ -60,7 +60,7 @@ public final class CsvReadings implements PastReadings {
         return history.directory().resolve(CsvName.of(sensor));
     }
 
-    /** The quantities for which the sensor's file has a column, in their order; none if it cannot be read. */
+    /** Returns the quantity columns of the sensor's file in order, or an empty list if the file cannot be read. */
     List<String> quantities(String sensor) {
         try (SensorFile file = new SensorFile(file(sensor))) {
             return file.columns().subList(BEFORE, file.columns().size());
@@ -108,8 +108,9 @@ public final class CsvReadings implements PastReadings {
     }
 
     /**
-     * The files do not say when a row arrived, except for the last: that is the time of the file. If the last row was not late then, it is
-     * the present value. Otherwise that is the row with the greatest time that was not in the future.
+     * Returns the readings that lead up to the sensor's current value. Only the last row's arrival time is known: it is the file's
+     * modification time. If that row arrived on time, it is the current value. Otherwise the current value is the row with the latest
+     * timestamp that was not in the future when the file was modified.
      */
     @Override
     public List<CommittedReading> recent(String sensor, int most, long now) throws IOException {
@@ -130,7 +131,7 @@ public final class CsvReadings implements PastReadings {
         }
     }
 
-    /** Without the rows that are later than {@code last}, or older than one before them. */
+    /** Drops the rows whose time is after {@code last}, or before that of a row already kept. */
     private static List<CommittedReading> ascending(List<CommittedReading> rows, long last) {
         List<CommittedReading> kept = new ArrayList<>();
         long reached = Long.MIN_VALUE;
@@ -165,7 +166,7 @@ public final class CsvReadings implements PastReadings {
         return greatest[0];
     }
 
-    /** The last row of that time, and those in front of it. */
+    /** Returns up to {@code most} rows in file order, ending with the last row that has the given time. */
     private List<CommittedReading> endingAt(String sensor, long time, int most) throws IOException {
         Deque<CommittedReading> window = new ArrayDeque<>();
         List<CommittedReading> found = new ArrayList<>();
@@ -201,7 +202,7 @@ public final class CsvReadings implements PastReadings {
 
     @Override
     public void between(String sensor, long from, long to, Consumer<CommittedReading> sink) throws IOException {
-        // A file that is away while it is rebuilt must be refused, and not pass for a sensor without rows.
+        // If the file is missing because it is being rebuilt, the query must fail instead of returning no rows.
         if (!Ids.isId(sensor) || (!LiveFiles.isFile(file(sensor)) && !sensors().contains(sensor))) {
             return;
         }

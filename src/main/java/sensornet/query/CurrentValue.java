@@ -11,35 +11,35 @@ import sensornet.payload.QuantityNames;
 import sensornet.query.SensorTable.Last;
 
 /**
- * The present value of one sensor. Many sensors report their quantities by turns, so a value that the newest reading lacks is carried, but
- * only for a few intervals. The values are kept in one string: a peer may have 20,000 of these in a small heap. Not thread-safe.
+ * The current value of one sensor. Many sensors alternate between their quantities, so a value that the newest reading lacks is carried
+ * forward for a few intervals. The values share one string, because a peer may have 20,000 sensors in a small heap. Not thread-safe.
  */
 final class CurrentValue {
     private static final int FIRST_QUANTITY = 3;
-    /** A value is carried for so many of the sensor's intervals, or of its own if that is longer. */
+    /** A value is carried forward for this many sensor intervals, or for {@link #OWN_INTERVALS} of its quantity if that is longer. */
     private static final int SENSOR_INTERVALS = 5;
     private static final int OWN_INTERVALS = 3;
-    /** A single interval may be an outage, so it is believed only up to these lengths. */
+    /** An interval based on a single pause may really be an outage, so it is capped at these two lengths. */
     private static final long MOST_ONLY_INTERVAL_MS = 60_000;
     private static final int MOST_OWN_INTERVAL_MS = 20 * 60_000;
 
     private final String id;
     private List<String> columns = QuantityNames.COLUMNS;
-    /** The highest number of its rows, old ones included. */
+    /** The highest sequence number of the sensor's rows, including rows that never became its current value. */
     private long highest;
     private long sequence;
     private String timestamp;
     private boolean imported;
     /** A CSV row with the last value of each quantity, however old; null while there is none. */
     private String line;
-    /** For each quantity, when it was last heard, and how long before that. */
+    /** For each quantity, the wall time of its last value. {@link #intervals} holds the milliseconds between its last two values. */
     private long[] heard = new long[0];
     private int[] intervals = new int[0];
     private UsualInterval usual = new UsualInterval();
-    /** When the last reading was heard, and how many had a time of their own. */
+    /** The wall time of the newest reading. */
     private long newest;
     private long times;
-    /** Null if something has changed since it was made. */
+    /** The cached result of {@link #last()}, or null after a change. */
     private Last last;
 
     CurrentValue(String id) {
@@ -74,7 +74,7 @@ final class CurrentValue {
         return lacks && columns.size() < QuantityNames.MOST_COLUMNS;
     }
 
-    /** @param wider begins with the present columns */
+    /** Adds empty columns. {@code wider} must begin with the current columns. */
     void widen(List<String> wider) {
         if (line != null) {
             line += ",".repeat(wider.size() - columns.size());
@@ -85,7 +85,7 @@ final class CurrentValue {
         last = null;
     }
 
-    /** An imported row is shown only for a sensor that has nothing else. */
+    /** Updates the current value. An imported row counts only if the sensor has nothing but imported rows. */
     void take(CommittedReading reading, Arrival arrival) {
         highest = Math.max(highest, reading.sequence());
         boolean isImported = arrival.kind() == Arrival.Kind.IMPORTED;
@@ -95,7 +95,7 @@ final class CurrentValue {
             return;
         }
         if (imported && !isImported) {
-            usual = new UsualInterval(); // the logger of a file says nothing about the pace of this sensor
+            usual = new UsualInterval(); // An imported file's interval says nothing about how often the live sensor reports.
         }
         imported = isImported;
         sequence = reading.sequence();
@@ -121,7 +121,7 @@ final class CurrentValue {
         last = null;
     }
 
-    /** Whether it was measured live, and somebody who goes by time alone would replace it with that reading. */
+    /** Returns whether the current value was measured live and precedes the reading, by timestamp and then sequence number. */
     boolean isMeasuredBefore(CommittedReading reading) {
         if (!isMeasuredLive()) {
             return false;
@@ -130,7 +130,7 @@ final class CurrentValue {
         return ahead > 0 || (ahead == 0 && reading.sequence() > sequence);
     }
 
-    /** Only if it {@link #isKnown}. */
+    /** Returns the current value without its stale quantities. Requires {@link #isKnown}. */
     Last last() {
         if (last == null) {
             last = new Last(id, sequence, timestamp, columns, withoutStaleValues(), new Pace(newest, usual.millis()));

@@ -9,12 +9,15 @@ import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvRow;
 import sensornet.internal.series.Extent;
 
-/** Finds an {@link Extent}. It reads only the blocks in which the span or a quantity may begin or end. Not thread-safe. */
+/**
+ * Finds when a file's readings begin and end within a time span. Reads only the blocks in which the span or a quantity may begin or end.
+ * Not thread-safe.
+ */
 final class ExtentSearch {
     private final CsvBlocks csv;
     private final long from;
     private final long to;
-    /** For each quantity a time at or before which it has a value; in the end, the first such time. */
+    /** For each quantity, an upper bound on the time of its first value. The bound is exact when the search ends. */
     private final long[] began;
     private long latest = Long.MIN_VALUE;
 
@@ -26,7 +29,7 @@ final class ExtentSearch {
         Arrays.fill(began, Long.MAX_VALUE);
     }
 
-    /** @param index null for a file that is too short for one */
+    /** Returns the extent, or empty if the span has no values. {@code index} is null if the file is too short to be indexed. */
     Optional<Extent> read(BlockIndex index) throws IOException {
         if (index != null) {
             index.forEach((start, block) -> {

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sensornet.csvfile.CsvBlocks;
 
-/** Lists the blocks of a sensor's file with their times: from the time index, and beyond its end from the rows. */
+/** Lists the blocks of a sensor's file with their time ranges. Uses the time index, and scans any rows not yet indexed. */
 final class FileBlocks {
     private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -17,7 +17,7 @@ final class FileBlocks {
         }
     }
 
-    /** Takes the blocks in the order of the file. */
+    /** Receives the blocks in file order. */
     interface Visitor {
         void block(Block block) throws IOException;
     }
@@ -26,17 +26,17 @@ final class FileBlocks {
     }
 
     /**
-     * Builds the index first if it is missing.
+     * Passes every block of the sensor's file to a visitor. Builds the index first if it is missing.
      *
-     * @param visitors asked again if the index proves damaged, and the visit begins anew
+     * @param visitors supplies a new visitor for each attempt, because the visit restarts if the index is damaged
      * @return the visitor that has seen all blocks
-     * @throws java.nio.file.NoSuchFileException the sensor has no readings
+     * @throws java.nio.file.NoSuchFileException if the sensor has no readings
      */
     static <V extends Visitor> V visit(SensorHistory history, String sensor, Heartbeat heartbeat, Supplier<V> visitors) throws IOException {
         return with(history, sensor, heartbeat, (csv, index) -> visit(csv, index, visitors.get()));
     }
 
-    /** The same for other work, whose index is null if the file is too short for one. */
+    /** Builds the file's index if needed, and runs {@code work}. Passes a null index if the file is too short to be indexed. */
     static <T> T with(SensorHistory history, String sensor, Heartbeat heartbeat, SensorHistory.Work<T> work) throws IOException {
         do {
             heartbeat.beat();
@@ -49,7 +49,7 @@ final class FileBlocks {
         }
     }
 
-    /** @param index null for a file that is too short for one */
+    /** Visits the indexed blocks, then the rest of the file. {@code index} is null if the file is too short to be indexed. */
     private static <V extends Visitor> V visit(CsvBlocks csv, BlockIndex index, V visitor) throws IOException {
         if (index != null) {
             visitIndexed(index, visitor);
@@ -65,7 +65,7 @@ final class FileBlocks {
         return visitor;
     }
 
-    /** Joins the short blocks of the index, since a reader of all rows pays for each. Two that are joined fit into its buffer. */
+    /** Visits the indexed blocks, joining short ones to save reads. A joined block still fits into the read buffer. */
     private static void visitIndexed(BlockIndex index, Visitor visitor) throws IOException {
         Block[] joined = {null};
         index.forEach((start, entry) -> {

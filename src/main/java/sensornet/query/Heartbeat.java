@@ -2,9 +2,9 @@ package sensornet.query;
 
 import java.io.IOException;
 
-/** Tells whoever waits for a long read that it goes on. Called often, so it must be cheap. */
+/** Signals to a waiting client that a long read is still in progress. Called often, so it must be cheap. */
 @FunctionalInterface
 public interface Heartbeat {
-    /** @throws IOException ends the read: nobody waits any more */
+    /** @throws IOException to abort the read, because the client is no longer waiting */
     void beat() throws IOException;
 }

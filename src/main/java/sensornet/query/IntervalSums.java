@@ -7,18 +7,21 @@ import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvRow;
 import sensornet.internal.series.Totals;
 
-/** Sums up one file in intervals of any lengths. It reads only the blocks in which an interval begins or ends. Not thread-safe. */
+/**
+ * Aggregates one file's values over time intervals of any length. A block that lies within one interval is summed from the index, without
+ * reading its rows. Not thread-safe.
+ */
 final class IntervalSums {
     private final CsvBlocks csv;
     private final long[] edges;
     private final long lastSequence;
-    /** For each wanted quantity its place among those of the file, or -1. */
+    /** For each requested quantity, its index among the file's quantities, or -1 if the file lacks it. */
     private final int[] columns;
     private final Summary[][] sums;
-    /** Where the last time lay; the next is mostly there too. */
+    /** The index of the interval found last. The next row usually falls into the same interval. */
     private int interval;
 
-    /** @param edges at least two, rising: where each interval begins, and where the last one ends */
+    /** @param edges at least two ascending times: the start of each interval, then the end of the last interval */
     IntervalSums(CsvBlocks csv, List<String> quantities, long[] edges, long lastSequence) {
         this.csv = csv;
         this.edges = edges;
@@ -30,7 +33,7 @@ final class IntervalSums {
         }
     }
 
-    /** By interval and quantity. */
+    /** Returns the totals, indexed by interval and then by quantity. */
     List<List<Totals>> read(BlockIndex index, Heartbeat heartbeat) throws IOException {
         index.forEach((start, block) -> {
             boolean beginsInside = moveTo(block.earliest());
@@ -46,7 +49,7 @@ final class IntervalSums {
         return Arrays.stream(sums).map(ofInterval -> Arrays.stream(ofInterval).map(Summary::totals).toList()).toList();
     }
 
-    /** False if the time is in no interval. */
+    /** Selects the interval that contains the time. Returns false if there is no such interval. */
     private boolean moveTo(long time) {
         if (time < edges[0] || time >= edges[sums.length]) {
             return false;

@@ -6,8 +6,8 @@ import sensornet.base.Internal;
 import sensornet.internal.series.RowMask;
 
 /**
- * Works out the hash of {@link RowDigest} from the rows that another reader reads anyway, which saves a second pass over the file. That
- * reader goes by time, so this works only while the file is in the order of time too. Otherwise the rows are read again. Not thread-safe.
+ * Computes the same hash as {@link RowDigest} from rows that a {@link TimeOrderedRows} reads anyway, to save a second pass over the file.
+ * The hash needs file order, so if that differs from time order, the rows are read again. Not thread-safe.
  */
 @Internal
 public final class PassingDigest {
@@ -18,10 +18,10 @@ public final class PassingDigest {
     private boolean hasReader;
     private boolean isInOrder = true;
     private boolean hasEnded;
-    /** Where the last row that was hashed stands in the file. */
+    /** The file offset of the last row that was hashed. */
     private long place;
 
-    /** @param before has what precedes these rows */
+    /** @param before a digest that already contains the data preceding these rows */
     public PassingDigest(MessageDigest before, SensorHistory history, TimeOrderedRows.Question rows) {
         this.history = history;
         this.rows = rows;
@@ -33,7 +33,10 @@ public final class PassingDigest {
         }
     }
 
-    /** Listens to this new reader if it is the first that has all the rows. Masked rows are hashed too, and no reader has those. */
+    /**
+     * Hashes the rows that this new reader returns, if it is the first reader to cover all requested rows. Does nothing if the sensor has
+     * masked rows, because the hash includes them but readers skip them.
+     */
     public TimeOrderedRows follow(TimeOrderedRows reader) {
         if (!hasReader && reader.includes(rows) && history.mask(rows.sensor()) == RowMask.NONE) {
             hasReader = true;
@@ -51,7 +54,7 @@ public final class PassingDigest {
         }
     }
 
-    /** A digest that has got what precedes these rows, and then all of them. */
+    /** Returns a digest of the preceding data followed by all requested rows, rereading the file if necessary. */
     public MessageDigest finish(Heartbeat heartbeat) throws IOException {
         if (hasEnded && isInOrder && history.mask(rows.sensor()) == RowMask.NONE) {
             return digest;

@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvRow;
 
-/** Feeds a digest with some rows of a sensor in the order of its file: each with its line feed, and without the commas at its end. */
+/** Hashes a range of a sensor's rows in file order. Each row is hashed with its line feed and without trailing commas. */
 public final class RowDigest {
     private static final long INDEX_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private RowDigest() {
     }
 
-    /** @param rows its quantities do not matter: rows are taken whole */
+    /** Adds the selected rows to the digest. Whole rows are hashed, so the quantities in {@code rows} are ignored. */
     public static void update(MessageDigest digest, SensorHistory history, TimeOrderedRows.Question rows, Heartbeat heartbeat)
             throws IOException {
         history.visit(rows.sensor(), System.nanoTime() + INDEX_NANOS, true, csv -> new Search.Visitor() {

@@ -10,13 +10,13 @@ import sensornet.internal.choice.ChosenTitle;
 import sensornet.internal.past.Stint;
 
 /**
- * Which rows make up a sensor's history, and what is worked out from them.
+ * Defines which rows make up a sensor's history, and which quantities are computed from them.
  *
- * @param ids whose files are read as one
- * @param excluded readings of these times do not count
- * @param derived by name, as a function of a row's temperature and humidity; used where a file has no column of that name
- * @param titles the same for other names of main columns
- * @param stints when the readings of an id count; always, if it has none
+ * @param ids the ids whose files are read as one history
+ * @param excluded the time spans whose readings are ignored
+ * @param derived functions of a row's temperature and humidity, by name; used if a file has no column of that name
+ * @param titles aliases of main columns, by name; used if a file has no column of that name
+ * @param stints the periods in which each id's readings count; an id without a stint always counts
  */
 public record Selection(List<String> ids, List<Span> excluded, Map<String, DoubleBinaryOperator> derived,
                         Map<String, ChosenTitle> titles, List<Stint> stints) {
@@ -24,16 +24,16 @@ public record Selection(List<String> ids, List<Span> excluded, Map<String, Doubl
         this(ids, excluded, derived, Map.of(), List.of());
     }
 
-    /** Milliseconds since 1970; {@code to} is exclusive. */
+    /** A time span in milliseconds since 1970; {@code to} is exclusive. */
     public record Span(long from, long to) {
     }
 
-    /** One file as it is. */
+    /** Selects one id's whole file, with nothing excluded or derived. */
     public static Selection of(String id) {
         return new Selection(List.of(id), List.of(), Map.of());
     }
 
-    /** The part of one id, with the times in which it does not count among the excluded ones. */
+    /** Narrows the selection to one id. The times outside that id's stints become excluded spans. */
     @Internal
     public Selection only(String id) {
         List<Span> left = new ArrayList<>(excluded);
@@ -46,7 +46,7 @@ public record Selection(List<String> ids, List<Span> excluded, Map<String, Doubl
         return new Selection(List.of(id), left.stream().filter(span -> span.from < span.to).toList(), derived, titles, List.of());
     }
 
-    /** The names that are answered without a column. */
+    /** Returns the sorted names of the derived quantities and aliases, which need no column of their own. */
     Stream<String> computed() {
         return Stream.concat(derived.keySet().stream(), titles.keySet().stream()).sorted();
     }

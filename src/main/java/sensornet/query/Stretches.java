@@ -12,26 +12,26 @@ import org.slf4j.LoggerFactory;
 import sensornet.csvfile.CsvRow;
 
 /**
- * The stretches of the record that hold readings of a span of time. The record is in the order of arrival, so a late row or an import can
- * stand anywhere. The time indexes of the CSV files find them. Memory: a bit for every 4,096 readings.
+ * The ranges of sequence numbers that contain the readings of a time span, found through the CSV files' time indexes. The replicated log is
+ * in arrival order, so a late or imported row can be anywhere in it. Uses one bit per 4,096 readings.
  */
 public final class Stretches {
-    /** The whole record. */
+    /** Covers the whole replicated log. */
     public static final Stretches ALL = new Stretches(0);
     private static final Logger LOG = LoggerFactory.getLogger(Stretches.class);
     private static final int LENGTH = 4_096;
 
     /**
-     * @param sensors empty for all
-     * @param since null for no limit
-     * @param until exclusive; null for no limit
-     * @param end the readings up to this number are in the CSV files
+     * @param sensors the ids to search, or empty for all
+     * @param since the start of the time span, or null for no limit
+     * @param until the exclusive end of the time span, or null for no limit
+     * @param end the sequence number up to which the CSV files are complete
      */
     public record Question(Set<String> sensors, Instant since, Instant until, long end) {
     }
 
     private final BitSet wanted = new BitSet();
-    /** From this number on, everything is read. */
+    /** The sequence number from which no reading is skipped. */
     private final long end;
 
     private Stretches(long end) {
@@ -39,10 +39,10 @@ public final class Stretches {
     }
 
     /**
-     * Returns {@link #ALL} if the files cannot tell, or not before the deadline.
+     * Finds the ranges that match the query. Returns {@link #ALL} if a file cannot be read or the deadline passes.
      *
-     * @param known sensors that have readings. If the file of one is missing, it is being rebuilt
-     * @param deadline in {@link System#nanoTime}
+     * @param known the sensors known to have readings; if such a sensor's file is missing, it is being rebuilt
+     * @param deadline a {@link System#nanoTime} value
      */
     public static Stretches find(SensorHistory history, Collection<String> known, Question question, long deadline) {
         Stretches found = new Stretches(question.end);
@@ -68,7 +68,7 @@ public final class Stretches {
         }
     }
 
-    /** The index counts milliseconds, so both ends are inclusive. */
+    /** Returns a visitor that marks each matching row's range. Times are truncated to milliseconds, so both bounds are inclusive. */
     private Search.Visitor marker(Question question, long deadline) {
         long from = question.since == null ? Long.MIN_VALUE : question.since.toEpochMilli();
         long to = question.until == null ? Long.MAX_VALUE : question.until.toEpochMilli();
@@ -89,7 +89,7 @@ public final class Stretches {
         };
     }
 
-    /** The first number from {@code sequence} on that is worth reading. */
+    /** Returns the first sequence number, at or after {@code sequence}, whose reading may match the query. */
     public long next(long sequence) {
         if (sequence >= end) {
             return sequence;

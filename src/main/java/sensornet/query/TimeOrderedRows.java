@@ -13,28 +13,28 @@ import sensornet.csvfile.CsvRow;
 import sensornet.query.FileBlocks.Block;
 
 /**
- * Reads one sensor's rows in the order of time, although its file is in the order of arrival. It needs bounded memory, no temporary
- * file, and no open file between calls, so thousands can be read side by side.
+ * Reads one sensor's rows in time order, although its file is in arrival order. It needs bounded memory, no temporary file, and no open
+ * file between calls, so thousands of sensors can be read side by side.
  *
- * <p>A plan holds the next blocks by their earliest time. A batch holds the next rows: those up to the latest time of the plan's first
- * block, from every block that has any. Where blocks do not overlap, each is read once. Where they do and the batch overflows, its later
- * half is dropped and read again. Not thread-safe.
+ * <p>The <i>plan</i> is a queue of the next blocks, ordered by earliest time. A <i>batch</i> holds the next rows from all blocks, up to the
+ * latest time of the plan's first block. Blocks that do not overlap in time are read once. If a batch exceeds the memory limit, its later
+ * half is dropped and read again afterwards. Not thread-safe.
  */
 public final class TimeOrderedRows {
     private static final int BYTES_A_BLOCK = 80;
-    /** Blocks that all span one moment, 1.6 GB of rows. Each has to be in the plan. */
+    /** The maximum number of blocks (1.6 GB of rows) that may span the same moment. The plan has to hold all of them at once. */
     private static final int MAX_OVERLAPPING = 100_000;
     private static final int MAX_REPLANS = 5;
 
     /**
-     * @param from milliseconds since 1970
-     * @param to the same, exclusive
-     * @param lastSequence rows with a higher number are left out, so that an answer is of one moment
+     * @param from the start of the time span, in milliseconds since 1970
+     * @param to the exclusive end of the time span
+     * @param lastSequence rows with a higher sequence number are skipped, so that the result is a consistent snapshot
      */
     public record Question(String sensor, List<String> quantities, long from, long to, long lastSequence) {
     }
 
-    /** @param next no row of the block that is still to come is earlier */
+    /** A block that still has to be read. None of its remaining rows is earlier than {@code next}. */
     private record Pending(Block block, long next) {
     }
 
@@ -43,17 +43,17 @@ public final class TimeOrderedRows {
     private final Heartbeat heartbeat;
     private final int memory;
     private final PriorityQueue<Pending> plan = new PriorityQueue<>(Comparator.comparingLong(Pending::next));
-    /** The plan has every block with a row before this time that is still to come. */
+    /** The time up to which the plan is complete: it holds every block that has an unread row before this time. */
     private long horizon;
     private List<TimedRow> batch = List.of();
     private int position;
-    /** The end of the newest batch; null before the first. */
+    /** The last row of the newest non-empty batch, or null before the first. */
     private TimedRow last;
-    /** Earlier rows are not wanted. */
+    /** Rows before this time are skipped. */
     private long start;
     private Consumer<TimedRow> onlooker = row -> { };
 
-    /** @param memory about how many bytes it may take */
+    /** @param memory the approximate memory limit in bytes */
     public TimeOrderedRows(SensorHistory history, Question question, int memory, Heartbeat heartbeat) {
         this.history = history;
         this.question = question;
@@ -63,18 +63,18 @@ public final class TimeOrderedRows {
         start = question.from;
     }
 
-    /** Whether it gives all rows of that question. */
+    /** Returns whether this reader covers all rows of the other query. */
     boolean includes(Question other) {
         return question.sensor.equals(other.sensor) && question.from <= other.from && question.to >= other.to
                 && question.lastSequence == other.lastSequence;
     }
 
-    /** @param other gets whatever {@link #next} returns */
+    /** Sets an observer that receives every result of {@link #next}, including the final null. */
     void showTo(Consumer<TimedRow> other) {
         onlooker = other;
     }
 
-    /** Leaves out the rows before that time, and does not read their blocks. A new reader would go through the whole index again. */
+    /** Skips the rows before the given time without reading their blocks. Cheaper than a new reader, which rescans the index. */
     @Internal
     public void skipTo(long time) {
         start = Math.max(start, time);
@@ -83,7 +83,7 @@ public final class TimeOrderedRows {
         }
     }
 
-    /** Null after the last row. */
+    /** Returns the next row in time order, or null after the last row. */
     public TimedRow next() throws IOException {
         boolean hasRow = position < batch.size();
         if (!hasRow) {
@@ -94,7 +94,7 @@ public final class TimeOrderedRows {
         return row;
     }
 
-    /** Reads until the batch has rows. False if there are no more. */
+    /** Reads until the batch has rows. Returns false if no rows remain. */
     private boolean fill() throws IOException {
         int replans = 0;
         while (position == batch.size()) {
@@ -132,7 +132,7 @@ public final class TimeOrderedRows {
         planner.later.forEach(block -> plan.add(new Pending(block, block.earliest())));
     }
 
-    /** Keeps all blocks that have begun, and as many of those that begin next as there is room for. */
+    /** Collects all blocks that span the time {@code from}, and as many of the following blocks as fit in memory. */
     private final class Planner implements FileBlocks.Visitor {
         private final long from;
         private final List<Block> begun = new ArrayList<>();
@@ -158,7 +158,7 @@ public final class TimeOrderedRows {
         }
     }
 
-    /** False if the file is no longer the one that was planned. */
+    /** Reads the next batch. Returns false if rows have moved in the file since the plan was made. */
     private boolean readBatch() throws IOException {
         List<Pending> read = new ArrayList<>();
         Batch next;
@@ -186,18 +186,18 @@ public final class TimeOrderedRows {
         return true;
     }
 
-    /** Collects the rows after {@link #last}, up to a limit that falls when they do not fit. */
+    /** Collects the rows after {@link #last} up to a time limit, which is lowered if the rows do not fit in memory. */
     private final class Batch {
         private final CsvBlocks csv;
         private final int[] columns;
         private final List<TimedRow> rows = new ArrayList<>();
         private final long from = resumeAt();
-        /** Inclusive. */
+        /** The latest row time that the batch accepts, inclusive. */
         private long limit;
         /** After an overflow, the last row that was kept. */
         private TimedRow cut;
         private long bytes;
-        /** Of the block that was read last. */
+        /** The earliest row time in the block that was read last. The next two fields describe the same block. */
         private long earliest;
         private long latest;
         private long firstBeyond;
@@ -208,7 +208,7 @@ public final class TimeOrderedRows {
             columns = question.quantities.stream().mapToInt(csv.quantities::indexOf).toArray();
         }
 
-        /** False if other rows stand in the block's place. */
+        /** Adds the block's matching rows. Returns false if the block's length or time range has changed since it was planned. */
         boolean read(Block block) throws IOException {
             earliest = Long.MAX_VALUE;
             latest = Long.MIN_VALUE;

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvRow;
 
-/** A reading with the quantities that were asked for, in the order of the question. Rows are ordered by time, then by sequence number. */
+/** A reading with the requested quantities, indexed as in the query. Rows sort by time, then by sequence number. */
 public final class TimedRow {
-    /** Where the fourth digit of the fraction stands in a timestamp. */
+    /** The offset of the first sub-millisecond digit in a timestamp. */
     private static final int FINER_DIGITS_AT = "0000-00-00T00:00:00.000".length();
     private static final int FINER_DIGITS = 6;
-    /** Object headers, fields, and a slot in a list. */
+    /** The estimated heap size of a row's object headers, fields and list slot. */
     private static final int OVERHEAD_BYTES = 112;
 
     private final long time;
@@ -20,11 +20,11 @@ public final class TimedRow {
     private final double[] values;
     private final int[] columns;
     private final long place;
-    /** Without its line feed. */
+    /** The row's CSV text, without the line feed. */
     private final byte[] line;
     private final int firstValue;
 
-    /** @param columns for each wanted quantity its place among those of the file, or -1; not changed later */
+    /** @param columns for each requested quantity, its index among the file's quantities, or -1; must not be modified later */
     TimedRow(byte[] block, long blockStart, CsvRow row, long time, int[] columns) {
         this.time = time;
         this.columns = columns;
@@ -44,22 +44,22 @@ public final class TimedRow {
         firstValue = row.from(CsvHeader.BEFORE_VALUES) - row.from(0);
     }
 
-    /** Milliseconds since 1970. */
+    /** Returns the reading's timestamp in milliseconds since 1970. */
     public long time() {
         return time;
     }
 
-    /** Nanoseconds within that millisecond. */
+    /** Returns the sub-millisecond part of the timestamp, in nanoseconds. */
     public int nanos() {
         return nanos;
     }
 
-    /** NaN if the reading lacks it. */
+    /** Returns the quantity's value, or NaN if the reading lacks the quantity. */
     public double value(int quantity) {
         return values[quantity];
     }
 
-    /** As the sensor sent them; empty if the reading lacks the quantity. */
+    /** Returns the value's digits as the sensor sent them, or an empty string if the reading lacks the quantity. */
     public String digits(int quantity) {
         if (Double.isNaN(values[quantity])) {
             return "";
@@ -79,7 +79,7 @@ public final class TimedRow {
         return end;
     }
 
-    /** As in a {@link java.util.Comparator}. */
+    /** Compares rows by timestamp, then by sequence number. */
     public static int compare(TimedRow a, TimedRow b) {
         if (a.time != b.time) {
             return Long.compare(a.time, b.time);
@@ -91,7 +91,7 @@ public final class TimedRow {
         return sequence;
     }
 
-    /** Where it begins in its file. */
+    /** Returns the byte offset at which the row begins in its file. */
     long place() {
         return place;
     }

@@ -1,5 +1,7 @@
 /**
- * Answers questions about the history of one sensor, in milliseconds even if the record is long: an index beside its CSV file has the times
- * and a summary of the values for each block of rows. Start with {@link sensornet.query.SensorHistory}.
+ * Queries the history of one sensor. Start with {@link sensornet.query.SensorHistory}.
+ *
+ * <p>An index beside the sensor's CSV file holds the time range and a summary of the values for each block of rows. Queries can therefore
+ * skip most blocks, and take milliseconds even if the history is long.
  */
 package sensornet.query;

@@ -23,14 +23,14 @@ import sensornet.store.file.SideFile;
 @Internal
 public final class CheckedDisk implements Disk, AutoCloseable {
     private static final int PIECE = 256 * 1024;
-    /** For checksums. With the shortest pages, it lasts for 16 GB of rows. */
+    /** The memory limit for checksums, in bytes. At the smallest page size, it covers 16 GB of rows. */
     private static final long MOST_MEMORY = 8 << 20;
     private static final int SHARE_OF_HEAP = 32;
 
     private final Disk disk;
     private final Path directory;
     private final WrittenFiles written;
-    /** Until then the start compares the files with the journal, and the checksums are taken from the very bytes that it reads. */
+    /** False while startup compares the CSV files with the journal. Reads then compute checksums instead of verifying them. */
     private boolean started;
     private Thread walker;
 
@@ -40,7 +40,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         this.written = new WrittenFiles(directory, nanos, Math.min(MOST_MEMORY, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
     }
 
-    /** Call it when the store is open, and before its thread starts. */
+    /** Enables verification and starts the background check. Call this after the store is opened, but before its thread starts. */
     public void start() throws IOException {
         start(Store.START_REST);
     }
@@ -57,7 +57,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         walker = Threads.start("csv-check", () -> new CsvWalk(directory, written, Threads::sleep).run(beforeWalk));
     }
 
-    /** The start has normally loaded or taken the checksums of all of each file. This is for one that it has not. */
+    /** Reads the rest of a file to complete its checksums. Normally, startup has already loaded or computed all of them. */
     private void readRest(String name, byte[] piece) throws IOException {
         try (DiskFile file = open(name)) {
             for (int n = 0; n >= 0; ) {
@@ -84,7 +84,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         return written.toBeRebuilt().stream().filter(CsvName::matches).toList();
     }
 
-    /** A CSV file, or one that is going to take the place of one. */
+    /** Returns whether the name belongs to a CSV file, or to a temporary file that will replace one. */
     private static boolean hasRows(String name) {
         return CsvName.matches(without(CsvCheck.REBUILT, without(SideFile.TEMP, name)));
     }
@@ -100,7 +100,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             return file;
         }
         PageSums sums = started && file.size() > 0 ? written.find(name) : written.findOrBegin(name);
-        // Another program has put it there, or changed its length. The store finds that out by itself.
+        // A file that another program has created or resized is returned unchecked, because the store detects that itself.
         return sums == null || (started && sums.length() != file.size()) ? file : new SummedFile(name, file, sums);
     }
 
@@ -122,7 +122,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** The checksums stay until the next file has the name. So a reader in between is refused, and does not see a sensor without rows. */
+    /** Keeps the checksums until a new file has this name, so that readers meanwhile get an error instead of an empty history. */
     @Override
     public boolean vacate(String name, String aside) throws IOException {
         return disk.vacate(name, aside);
@@ -212,7 +212,10 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             return n;
         }
 
-        /** The store already rebuilds a file that throws {@link ChangedByOthers}. No pages are kept: hundreds of files are open. */
+        /**
+         * Reads and verifies bytes. Damage is thrown as {@link ChangedByOthers}, which makes the store rebuild the file. Pages are not
+         * cached, because hundreds of files may be open.
+         */
         private int readChecked(long pos, byte[] buf, int off, int len) throws IOException {
             try {
                 return written.checked(name, sums, file::read).read(pos, buf, off, len);
@@ -222,7 +225,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             }
         }
 
-        /** A repair of the journal needs the sound rows of a damaged page too. The journal's running hash checks the rows that it takes. */
+        /** Skips verification, as a journal repair needs the intact rows of a damaged page. The journal's running hash checks them. */
         @Override
         public DiskFile salvaged() {
             return new SalvagedFile(this, started ? file : this);
@@ -230,7 +233,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
 
         @Override
         public void append(byte[] buf, int off, int len) throws IOException {
-            boolean follows = sums.length() == file.size(); // not if the start appends to a file that it has not read
+            boolean follows = sums.length() == file.size(); // False if startup appends to a file that it has not read.
             file.append(buf, off, len);
             if (follows) {
                 sums.add(buf, off, len);

@@ -12,17 +12,17 @@ import sensornet.csvfile.CsvName;
 import sensornet.csvfile.WrittenFiles;
 
 /**
- * Reads all CSV files slowly, soon after a start and then once a week. That finds damage in rows that nobody asks for, while the
- * journal can still replace them. A long walk notes where it is, so that a host which restarts often comes to its last files too.
+ * Slowly reads all CSV files, soon after startup and then about once a week. This finds damage in rarely read rows while the journal can
+ * still restore them. A long walk saves its position, so that a host that restarts often still reaches the last files.
  */
 final class CsvWalk {
     static final String NAME = "check-position";
     static final int PIECE = 256 * 1024;
-    /** The place is noted after so many bytes, which is once a minute. */
+    /** The number of bytes read between saves of the position, which takes about a minute. */
     static final long NOTED_EVERY = 240L * PIECE;
-    /** With the time of the walk itself, that is a week for up to 80 GB. */
+    /** The pause between walks. A walk of up to 80 GB takes less than a day, so each file is checked at least weekly. */
     private static final Duration BETWEEN_WALKS = Duration.ofDays(6);
-    /** After each piece, so that a walk reads 1 MB a second. */
+    /** The pause after each piece, which limits a walk to 1 MB per second. */
     private static final long REST_MS = 250;
     private static final Logger LOG = LoggerFactory.getLogger(CsvWalk.class);
 
@@ -36,7 +36,7 @@ final class CsvWalk {
     private final byte[] piece = new byte[PIECE];
     private long unnoted;
 
-    /** @param sleep takes milliseconds, and returns false to end the walk */
+    /** @param sleep sleeps for the given milliseconds, and returns false to end the walk */
     CsvWalk(Path directory, WrittenFiles written, LongPredicate sleep) {
         this.directory = directory;
         this.written = written;
@@ -80,12 +80,12 @@ final class CsvWalk {
         return true;
     }
 
-    /** Opens the file each time, since an open one would keep its room after expiry. */
+    /** Reopens the file for each piece, because an open handle would stop expiry from freeing the file's disk space. */
     private int readPiece(String name, long at) {
         try (CheckedFile file = CheckedFile.open(directory.resolve(name))) {
             return file.fill(at, piece, PIECE);
         } catch (IOException e) {
-            LOG.debug("{} is not read to its end: {}", name, e.toString()); // if it is damaged, the store knows by now
+            LOG.debug("{} is not read to its end: {}", name, e.toString()); // CheckedFile has already reported any damage to the store.
             return 0;
         }
     }
@@ -99,7 +99,7 @@ final class CsvWalk {
         }
     }
 
-    /** A wrong place costs no more than that some files wait for the next walk. */
+    /** Returns the saved position, or the beginning if there is none. A wrong position only defers some files to the next walk. */
     private Place noted() {
         try {
             String[] words = Files.readString(directory.resolve(NAME)).strip().split(" ");

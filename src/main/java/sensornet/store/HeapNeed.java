@@ -4,19 +4,19 @@ import java.io.IOException;
 import sensornet.csvfile.CsvName;
 
 /**
- * Refuses a directory with more sensors than the heap can take. It counts beforehand, because the service ends at the first
- * {@code OutOfMemoryError} without a word of advice, and systemd would start it again and again.
+ * Rejects a data directory with more sensors than fit into the heap. Without this check, the service would exit at the first
+ * {@code OutOfMemoryError} with no advice, and systemd would restart it in a loop.
  */
 final class HeapNeed {
-    /** A start holds at least so much for each sensor. */
+    /** The minimum heap that startup needs per sensor. */
     private static final long LEAST_BYTES = 640;
-    /** With so much for each sensor, the peer also runs and answers questions. */
+    /** The recommended heap per sensor, which also lets the peer run and answer queries. */
     private static final long AMPLE_BYTES = 2_048;
 
     private HeapNeed() {
     }
 
-    /** @throws IOException one line that names the way out */
+    /** @throws IOException if the heap is too small, with a one-line message that explains the fix */
     static void check(Disk disk, long heapBytes) throws IOException {
         long sensors = disk.count(CsvName.SUFFIX);
         if (sensors * LEAST_BYTES > heapBytes) {

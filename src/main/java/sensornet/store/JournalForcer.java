@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 import sensornet.base.Threads;
 
 /**
- * Bounds what a power cut costs without {@code --fsync}: it forces the journal some seconds after it has grown. That has a thread of its
- * own, since an SD card may need a second for it, and no reading is to wait. While nothing is written, the thread does not wake up.
+ * Syncs the journal to disk shortly after it has grown, which limits the data lost in a power failure without {@code --fsync}. It uses its
+ * own thread, because a sync can take a second on an SD card, and readings should not wait. The thread sleeps while nothing is written.
  */
 final class JournalForcer {
-    /** Leaves ten of the promised 30 seconds to the disk. */
+    /** The delay from a write to its sync. Data is promised to be on disk within 30 seconds, which leaves 10 for the sync. */
     static final Duration DELAY = Duration.ofSeconds(20);
-    /** Appends wait while the system forces the file. So in a flood it is forced in pieces of this size, each of which is soon done. */
+    /** The growth that triggers an immediate sync. The OS can block appends during a sync, so each sync must stay short. */
     static final long MOST_UNFORCED_BYTES = 4 << 20;
 
     private final long delayNanos;
     private final Object lock = new Object();
-    /** The file that has grown since the last force began, or null. Written under the lock. */
+    /** The file that has grown since the last sync began, or null. Written only while holding {@link #lock}. */
     private volatile DiskFile grown;
     private long dueAt;
-    /** The size of the file at which it is due at once. Only for the thread that writes. */
+    /** The file size that triggers an immediate sync. Used only by the thread that writes the journal. */
     private long dueSize = Long.MAX_VALUE;
     private boolean stopped;
     private boolean forcing;
@@ -39,7 +39,7 @@ final class JournalForcer {
         });
     }
 
-    /** Call it after a write. A file that takes the journal's place was forced with all that came before. */
+    /** Schedules a sync after a write. A replaced journal file needs none, since its replacement was synced with the same data. */
     void onGrown(DiskFile file) throws IOException {
         if (grown != file) {
             dueSize = file.size() + MOST_UNFORCED_BYTES;
@@ -59,7 +59,7 @@ final class JournalForcer {
         }
     }
 
-    /** Null when it is stopped. */
+    /** Waits until a sync is due and returns the file, or returns null once the forcer is stopped. */
     private DiskFile awaitDue() {
         synchronized (lock) {
             forcing = false;
@@ -88,20 +88,20 @@ final class JournalForcer {
         try {
             file.force();
         } catch (ClosedChannelException e) {
-            return; // a forced copy has taken its place
+            return; // The file was replaced by a copy that is already synced.
         } catch (IOException e) {
             failure = e;
         }
     }
 
-    /** @throws IOException a force has failed: the system may have dropped what it could not write, and says so only once */
+    /** @throws IOException if any sync has failed. The OS may have dropped the unwritten data, and reports that only once */
     void check() throws IOException {
         if (failure != null) {
             throw failure;
         }
     }
 
-    /** Ends the thread. Returns whether something may still be unforced. */
+    /** Stops the thread, and returns whether some data may not be synced yet. */
     boolean stop() {
         synchronized (lock) {
             stopped = true;

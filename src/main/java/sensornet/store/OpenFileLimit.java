@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 
 /** Reads {@code ulimit -n} from Linux. Java's management classes know it too, but take megabytes of memory. */
 final class OpenFileLimit {
-    /** 0 if it is not known. */
+    /** This process's limit on open files, or 0 if it is unknown. */
     static final long OF_THIS_PROCESS = read(Path.of("/proc/self/limits"));
 
     private OpenFileLimit() {
     }
 
-    /** The soft limit in that file; 0 if it has none. */
+    /** Returns the soft limit on open files, or 0 if {@code limits} is unreadable or gives no number. */
     static long read(Path limits) {
         try {
             Matcher line = Pattern.compile("(?m)^Max open files +(\\d{1,18}) ").matcher(Files.readString(limits));

@@ -5,16 +5,16 @@ import java.util.Arrays;
 import sensornet.base.file.ReadErrors;
 import sensornet.store.file.ReadOnlyFile;
 
-/** What can still be read of a file of lines. A sector that the disk refuses reads as empty lines, so the lines around it stay whole. */
+/** Reads what is left of a damaged text file. An unreadable sector reads as empty lines, so other lines stay intact. */
 final class SalvagedFile extends ReadOnlyFile {
     private static final int SECTOR = 4_096;
-    /** Each can take seconds. With more of them it is the disk that has failed, and the caller gets the error. */
+    /** Beyond this many read errors, the disk counts as failed and reads throw. Each failed read can take seconds. */
     private static final int MOST_ERRORS = 1_024;
     private final DiskFile file;
     private final DiskFile unchecked;
     private int errors;
 
-    /** @param unchecked the same file without page checks, which is read wherever {@code file} fails */
+    /** @param unchecked the same file without checksum verification, which is read wherever {@code file} fails */
     SalvagedFile(DiskFile file, DiskFile unchecked) {
         this.file = file;
         this.unchecked = unchecked;

@@ -3,12 +3,12 @@ package sensornet.store;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Tells whether a disk is slow: at least four of its last eight writes of one kind took a second or more. A single stall does not count,
- * since every SD card and every paused process has one now and then.
+ * Detects a slow disk: at least four of its last eight writes of one kind took a second or more. A single stall does not count, since SD
+ * cards and paused processes stall occasionally.
  */
 final class WriteTimes {
     private static final long SLOW_NANOS = 1_000_000_000L;
-    /** Of the last eight. */
+    /** The number of slow writes that is tolerated among the last eight. */
     private static final int MOST_SLOW = 3;
     /** A bit for each of the last eight writes, set if it was slow. */
     private final AtomicInteger slow = new AtomicInteger();

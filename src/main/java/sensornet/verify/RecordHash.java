@@ -10,8 +10,8 @@ import sensornet.base.file.LiveFiles;
 import sensornet.csvfile.CsvLine;
 
 /**
- * Feeds a digest with what {@link Verify} hashes, for a running peer. That peer cannot use {@code Verify} on its own directory: closing
- * the lock file after a look at it would give up the lock.
+ * Hashes a running peer's CSV rows in the same way as {@link Verify}. The peer cannot run {@code Verify} on its own directory, because
+ * opening and closing the lock file would release the peer's lock.
  */
 public final class RecordHash {
     private static final int BUFFERS = 4 << 20;
@@ -22,7 +22,7 @@ public final class RecordHash {
     private RecordHash() {
     }
 
-    /** How much {@link #update} would read. */
+    /** Returns the total size of the CSV files that {@link #update} would read. */
     public static long bytes(Path directory) throws IOException {
         long bytes = 0;
         for (Path file : DirectoryRecord.csvFiles(directory)) {
@@ -32,9 +32,9 @@ public final class RecordHash {
     }
 
     /**
-     * Adds the rows with the numbers {@code first..last}.
+     * Adds the rows with the sequence numbers {@code first..last} to the digest, in order.
      *
-     * @return false if one is missing or there twice
+     * @return false if a missing or duplicate row breaks the sequence
      */
     public static boolean update(MessageDigest digest, Path directory, long first, long last, Runnable progress) throws IOException {
         List<Path> paths = DirectoryRecord.csvFiles(directory);

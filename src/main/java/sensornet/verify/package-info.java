@@ -1,6 +1,6 @@
 /**
- * Reads the CSV files of data directories in sequence order and compares them, without the peers. It knows only the documented form of the
- * files, and from {@link sensornet.store.Inspection} how far they should go. It needs a little memory for each sensor and none for each
- * row. Start with {@link sensornet.verify.Verify}.
+ * Compares the CSV files of data directories in sequence order, without contacting the peers. It relies only on the documented file format,
+ * and on {@link sensornet.store.Inspection} for where the rows should end. Memory use grows with the number of sensors, not rows. Start
+ * with {@link sensornet.verify.Verify}.
  */
 package sensornet.verify;

@@ -19,9 +19,9 @@ import sensornet.store.file.SideFile;
 import sensornet.store.retention.TrimGate;
 
 /**
- * The {@link PageSums} of the files of a {@link CsvNote}, in the order of its lines. With them a start need not read old rows: each is
- * checked when somebody asks for it. The file ends with a checksum of the note and of itself. So it counts only beside that very note, and
- * not beside one that an older release has written since.
+ * Saves the page checksums ({@link PageSums}) of the CSV files that a {@link CsvNote} lists, in the note's order. They let startup skip old
+ * rows, which are verified when they are read instead. The saved file ends with a checksum over the note and itself, so it is ignored if an
+ * older release has since rewritten the note.
  */
 final class SavedSums {
     static final String NAME = WrittenFiles.SAVED;
@@ -29,7 +29,7 @@ final class SavedSums {
     private SavedSums() {
     }
 
-    /** The sums only save time, so they never take the last room on a disk. */
+    /** Saves the checksums, unless the disk is nearly full: they are only an optimization. */
     static void write(Disk disk, Bytes note, List<PageSums> files) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(all);
@@ -45,7 +45,7 @@ final class SavedSums {
         }
     }
 
-    /** What {@link PageSums#load} takes, one file after the other. Empty if the sums are missing, damaged, or of another note. */
+    /** Returns the input for {@link PageSums#load}, or empty if the saved file is missing, too large, corrupt or for another note. */
     static Optional<DataInput> read(Disk disk, Bytes note) throws IOException {
         long length = disk.length(NAME);
         if (length < Integer.BYTES || length > Runtime.getRuntime().maxMemory() / 4) {

@@ -7,15 +7,18 @@ import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 
-/** Tells from the lines of a CSV file that differs from the record whether a spreadsheet has saved it. */
+/** Guesses whether a CSV file differs from the journal because someone saved it from a spreadsheet. */
 final class WrongLines {
     private WrongLines() {
     }
 
-    /** No card does this: several rows are out of their place, or the first line has a row or a semicolon. */
+    /**
+     * Returns whether the file has changes that a failing SD card would not cause: several rows are out of order, or the first line is a
+     * data row or contains a semicolon.
+     */
     static boolean areEdited(Disk disk, String name) throws IOException {
         boolean isEdited = false;
-        long[] before = new long[3]; // the numbers of the last rows, the oldest first
+        long[] before = new long[3]; // the last three sequence numbers, oldest first
         try (DiskFile file = disk.open(name).salvaged()) {
             for (LineScanner lines = new LineScanner(file, 0); lines.next(); ) {
                 long seq = CsvLine.sequence(lines.buf, lines.from, lines.to);

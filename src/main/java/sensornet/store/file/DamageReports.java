@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import sensornet.base.Internal;
 
 /**
- * The way from a reader that meets a bad line of the journal or the logbook to the thread that writes the file, and can repair it.
- * Readers know only a path, and a path has one writer. Any thread.
+ * Lets a reader report a corrupt line in the journal or logbook to the thread that writes the file and can repair it. Writers are
+ * registered by path, because readers know only the path. Each path has one writer. Thread-safe.
  */
 @Internal
 public final class DamageReports {
@@ -16,7 +16,7 @@ public final class DamageReports {
     private DamageReports() {
     }
 
-    /** @param check asks the writer to check the file soon, and never waits */
+    /** @param check asks the writer to check the file soon; must not block */
     public static void listen(Path file, Runnable check) {
         WRITERS.put(file.toAbsolutePath(), check);
     }
@@ -25,7 +25,7 @@ public final class DamageReports {
         WRITERS.remove(file.toAbsolutePath());
     }
 
-    /** Does nothing unless a peer of this process writes the file. The writer looks for itself, so a false report costs only time. */
+    /** Asks the file's writer, if it is in this process, to check for damage. A false report therefore costs only time. */
     public static void report(Path file) {
         WRITERS.getOrDefault(file.toAbsolutePath(), () -> { }).run();
     }

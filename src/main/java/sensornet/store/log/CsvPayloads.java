@@ -15,14 +15,14 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 
 /**
- * Turns rows of the CSV files back into readings, for a repair of the journal. A row has every field of its reading exactly as it was
- * written, so the result is the same byte for byte.
+ * Converts CSV rows back into reading payloads, to repair the journal. A row preserves the exact text of every field, so the result matches
+ * the original payload byte for byte.
  */
 final class CsvPayloads {
-    /** So many readings are in memory at a time. */
+    /** The maximum number of readings held in memory at a time. */
     static final int WINDOW = 8_192;
     private static final int FIRST_FURTHER = CsvHeader.COMMON.size();
-    /** Two rows have this number, so neither can be believed. */
+    /** Marks a sequence number that occurs in several rows, none of which can be trusted. */
     private static final byte[] DISPUTED = new byte[0];
     private final Disk disk;
     private final CsvRow row = new CsvRow();
@@ -34,7 +34,7 @@ final class CsvPayloads {
         this.disk = disk;
     }
 
-    /** Whether each of these readings has a row. */
+    /** Returns whether each sequence number in the inclusive range has exactly one row. */
     boolean hasAll(long from, long to) throws IOException {
         for (long next = from; next <= to; next += WINDOW) {
             if (window(next, to) == null) {
@@ -44,13 +44,16 @@ final class CsvPayloads {
         return true;
     }
 
-    /** The payloads from {@code from} up to {@code to}, but at most {@link #WINDOW}; null unless each has exactly one row. */
+    /** Like {@link #found}, but returns null if any payload is missing. */
     byte[][] window(long from, long to) throws IOException {
         byte[][] found = found(from, to);
         return Arrays.asList(found).contains(null) ? null : found;
     }
 
-    /** The same, with null for each number that has no row, or several. */
+    /**
+     * Returns the payloads for an inclusive range of sequence numbers, limited to the first {@link #WINDOW}. An element is null if its
+     * number has no valid row, or several.
+     */
     byte[][] found(long from, long to) throws IOException {
         byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
         following = Long.MAX_VALUE;
@@ -65,12 +68,12 @@ final class CsvPayloads {
         return Arrays.stream(found).map(payload -> payload == DISPUTED ? null : payload).toArray(byte[][]::new);
     }
 
-    /** The lowest number of a row behind those of the last call of {@link #found}; {@code Long.MAX_VALUE} if there is none. */
+    /** Returns the lowest sequence number seen beyond the last {@link #found} window, or {@code Long.MAX_VALUE} if there was none. */
     long following() {
         return following;
     }
 
-    /** How many rows of the last call of {@link #found} had the number of another. */
+    /** Returns how many rows repeated another row's sequence number in the last call of {@link #found}. */
     int disputed() {
         return disputed;
     }
@@ -79,7 +82,7 @@ final class CsvPayloads {
         CsvHeader header = CsvHeader.read(file);
         int fields = header == null ? FIRST_FURTHER : header.columns().size();
         LineScanner lines = new LineScanner(file, placeBefore(file, from));
-        int beyond = 0; // one row beyond the range may only have a damaged number
+        int beyond = 0; // Stop at the second row past the range, since the first may just have a corrupt number.
         while (beyond < 2 && lines.next()) {
             long seq = lines.complete ? CsvLine.checked(lines.buf, lines.from, lines.to, sensor, fields) : -1;
             beyond = seq >= from + found.length ? beyond + 1 : 0;
@@ -92,15 +95,15 @@ final class CsvPayloads {
         }
     }
 
-    /** The beginning of a line that is not behind the row {@code seq}. */
+    /** Returns the offset of a line at or before the row {@code seq}, found by binary search. */
     private static long placeBefore(DiskFile file, long seq) throws IOException {
         long low = 0;
         long high = file.size();
         while (high - low > LineScanner.MAX_LINE) {
             long middle = (low + high) >>> 1;
             LineScanner lines = new LineScanner(file, middle, LineScanner.FEW_ROWS);
-            lines.next(); // the rest of a line
-            if (isBefore(lines, seq) && isBefore(lines, seq) && lines.offset < high) { // twice, since a number may be damaged
+            lines.next(); // Skip the partial line.
+            if (isBefore(lines, seq) && isBefore(lines, seq) && lines.offset < high) { // Test two rows, as one may be corrupt.
                 low = lines.offset;
             } else {
                 high = middle;
@@ -114,7 +117,7 @@ final class CsvPayloads {
         return found >= 0 && found < seq;
     }
 
-    /** Null if the line is no reading. */
+    /** Converts a CSV line to a payload, or returns null if the line is not a valid reading. */
     private byte[] payload(LineScanner line, CsvHeader header) {
         row.read(line.buf, line.from, line.to);
         StringBuilder text = new StringBuilder("DATA|").append(row.text(CsvHeader.SENSOR)).append('|').append(row.text(1));

@@ -20,28 +20,28 @@ import sensornet.store.log.Heads.Head;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * Repairs the journal's growing file at a start. No hash of its end is known then, so only a hole of a single line can be proven, by that
- * line's checksum. The readings of other holes get a made-up (stand-in) origin. From the first hole that the CSV files cannot fill, the
- * file is copied as it is, and the journal ends there.
+ * Repairs the journal's growing (active) file at startup. The file's final hash is unknown then, so only a hole of a single line can be
+ * verified, by that line's checksum. Readings in other holes get a placeholder (stand-in) origin. From the first hole that the CSV files
+ * cannot fill, the file is copied unchanged, and the journal ends at that hole.
  */
 final class GrowingRepair extends HoleRepair {
     enum Result {
         NOT_REPAIRED,
-        /** Each hole was one line, which its checksum proves. */
+        /** Every restored line was verified by its checksum or its remaining text. */
         EXACT,
-        /** A view, or entries that had no rows yet, may be lost. */
+        /** A hole could not be verified. A view mark, or entries not yet written to the CSV files, may be lost. */
         INEXACT
     }
 
     private final SideFile file;
     private final DiskFile old;
-    /** The last entry before this file. */
+    /** The sequence number of the last entry before this file. */
     private final long start;
     private ViewId view;
     private boolean saysFurther;
-    /** The end of the newest hole. It has its row, so it was committed. */
+    /** The last sequence number of the latest hole. That entry has a CSV row, so it was committed. */
     private long shown;
-    /** Depends on all holes without proof so far; 0 before the first. */
+    /** The offset that {@link #mark} adds to a leader's incarnation. It starts at 0 and grows with each unverified hole. */
     private long shift;
 
     private GrowingRepair(Disk disk, Base before, SideFile file, DiskFile old) {
@@ -52,7 +52,7 @@ final class GrowingRepair extends HoleRepair {
         view = before == null ? ViewId.NONE : before.view().id();
     }
 
-    /** @param numbers of the lines before the first damage */
+    /** @param numbers the journal state read from the lines before the first damage */
     static Result run(Disk disk, JournalNumbers numbers) throws IOException {
         try (DiskFile text = disk.open(Journal.NAME)) {
             boolean lacksHead = numbers.last() == 0;
@@ -62,7 +62,7 @@ final class GrowingRepair extends HoleRepair {
             }
             Base expired = new BaseFile(disk).read();
             if (expired != null && (head.base() == null || expired.seq() > head.base().seq())) {
-                head = new Head(expired, head.known(), head.begin()); // its entries have no rows, and are left out
+                head = new Head(expired, head.known(), head.begin()); // Omit expired entries, which have no CSV rows.
             }
             Holes found = Holes.in(text, head.begin(), head.base() == null ? 0 : head.base().seq(), null);
             List<Hole> holes = fillable(disk, found.all());
@@ -111,8 +111,8 @@ final class GrowingRepair extends HoleRepair {
     }
 
     /**
-     * Journals count as equal up to wherever they name the same view. So from the first hole without proof on, each view gets a name that
-     * no other journal has, just above its own and so below every later one.
+     * Writes a view mark. Peers assume that their journals match as far as they share a view id. So from the first unverified hole on, each
+     * view gets an id that no other journal has, just above its original id and below that of every later view.
      */
     private void mark(ViewMark mark) throws IOException {
         Identity leader = mark.id().leader();
@@ -120,7 +120,7 @@ final class GrowingRepair extends HoleRepair {
         JournalLine.mark(file.buffer(), new ViewMark(view, mark.first()));
     }
 
-    /** Without proof the readings get a stand-in origin, and a view of their own: another one may have begun in the hole. */
+    /** Gives unverified readings a stand-in origin and a new view id, since the hole may have held a view change. */
     @Override
     List<Entries> runs(Hole hole, byte[][] payloads) throws IOException {
         shown = hole.to();
@@ -137,7 +137,10 @@ final class GrowingRepair extends HoleRepair {
         return runs;
     }
 
-    /** These readings as the next run of a known origin, if the hole is that line: it has its checksum, or all the rest. Else null. */
+    /**
+     * Tries to recover the single line that the hole held, by encoding the readings as each known origin's next run. Returns the run whose
+     * line matches the damaged line in either its checksum or the rest of its text, or null if none does.
+     */
     private Entries asItWas(Hole hole, Entries rows) throws IOException {
         if (hole.bytes() > LineScanner.MAX_LINE || rows.first() != hole.from() || rows.last() != hole.to()) {
             return null;
@@ -161,7 +164,7 @@ final class GrowingRepair extends HoleRepair {
         return null;
     }
 
-    /** Whether the hole has no room for anything else. */
+    /** Returns whether the hole is too small to have held anything but a commit mark. */
     private static boolean isCommitMark(Hole hole) {
         Bytes line = new Bytes(64);
         JournalLine.commit(line, hole.to());

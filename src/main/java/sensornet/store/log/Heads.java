@@ -11,36 +11,35 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.log.SealedFiles.Part;
 
 /**
- * Reconstructs the first lines of a journal file when they are damaged. Those lines, the {@link JournalHead}, sum up all entries before
- * the file: their number, their running hash, and the counter of each origin. The same can be worked out by reading the sealed files that
- * come before it.
+ * Reconstructs the damaged header of a journal file from the preceding sealed files. The header ({@link JournalHead}) summarizes all
+ * entries before the file: their count, their running hash, and each origin's counter.
  */
 final class Heads {
     private Heads() {
     }
 
     /**
-     * The head for a growing file.
+     * The header for the journal's growing file.
      *
-     * @param base null if the file begins with entry 1
-     * @param known has the views up to there, and whether there are further quantities
-     * @param begin where the lines behind the old head begin, or 0 if that cannot be told
+     * @param base the summary of the entries before the file, or null if the file begins with entry 1
+     * @param known holds the views up to the base, and whether readings have extra fields
+     * @param begin the offset of the first line after the old header, or 0 if it is unknown
      */
     record Head(Base base, JournalNumbers known, long begin) {
     }
 
     /**
-     * What the sound lines of a damaged growing file say, up to its first sound run.
+     * The data recovered from a damaged growing file, up to its first intact run of readings.
      *
-     * @param begin as in {@link Head}
-     * @param first the first entry of that run; 0 if there is none
+     * @param begin the offset of the first line after the old header, or 0 if it is unknown
+     * @param first the first sequence number of that run, or 0 if no run is intact
      */
     private record Remains(long begin, long first, List<ViewMark> views) {
     }
 
     /**
-     * A new head for a damaged growing file. It sums up as much as the sealed files have before the file's first sound run. Null if the
-     * file has no sound run, or if what comes before it is damaged too.
+     * Rebuilds the header of a damaged growing file from the sealed files that end before its first intact run. Returns null if no run is
+     * intact, or if the earlier entries cannot be summarized either.
      */
     static Head ofGrowing(Disk disk, DiskFile text) throws IOException {
         Remains remains = remainsOf(text);
@@ -55,7 +54,7 @@ final class Heads {
                 try (SealedFile file = open(disk, part)) {
                     base = add(file, known);
                 } catch (SealedFile.Damage e) {
-                    base = at(disk, last + 1); // the file is repaired later; its views are those that the old head still names
+                    base = at(disk, last + 1); // This file is repaired later. Its views come from the old header.
                 }
             }
         }
@@ -86,7 +85,10 @@ final class Heads {
         return new Remains(begin, 0, views);
     }
 
-    /** What comes before the sealed file that begins there: its head says that, or else the file before it. Null if neither can be read. */
+    /**
+     * Returns the summary of the entries before {@code first}. It comes from the header of the sealed file that starts there, or else is
+     * computed from the previous sealed file. Returns null if neither is readable.
+     */
     static Base before(Disk disk, long first) throws IOException {
         Base head = at(disk, first);
         List<Part> previous = SealedFiles.among(disk.list()).stream().filter(each -> each.last() == first - 1).toList();
@@ -100,7 +102,7 @@ final class Heads {
         }
     }
 
-    /** The head of the sealed file that begins with that entry; null if there is none, or if it is damaged. */
+    /** Returns the header of the sealed file that starts at entry {@code first}, or null if it is missing or damaged. */
     static Base at(Disk disk, long first) throws IOException {
         Part part = SealedFiles.among(disk.list()).stream().filter(each -> each.first() == first).findAny().orElse(null);
         try (SealedFile file = part == null ? null : open(disk, part)) {
@@ -110,11 +112,11 @@ final class Heads {
         }
     }
 
-    /** Adds the views of the file to {@code known}, and whether it has further quantities. Returns what comes before the next file. */
+    /** Records the file's views and use of extra fields in {@code known}. Returns the summary of all entries up to the file's end. */
     static Base add(SealedFile file, JournalNumbers known) throws IOException {
         Base before = file.base();
         if (before != null) {
-            known.views().add(before.view()); // of the first file: that view may have begun before it, in one that is trimmed
+            known.views().add(before.view()); // This view may have begun in an earlier file that has expired.
         }
         BaseCount count = new BaseCount(before);
         JournalLine line = new JournalLine();

@@ -19,20 +19,20 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * Repairs a journal file that has damaged lines between sound ones. It copies the sound lines, and fills each damaged stretch (a hole)
- * with the readings that the CSV files have under those numbers. Every reading keeps its number. A subclass writes the new file.
+ * Repairs a journal file that has damaged lines between intact ones. It copies the intact lines, and fills each damaged range (a hole) with
+ * the readings from the CSV files. Every reading keeps its sequence number. A subclass writes the new file.
  *
  * <p>See "Corruption repair" in docs/protocol.md.
  */
 abstract class HoleRepair {
-    /** The highest counter of each origin that was written. */
+    /** The highest counter written so far for each origin. */
     final Map<Identity, Long> lastOf;
 
     private final CsvPayloads rows;
     private long last;
     private long hash;
 
-    /** @param before what comes before the first entry to write; null if that is entry 1 */
+    /** @param before the summary of the entries before the first one to write, or null to start at entry 1 */
     HoleRepair(Disk disk, Base before) {
         rows = new CsvPayloads(disk);
         lastOf = new HashMap<>(before == null ? Map.of() : before.lastOf());
@@ -40,21 +40,21 @@ abstract class HoleRepair {
         hash = before == null ? RunningHash.START : before.hash();
     }
 
-    /** Gives the next readings of a hole their origins. None if the hole had none. */
+    /** Assigns origins to a hole's next readings, and returns them as runs. The list is empty if the hole held no readings. */
     abstract List<Entries> runs(Hole hole, byte[][] payloads) throws IOException;
 
-    /** Writes the next entries. {@link #last} and {@link #hash} do not count them yet. */
+    /** Writes the next entries. {@link #last} and {@link #hash} do not include them yet. */
     abstract void write(Entries entries) throws IOException;
 
-    /** Takes a sound line that is no run. */
+    /** Called for each intact line that holds no readings, such as a view mark. */
     void onOther(JournalLine line, LineScanner text) throws IOException {
     }
 
-    /** Takes a sound run before it is written. */
+    /** Called for each intact run of readings before it is written. */
     void onRun(Run run) {
     }
 
-    /** An origin that only these very readings at this very place get, so that no counter takes others for them. */
+    /** Returns a placeholder origin unique to these readings and their position, so deduplication cannot confuse them with others. */
     static Identity standIn(long first, long hashBefore, byte[][] payloads) {
         long all = hashBefore;
         for (byte[] payload : payloads) {
@@ -64,9 +64,9 @@ abstract class HoleRepair {
     }
 
     /**
-     * Readings as runs, from entry {@code first} on.
+     * Groups consecutive readings of the same origin into runs, with sequence numbers starting at {@code first}.
      *
-     * @param counters counts each reading before the origin of the next one is asked for
+     * @param counters each origin's highest counter; updated for each reading before the next call of {@code originOf}
      */
     static List<Entries> pack(long first, byte[][] payloads, Function<byte[], Identity> originOf, Map<Identity, Long> counters) {
         List<Entries> runs = new ArrayList<>();
@@ -91,7 +91,7 @@ abstract class HoleRepair {
         return runs;
     }
 
-    /** The first of these holes, up to one of which the CSV files lack a row. */
+    /** Returns the longest prefix of {@code holes} that can be filled from the CSV files. */
     static List<Hole> fillable(Disk disk, List<Hole> holes) throws IOException {
         CsvPayloads rows = new CsvPayloads(disk);
         int count = 0;
@@ -101,7 +101,7 @@ abstract class HoleRepair {
         return holes.subList(0, count);
     }
 
-    /** Writes what the text has from {@code begin} to {@code end}, and what the holes in it had, which are {@link #fillable}. */
+    /** Copies the lines between the offsets {@code begin} and {@code end}, and fills the holes, which must be {@link #fillable}. */
     final void run(DiskFile text, long begin, long end, List<Hole> holes) throws IOException {
         long at = begin;
         for (Hole hole : holes) {
@@ -146,12 +146,12 @@ abstract class HoleRepair {
         hash = RunningHash.add(hash, entries.run().payloads(), 0, entries.run().size());
     }
 
-    /** The last entry that was written. */
+    /** Returns the sequence number of the last entry written. */
     final long last() {
         return last;
     }
 
-    /** The running hash up to there. */
+    /** Returns the running hash of all entries up to {@link #last}. */
     final long hash() {
         return hash;
     }

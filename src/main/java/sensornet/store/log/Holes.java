@@ -12,21 +12,21 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.LineScanner;
 
 /**
- * Finds the holes of a journal file, which are its stretches of damaged or missing lines. The sound lines around a hole show what it
- * held: if entry 40 stands before it and entry 46 behind it, it held 41 to 45.
+ * Finds the holes in a journal file: ranges of damaged or missing lines. The intact lines around a hole show what it held. For example, a
+ * hole between entries 40 and 46 held entries 41 to 45.
  */
 final class Holes {
-    /** A file with more is past repair. */
+    /** A file with more holes than this is considered beyond repair. */
     private static final int MOST = 1_000;
 
     /**
-     * @param start where the first damaged line begins in the text
-     * @param end where the next sound run or view begins, or where the lines end
-     * @param bytes of its damaged lines; sound commit marks may stand between them
-     * @param from its first entry
-     * @param to its last entry; {@code from - 1} if it held none
-     * @param nextCounter with which counter each origin goes on behind it, as far as that is known
-     * @param nextOrigin which origin takes the next reading of each sensor, before the next hole
+     * @param start the offset of the first damaged line
+     * @param end the offset of the next intact run or view mark, or of the end of the lines
+     * @param bytes the size of the damaged lines, excluding any intact commit marks between them
+     * @param from the first lost sequence number
+     * @param to the last lost sequence number, or {@code from - 1} if the hole held no entries
+     * @param nextCounter each origin's first counter after the hole, where known
+     * @param nextOrigin the origin of each sensor's first reading between this hole and the next
      */
     record Hole(long start, long end, long bytes, long from, long to, Map<Identity, Long> nextCounter, Map<String, Identity> nextOrigin) {
     }
@@ -34,7 +34,7 @@ final class Holes {
     private final List<Hole> found = new ArrayList<>();
     private final long before;
     private long last;
-    /** Where the damage begins that no sound run or view has followed yet; else -1. */
+    /** The offset of the first damaged line since the last intact run or view mark, or -1 if there is none. */
     private long damagedAt = -1;
     private long damagedBytes;
     private long end;
@@ -45,11 +45,11 @@ final class Holes {
     }
 
     /**
-     * Damage that no sound line follows is no hole, unless {@code after} says how far it goes.
+     * Scans a file for holes. Damage at the very end counts as a hole only if {@code after} gives the file's last entry.
      *
-     * @param begin where the lines behind the head begin
-     * @param before the last entry that is not wanted
-     * @param after what comes before the next file; null for the growing one
+     * @param begin the offset of the first line after the header
+     * @param before the last sequence number to skip
+     * @param after the summary of all entries up to the end of the file, or null if it is unknown
      */
     static Holes in(DiskFile text, long begin, long before, Base after) throws IOException {
         Holes holes = new Holes(before);
@@ -81,17 +81,17 @@ final class Holes {
         return holes;
     }
 
-    /** In the order of the text. */
+    /** Returns the holes in file order. */
     List<Hole> all() {
         return found;
     }
 
-    /** Up to where the text is whole once so many of the first holes are filled. */
+    /** Returns the offset up to which the file is intact once the first {@code filled} holes are filled. */
     long endWith(int filled) {
         return filled < found.size() ? found.get(filled).start : end;
     }
 
-    /** Whether a sound line only says what comes before the entries behind {@code before}. */
+    /** Returns whether an intact line belongs to the header, which summarizes the entries up to {@code before}. */
     static boolean isOfHead(JournalLine line, long before) {
         return line.kind == JournalLine.ORIGIN || line.kind == JournalLine.BASE || (line.kind == JournalLine.VIEW && line.first <= before);
     }
@@ -112,7 +112,7 @@ final class Holes {
     private void close(long end, long to) {
         if (damagedAt >= 0 || to > last) {
             long start = damagedAt < 0 ? end : damagedAt;
-            long bytes = to < before ? 0 : damagedBytes; // nothing is lost among expired entries
+            long bytes = to < before ? 0 : damagedBytes; // Damage among expired entries loses nothing.
             found.add(new Hole(start, end, bytes, last + 1, Math.max(last, to), new HashMap<>(), new HashMap<>()));
             last = Math.max(last, to);
             damagedAt = -1;
@@ -120,7 +120,7 @@ final class Holes {
         }
     }
 
-    /** An origin that has no run between two holes goes on behind the first one as behind the second. */
+    /** Propagates counters backwards: an origin with no run between two holes gets the same next counter for both. */
     private void passBack(Base after) {
         Map<Identity, Long> next = new HashMap<>();
         if (after != null) {

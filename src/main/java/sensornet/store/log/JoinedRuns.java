@@ -9,17 +9,17 @@ import sensornet.model.Run;
 import sensornet.payload.Payload;
 
 /**
- * Joins consecutive runs of one origin into longer ones. Sending, checking and storing each cost something for every run, so a peer that
- * catches up is faster with few long runs than with many short ones.
+ * Joins consecutive runs (batches of readings) of one origin into longer runs. Sending, checking and storing have an overhead per run, so a
+ * peer catches up faster with a few long runs.
  */
 final class JoinedRuns {
     private JoinedRuns() {
     }
 
     /**
-     * The same readings and marks in fewer records.
+     * Returns the same readings and view marks, with adjacent runs joined where possible.
      *
-     * @param records without a gap, and with a mark wherever a view begins
+     * @param records consecutive records, with a mark at the start of each view
      */
     static List<JournalRecord> of(List<JournalRecord> records) {
         List<JournalRecord> joined = new ArrayList<>();
@@ -56,7 +56,7 @@ final class JoinedRuns {
         return next.origin().equals(run.origin()) && next.firstN() == run.lastN() + 1;
     }
 
-    /** @param bytes of the parts, each with a separator */
+    /** @param bytes the total size of the parts, including one separator for each */
     private static Entries join(List<Entries> parts, int bytes) {
         Entries first = parts.get(0);
         if (parts.size() == 1) {

@@ -17,13 +17,13 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * Works out which origin took each reading that a {@link ProvenRepair} gets from the CSV files, since a row does not say so.
+ * Infers the origin (peer process) of each reading that a {@link ProvenRepair} restores, since CSV rows do not record it.
  *
- * <p>Each origin counts its readings. If its counter is 7 before a hole and goes on with 11 behind it, three readings in the hole are its
- * own. Which three is decided by the sensors that this origin had before and behind the hole. So no counter is ever made up.
+ * <p>Each origin numbers its readings. If its counter is 7 before a hole and resumes at 11, it took three of the hole's readings. The
+ * sensors that it read before and after the hole determine which three. No counter is ever invented.
  */
 final class OriginFinder {
-    /** Which origin took the newest reading of each sensor. */
+    /** The origin of each sensor's newest reading. */
     private final Map<String, Identity> lastOrigin = new HashMap<>();
     private final Row row = new Row();
 
@@ -37,12 +37,12 @@ final class OriginFinder {
         }
     }
 
-    /** Takes a sound run. */
+    /** Records an intact run's origin as the latest origin of each sensor in the run. */
     void learn(Run run) {
         sensors(run, sensor -> lastOrigin.put(sensor, run.origin()));
     }
 
-    /** Takes the runs of a sealed file. If a hole is at the beginning of a file, only the file before shows who had which sensor. */
+    /** Learns the sensors' origins from a sealed file. They are needed if the following file begins with a hole. */
     void learn(Disk disk, SealedFiles.Part part, long upTo) throws IOException {
         JournalLine line = new JournalLine();
         try (SealedFile file = Heads.open(disk, part)) {
@@ -52,17 +52,17 @@ final class OriginFinder {
                 }
             }
         } catch (SealedFile.Damage e) {
-            lastOrigin.clear(); // then the counters alone decide
+            lastOrigin.clear(); // Fall back to inferring origins from the counters.
         }
     }
 
     /**
-     * Returns a function that gives the origin of each of these readings, and must be called in their order. Only an origin that still
-     * lacks a reading is chosen. The first choice is the one that had the sensor before the hole, and the second the one that has it behind
-     * the hole. Otherwise it is the one that would lack most readings in the end.
+     * Returns a function that assigns an origin to each payload, and must be called in payload order. It considers only origins whose
+     * counters still have a gap. It prefers the sensor's origin before the hole, then its origin after the hole, and then the origin that
+     * would be left with the largest gap.
      *
-     * @param counters counts the readings as they are dealt out
-     * @param standIn gets those that no origin lacks
+     * @param counters each origin's highest counter, which the caller updates after each assignment
+     * @param standIn the placeholder origin, used when no origin has a gap left
      */
     Function<byte[], Identity> dealing(Hole hole, byte[][] payloads, Map<Identity, Long> counters, Identity standIn) {
         ToLongFunction<Identity> lacking = origin -> hole.nextCounter().getOrDefault(origin, 0L) - counters.getOrDefault(origin, 0L) - 1;
@@ -71,7 +71,7 @@ final class OriginFinder {
         Map<Identity, Long> toCome = new HashMap<>();
         for (byte[] payload : payloads) {
             toCome.merge(behind.computeIfAbsent(sensor(payload), sensor -> hole.nextCounter().keySet().stream().filter(lacks).sorted()
-                    .filter(origin -> origin.id().equals(lastOrigin.getOrDefault(sensor, standIn).id())) // another start of that host
+                    .filter(origin -> origin.id().equals(lastOrigin.getOrDefault(sensor, standIn).id())) // The peer may have restarted.
                     .findFirst().orElse(standIn)), 1L, Long::sum);
         }
         return payload -> {

@@ -13,8 +13,8 @@ import sensornet.store.file.Bytes;
 import sensornet.store.log.Holes.Hole;
 
 /**
- * A repair whose result can be checked. The running hash at the end of the file is known from elsewhere: from the next file, or from
- * memory. If the repaired file gives the same hash, each reading from the CSV files is the one that was lost. If not, the repair fails.
+ * A journal repair whose result is verified. The running hash at the end of the file is known from the next file or from memory. If the
+ * repaired file has the same hash, the readings restored from the CSV files are exactly those that were lost. Otherwise the repair fails.
  */
 abstract class ProvenRepair extends HoleRepair {
     private final Disk disk;
@@ -43,13 +43,13 @@ abstract class ProvenRepair extends HoleRepair {
         return pack(last() + 1, payloads, origins.dealing(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
     }
 
-    /** Writes a line, which has its line feed. */
+    /** Writes one line, which already ends with a line feed. */
     abstract void add(Bytes next) throws IOException;
 
     /**
-     * Writes all entries up to {@code to}. False if one is in neither the text nor the CSV files.
+     * Writes all entries up to {@code to}. Returns false if an entry cannot be restored or the hash does not match.
      *
-     * @param proof what is known of the entries up to there, or up to a later one if the next files are damaged too
+     * @param proof the expected hash and counters at {@code to}, or at a later entry if the next files are damaged too
      */
     final boolean runUpTo(DiskFile text, long begin, long to, Base proof) throws IOException {
         List<Hole> holes = Holes.in(text, begin, last(), new Base(to, 0, null, proof.lastOf())).all();

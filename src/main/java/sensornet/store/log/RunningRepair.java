@@ -11,11 +11,10 @@ import sensornet.store.file.LineScanner;
 import sensornet.store.file.SideFile;
 
 /**
- * Finds and repairs damage in the journal's growing file while the peer runs. The peer has the views, the counters and the running hash
- * of that file in memory. So only the readings have to come from the CSV files, and the hash proves them.
+ * Finds and repairs damage in the journal's growing (active) file while the peer runs. The file's views, counters and running hash are in
+ * memory, so only the readings have to come from the CSV files. The hash verifies them.
  */
 final class RunningRepair extends ProvenRepair {
-    /** See {@link #check}. */
     static final long DAMAGED = -1;
     private final SideFile file;
 
@@ -24,7 +23,7 @@ final class RunningRepair extends ProvenRepair {
         this.file = file;
     }
 
-    /** Reads the lines in about so many bytes from {@code at} on. Returns where the next line begins, or {@link #DAMAGED}. */
+    /** Verifies about {@code bytes} bytes of lines from offset {@code at}. Returns the next line's offset, or {@link #DAMAGED}. */
     static long check(DiskFile growing, long at, long bytes) throws IOException {
         JournalLine line = new JournalLine();
         LineScanner lines = new LineScanner(growing, at);
@@ -43,9 +42,9 @@ final class RunningRepair extends ProvenRepair {
     }
 
     /**
-     * Gives the journal's name to a sound file. False if a reading is in neither the old one nor the CSV files; nothing has changed then.
+     * Replaces the growing file with a repaired copy. Returns false, and changes nothing, if a reading cannot be restored.
      *
-     * @param expired the journal's base, or null. Its entries have no rows, so the new file leaves them out
+     * @param expired the summary of the expired entries, or null. They have no CSV rows, so the new file omits them
      */
     static boolean run(Disk disk, DiskFile growing, JournalNumbers numbers, Base expired, long committed) throws IOException {
         Base before = expired != null && expired.seq() > numbers.start() ? expired : numbers.startBase();

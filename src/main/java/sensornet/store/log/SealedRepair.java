@@ -12,11 +12,11 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.SealedFiles.Part;
 
 /**
- * Rebuilds a damaged or missing sealed file. The next file begins with the running hash of all entries before it, which proves the
- * result. The views come from the growing file, which lists them all.
+ * Rebuilds a damaged or missing sealed file of the journal. The running hash in the next file's header verifies the result. The views come
+ * from the growing file, which lists them all.
  */
 final class SealedRepair extends ProvenRepair {
-    /** The sealer may be in the middle of a file of its own. */
+    /** The temporary file's name. It differs from the sealer's, because the sealer may have an unfinished file. */
     private static final String NAME = "repaired";
     private final SealedWriter writer;
     private int inBlock;
@@ -27,9 +27,9 @@ final class SealedRepair extends ProvenRepair {
     }
 
     /**
-     * False if a reading is in neither this file nor the CSV files; nothing has changed then.
+     * Rebuilds the sealed file {@code part}. Returns false, and leaves that file unchanged, if it cannot be restored and verified.
      *
-     * @param expired the journal's base, or null. Its entries have no rows, so the new file leaves them out
+     * @param expired the summary of the expired entries, or null. They have no CSV rows, so the new file omits them
      */
     static boolean run(Disk disk, Part part, Base expired, JournalNumbers numbers) throws IOException {
         Base proof = proof(disk, part, numbers);
@@ -55,7 +55,7 @@ final class SealedRepair extends ProvenRepair {
         }
     }
 
-    /** The first head behind that part that can be read. */
+    /** Returns the first readable file header after {@code part}. Its hash verifies the repair. */
     private static Base proof(Disk disk, Part part, JournalNumbers numbers) throws IOException {
         for (Part later : SealedFiles.among(disk.list())) {
             Base head = later.first() > part.last() && later.last() <= numbers.start() ? Heads.at(disk, later.first()) : null;
@@ -89,7 +89,7 @@ final class SealedRepair extends ProvenRepair {
         }
     }
 
-    /** The text of a sealed file, in which a damaged block reads as empty lines. Without its index it has no text. */
+    /** Reads a sealed file, and returns empty lines for a damaged block. A missing file, or one whose index is lost, reads as empty. */
     private static final class SoundBlocks extends ReadOnlyFile {
         private final SealedFile file;
 

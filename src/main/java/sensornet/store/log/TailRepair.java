@@ -17,17 +17,17 @@ import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;
 
 /**
- * Appends to the journal the rows that the CSV files have beyond its end, as after a power cut. No checksum proves them, so they get a
- * made-up (stand-in) origin. The journal has no gaps, so later rows move up if one is missing: the rows 53, 54, 56 and 57 become the
+ * Appends CSV rows that lie beyond the end of the journal, for example after a power failure. No checksum verifies them, so they get a
+ * placeholder (stand-in) origin. The journal cannot have gaps, so rows after a missing row are renumbered: rows 53, 54, 56 and 57 become
  * entries 53 to 56.
  */
 final class TailRepair {
     private final CsvPayloads rows;
-    /** The number that the next window begins with. */
+    /** The sequence number at which {@link #nextRows} continues. */
     private long next;
-    /** Whether the number before that has a row. */
+    /** Whether the previous sequence number has a CSV row. */
     private boolean followsRow;
-    /** The last number before the first gap. */
+    /** The last sequence number before the first gap. Later rows are renumbered. */
     private long unmoved;
 
     private TailRepair(Disk disk, long next, boolean followsRow) {
@@ -38,9 +38,10 @@ final class TailRepair {
     }
 
     /**
-     * Gives the journal's name to a longer file, and returns the last number that has not moved. Empty if there are no such rows.
+     * Replaces the growing file with a copy that includes the later CSV rows. Returns the last sequence number that was not renumbered, or
+     * empty if there are no later rows or a CSV file comes from another history.
      *
-     * @param wasTorn the journal has lost its last lines, so even a single row can be believed
+     * @param wasTorn whether the journal lost its last lines, in which case even a single row directly after its end is trusted
      */
     static OptionalLong run(Disk disk, DiskFile growing, JournalNumbers numbers, boolean wasTorn) throws IOException {
         long last = numbers.last();
@@ -53,7 +54,7 @@ final class TailRepair {
         try (SideFile file = new SideFile(disk, Journal.NAME)) {
             file.copy(growing, 0);
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
-            // A view of their own tells followers that these numbers may stand for other rows than before.
+            // A new view signals to followers that these sequence numbers may have belonged to different rows before.
             JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, leader), last + 1));
             boolean saysFurther = numbers.further();
             for (; found.length > 0; found = tail.nextRows()) {
@@ -73,7 +74,10 @@ final class TailRepair {
         return OptionalLong.of(tail.unmoved);
     }
 
-    /** Whether a sensor's readings behind {@code last} span more than an hour. Each goes by its own clock, since clocks may differ. */
+    /**
+     * Returns whether any sensor's readings after entry {@code last} span more than an hour. Each sensor is checked separately, since their
+     * clocks may differ.
+     */
     static boolean isMoreThanAPowerCut(Journal journal, long last) throws IOException {
         Map<String, LongSummaryStatistics> times = new HashMap<>();
         journal.forEachReading(last + 1, journal.last(),
@@ -81,7 +85,7 @@ final class TailRepair {
         return times.values().stream().anyMatch(each -> each.getMax() - each.getMin() > Duration.ofHours(1).toMillis());
     }
 
-    /** Somebody has put a file of another record there if it shares numbers with this one's. One such number may only be damaged. */
+    /** Detects a CSV file copied from another history by its duplicate sequence numbers. A single duplicate may just be corruption. */
     private static boolean hasForeignRows(Disk disk, long last) throws IOException {
         CsvPayloads before = new CsvPayloads(disk);
         before.found(Math.max(0, last - CsvPayloads.WINDOW) + 1, last);
@@ -92,7 +96,10 @@ final class TailRepair {
         return new TailRepair(disk, from, true).nextRows().length > 0;
     }
 
-    /** None at the end. A row counts only beside a neighbour: a lone one is an earlier row whose number is damaged. */
+    /**
+     * Returns the next batch of payloads, or an empty array at the end. Skips a row if neither adjacent sequence number has a row, because
+     * it is probably an earlier row with a corrupt number.
+     */
     private byte[][] nextRows() throws IOException {
         List<byte[]> believed = new ArrayList<>();
         while (believed.isEmpty() && next < Long.MAX_VALUE) {

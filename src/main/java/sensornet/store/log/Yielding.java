@@ -18,22 +18,22 @@ import sensornet.model.JournalRecord;
 import sensornet.model.Run;
 
 /**
- * Keeps a reading from being recorded twice after a repair. A host that loses a merge keeps the readings that it had to cut off, and
- * submits them again. The group normally recognizes a duplicate by its origin and counter. That fails if one of the two copies was taken
- * from a CSV file, because it then has a made-up (stand-in) origin.
+ * Prevents duplicate readings after a repair. A host that loses a merge keeps the readings that it truncates from its journal, and
+ * resubmits them. The group normally recognizes a duplicate by its origin and counter. That fails if either copy was restored from a CSV
+ * file and has a placeholder (stand-in) origin.
  *
- * <p>So this class compares the text of the kept readings with the journal, and leaves out those that the journal has. For example, a
- * host takes rows 53 to 60 back after a power cut, and then joins a host that has 53 to 58. Only 59 and 60 are submitted again.
+ * <p>This class therefore compares payloads, and drops the kept readings that the journal already has. For example, a host restores rows 53
+ * to 60 after a power failure, and then joins a host that has 53 to 58. It resubmits only 59 and 60.
  *
- * <p>A reading with a stand-in origin is also left out if its number has expired, or if the journal has a proven one with the same
- * number, sensor and time, since the values of its row may be damaged. See "Corruption repair" in docs/protocol.md.
+ * <p>A stand-in reading is also dropped if its sequence number has expired, or if the journal has a verified reading with the same number,
+ * sensor and time, since the CSV row's values may be corrupt. See "Corruption repair" in docs/protocol.md.
  */
 final class Yielding {
-    /** A reading is looked for up to so many entries away from the number that it had. The store does nothing else meanwhile. */
+    /** How many entries to search on each side of the readings' old sequence numbers. The search blocks the store. */
     private static final int REACH = 200_000;
     private static final int PIECE = 1 << 20;
 
-    /** One kept reading. */
+    /** A reading that was kept for resubmission. */
     private static final class Kept {
         private final boolean isStandIn;
         private final String payload;
@@ -44,7 +44,7 @@ final class Yielding {
             this.payload = payload;
         }
 
-        /** Whether this was taken from a CSV row with the same sensor and time. Its values may differ, since the row may be damaged. */
+        /** Returns whether this is a stand-in with the same sensor and time as {@code proven}. Ignores values, which may be corrupt. */
         boolean isUnprovenCopyOf(String proven) {
             return isStandIn && sensorAndTime(payload).equals(sensorAndTime(proven));
         }
@@ -58,9 +58,9 @@ final class Yielding {
     }
 
     /**
-     * The runs that have to be submitted again: these entries, without the readings that the journal has already or that have expired.
+     * Returns the runs to resubmit: the given entries, without the duplicate and expired readings that the class comment describes.
      *
-     * @param journal null if no reading is to be left out
+     * @param journal the journal to search for duplicates, or null to resubmit everything
      */
     static List<Run> rest(List<Entries> piece, Journal journal) throws IOException {
         if (journal == null || (!journal.hasStandIn() && piece.stream().noneMatch(each -> each.run().origin().isStandIn()))) {
@@ -68,7 +68,7 @@ final class Yielding {
         }
         Yielding search = new Yielding();
         List<List<Kept>> readings = piece.stream().map(each -> search.add(each, journal.before())).toList();
-        if (search.unmatched > 0) { // mostly they are at their old numbers, or a little later
+        if (search.unmatched > 0) { // Search forward first: most duplicates are at their old sequence numbers or a little later.
             search.lookInto(journal, search.byNumber.firstKey(), search.byNumber.lastKey() + REACH);
             search.lookInto(journal, search.byNumber.firstKey() - REACH, search.byNumber.firstKey() - 1);
         }
@@ -87,10 +87,10 @@ final class Yielding {
         return rest;
     }
 
-    /** @param expired the group has dropped the entries up to there, so a row without proof must not bring one back */
+    /** @param expired the last expired sequence number; an unverified row must not bring back an expired entry */
     private List<Kept> add(Entries entries, long expired) {
         List<Kept> readings = payloads(entries).map(payload -> new Kept(entries.run().origin().isStandIn(), payload)).toList();
-        for (int i = 0; entries.first() > 0 && i < readings.size(); i++) { // parked readings never had a number
+        for (int i = 0; entries.first() > 0 && i < readings.size(); i++) { // Readings from a saved outbox have no sequence number.
             Kept kept = readings.get(i);
             kept.isLeftOut = kept.isStandIn && entries.first() + i <= expired;
             if (!kept.isLeftOut) {
@@ -118,13 +118,13 @@ final class Yielding {
         }
     }
 
-    /** One entry stands for one kept reading at most: a sensor may give the same twice. */
+    /** Drops at most one kept reading per journal entry, because a sensor may send the same payload twice. */
     private void match(long seq, boolean isStandIn, String payload) {
         Deque<Kept> equal = byPayload.get(payload);
         Kept kept = equal == null ? null : equal.stream().filter(each -> isStandIn || each.isStandIn).findFirst().orElse(null);
         Kept inPlace = byNumber.get(seq);
         if (kept == null && !isStandIn && inPlace != null && inPlace.isUnprovenCopyOf(payload)) {
-            kept = inPlace; // its row was damaged too, and this entry has the true value
+            kept = inPlace; // The CSV row was corrupt too, and the journal entry has the correct values.
         }
         if (kept != null && byPayload.get(kept.payload).remove(kept)) {
             kept.isLeftOut = true;

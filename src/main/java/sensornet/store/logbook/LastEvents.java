@@ -10,22 +10,22 @@ import sensornet.logbook.EventText;
 import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
 
-/** Reads a logbook file from its end, a block at a time, so that the newest events cost the same however long it is. */
+/** Reads a logbook file backwards in blocks, so that the cost of finding the newest events does not grow with the file. */
 final class LastEvents {
-    /** Longer than any sound line. */
+    /** The block size in bytes, which exceeds the length of any valid line. */
     private static final int BLOCK = EventText.MAX_LENGTH + 1_024;
 
     private LastEvents() {
     }
 
-    /** The last wanted events between two offsets at which lines begin, in the order of the file. */
+    /** Returns the last {@code most} matching events between two offsets, in file order. Both offsets must be line boundaries. */
     static List<LogbookEvent> of(DiskFile file, long from, long to, Predicate<LogbookEvent> wanted, int most) throws IOException {
         Deque<LogbookEvent> found = new ArrayDeque<>();
         long end = Math.min(to, file.size());
         while (end > from && found.size() < most) {
             long start = Math.max(from, end - BLOCK);
             LogbookLines lines = new LogbookLines(file, start, end);
-            // The block may begin within a line, which is left to the next block. A piece that fills it is part of no sound line.
+            // The first line may be partial, so leave it for the next pass. If it fills the whole block, it is invalid and is skipped.
             long cut = start > from && lines.next() ? start + lines.bytes().length : start;
             end = cut < end ? cut : start;
             List<LogbookEvent> block = new ArrayList<>();

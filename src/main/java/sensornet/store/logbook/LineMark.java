@@ -9,16 +9,16 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.store.DiskFile;
 
 /**
- * Where a sound line of the logbook was, and how to recognize it.
+ * The location of an intact logbook line, with a checksum to detect whether the line has since moved or changed.
  *
- * @param length with the line feed
- * @param checksum of all its bytes
+ * @param length the line's length in bytes, including the line feed
+ * @param checksum the CRC-32C of the whole line
  */
 record LineMark(long offset, int length, int checksum) {
-    /** Id, clock, time, host, author and action. */
+    /** In an encoded event, the kind follows the id, clock, time, host, author and action. */
     private static final int PARTS_BEFORE_KIND = 6;
 
-    /** The line was moved or damaged since it was marked. */
+    /** Thrown if a line has moved or been damaged since it was marked. */
     static final class Gone extends UncheckedIOException {
         private static final long serialVersionUID = 1;
 
@@ -32,7 +32,7 @@ record LineMark(long offset, int length, int checksum) {
         return new LineMark(lines.offset(), line.length, checksum(line));
     }
 
-    /** The kind in the text of an event, found without decoding it; empty for another text. */
+    /** Extracts an encoded event's kind without decoding the event. Returns an empty string if the text has too few fields. */
     static String kindOf(String text) {
         int start = 0;
         for (int part = 0; part < PARTS_BEFORE_KIND; part++) {
@@ -54,7 +54,7 @@ record LineMark(long offset, int length, int checksum) {
         return checksum(read(file)) == checksum;
     }
 
-    /** For a line that has been decoded before. */
+    /** Rereads the event on this line, which must have been decoded successfully before. */
     LogbookEvent event(DiskFile file) {
         try {
             byte[] line = read(file);
@@ -68,7 +68,7 @@ record LineMark(long offset, int length, int checksum) {
         }
     }
 
-    /** With zeros for what is past the end. */
+    /** Reads the line's bytes, padded with zeros if the file ends early. */
     private byte[] read(DiskFile file) throws IOException {
         byte[] line = new byte[length];
         int filled = 0;

@@ -5,11 +5,11 @@ import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 import sensornet.store.file.SideFile;
 
-/** The next logbook file, which has only sound lines. The others go to {@link LogbookFile#DAMAGED}. */
+/** Builds a replacement logbook file from the intact lines, and saves the damaged lines in {@link LogbookFile#DAMAGED}. */
 final class LogbookCopy implements AutoCloseable {
     private final Disk disk;
     private final SideFile copy;
-    /** Null until there is a line for it. */
+    /** The file for damaged lines, or null until it is needed. */
     private DiskFile aside;
 
     LogbookCopy(Disk disk) throws IOException {
@@ -18,7 +18,7 @@ final class LogbookCopy implements AutoCloseable {
         keep(LogbookLines.line(LogbookLines.HEADER));
     }
 
-    /** Where the next line will begin. */
+    /** Returns the offset at which the next line will begin. */
     long size() throws IOException {
         return copy.size();
     }
@@ -27,7 +27,7 @@ final class LogbookCopy implements AutoCloseable {
         copy.buffer().put(line, 0, line.length);
     }
 
-    /** A sector that cannot be read comes as empty lines, which are not worth keeping. */
+    /** Saves a damaged line. Skips empty lines, which an unreadable sector produces. */
     void setAside(byte[] line) throws IOException {
         if (line.length > 1) {
             aside = aside == null ? disk.open(LogbookFile.DAMAGED) : aside;
@@ -35,7 +35,7 @@ final class LogbookCopy implements AutoCloseable {
         }
     }
 
-    /** Forces both files, and gives the copy the logbook's name. The caller forces the directory. */
+    /** Syncs both files, and renames the copy over the logbook. The caller must sync the directory. */
     void finish() throws IOException {
         if (aside != null) {
             aside.force();

@@ -19,10 +19,10 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.store.Disk;
 import sensornet.store.DiskFile;
 
-/** The append-only file of a peer's logbook. It is made with the first event. Used by one thread at a time. */
+/** The append-only file of a peer's logbook. It is created when the first event is written. Not thread-safe. */
 public final class LogbookFile implements AutoCloseable {
     public static final String NAME = "logbook";
-    /** Takes the damaged lines. */
+    /** The name of the file to which damaged lines are moved. */
     public static final String DAMAGED = "logbook.damaged";
     private static final Logger LOG = LoggerFactory.getLogger(LogbookFile.class);
     private static final String COPY = "logbook.tmp";
@@ -30,16 +30,16 @@ public final class LogbookFile implements AutoCloseable {
     private static final int COPY_BYTES = 64 * 1_024;
 
     private final Disk disk;
-    /** Where every {@link #INDEX_EVERY}th event begins. */
+    /** The byte offset of every {@link #INDEX_EVERY}th event. */
     private final List<Long> offsets = new ArrayList<>();
-    /** The positions whose lines were damaged while this process ran. Partners count positions, so these get {@link #standIn}. */
+    /** The positions of events lost to damage since startup. Peers replicate by position, so {@link #standIn} fills these gaps. */
     private final BitSet gaps = new BitSet();
-    /** The first event, which a partner has by then, and ignores. */
+    /** The file's first event, which is sent in place of a lost event. Receivers discard it as a duplicate. */
     private String standIn;
-    /** Null while there is no file. */
+    /** The open logbook file, or null if it does not exist yet. */
     private DiskFile file;
     private boolean nameIsForced;
-    /** What is forced: bytes, and events. */
+    /** The number of bytes and of events that are already synced to disk. */
     private long size;
     private long count;
     private Consumer<String> damage = what -> { };
@@ -48,21 +48,24 @@ public final class LogbookFile implements AutoCloseable {
         this.disk = disk;
     }
 
-    /** @param listener told in a few words of each damage, and what became of it. Call it before {@link #open} */
+    /** Sets the listener that receives a short message whenever damage is found or repaired. Call this before {@link #open}. */
     public void onDamage(Consumer<String> listener) {
         damage = listener;
     }
 
     /**
-     * Reads the file, cuts off a torn tail, and moves damaged lines to {@link #DAMAGED}. Call it once, first.
+     * Reads the file, truncates an unfinished last line, and moves damaged lines to {@link #DAMAGED}. Call once, before any read or write.
      *
-     * @param taker gets each event, and returns false for one that it has already
+     * @param taker receives each event, and returns false for a duplicate
      */
     public void open(Predicate<LogbookEvent> taker) throws IOException {
         open(taker, bytes -> List.of());
     }
 
-    /** @param onLoss makes the events that say how many bytes are lost. They replace the damage in one step, so no crash hides it */
+    /**
+     * @param onLoss creates events that record the number of lost bytes. They replace the damaged lines atomically, so a crash cannot hide
+     *     the loss
+     */
     @Internal
     public void open(Predicate<LogbookEvent> taker, LongFunction<List<LogbookEvent>> onLoss) throws IOException {
         if (!disk.exists(NAME)) {
@@ -81,7 +84,7 @@ public final class LogbookFile implements AutoCloseable {
                 index(lines.offset(), lines.text());
             } else if (lines.type() != LogbookLines.Type.HEADER) {
                 damaged.set(number);
-                lost += lines.type() == LogbookLines.Type.DAMAGED ? lines.bytes().length : 0; // else it is there twice
+                lost += lines.type() == LogbookLines.Type.DAMAGED ? lines.bytes().length : 0; // Dropping a duplicate loses nothing.
                 lost -= number == 0 ? LogbookLines.line(LogbookLines.HEADER).length : 0;
             }
         }
@@ -92,7 +95,7 @@ public final class LogbookFile implements AutoCloseable {
             damage.accept("found damaged lines in its logbook; they are restored if another host has a copy");
         }
         file.truncate(size);
-        force(); // the last process may have died between writing and forcing, and these events count as stored from now on
+        force(); // These events count as stored from here on, but the previous process may have crashed before syncing them.
     }
 
     private void index(long offset, String event) {
@@ -133,10 +136,10 @@ public final class LogbookFile implements AutoCloseable {
     }
 
     /**
-     * Reads the whole file, and takes damaged lines out of it. Every event keeps its position, or gets a later one.
+     * Scans the whole file, and removes damaged lines. No event moves to an earlier position.
      *
-     * @param left gets each event that is left, if there was damage
-     * @return whether there was
+     * @param left receives each surviving event if the file was damaged
+     * @return whether the file was damaged
      */
     public boolean repair(Consumer<LogbookEvent> left) throws IOException {
         if (file == null || count == 0 || isSound()) {
@@ -164,12 +167,12 @@ public final class LogbookFile implements AutoCloseable {
         return true;
     }
 
-    /** Whether the file is shorter than what was written. No reader can notice that. */
+    /** Returns whether the file is shorter than what was written. Readers cannot detect such a truncation. */
     boolean isCut() {
         try {
             return file != null && disk.exists(NAME) && disk.length(NAME) < size;
         } catch (IOException e) {
-            return false; // the next write reports it
+            return false; // The next write reports the error.
         }
     }
 
@@ -185,7 +188,10 @@ public final class LogbookFile implements AutoCloseable {
         return events == count - gaps.cardinality();
     }
 
-    /** The lost events are taken to have stood at the first damage. So no sound one moves before a position that a partner has reached. */
+    /**
+     * Copies the intact events of one index block, and adds the lost positions to {@code lost}. All losses are placed at the first damaged
+     * line, so that no intact event moves back to a position that another peer has already passed.
+     */
     private void copyBlock(int block, DiskFile text, LogbookCopy copy, Consumer<LogbookEvent> left, BitSet lost) throws IOException {
         List<Integer> positions = IntStream.range(block * INDEX_EVERY, (int) Math.min(count, (block + 1L) * INDEX_EVERY))
                 .filter(position -> !gaps.get(position)).boxed().toList();
@@ -211,7 +217,7 @@ public final class LogbookFile implements AutoCloseable {
         return count;
     }
 
-    /** Appends the texts of events, and forces them. After an exception none of them counts, and the call may be repeated. */
+    /** Appends encoded events and syncs them to disk. After an exception, none counts as stored, and the call may be retried. */
     public void append(List<String> events) throws IOException {
         prepare();
         ByteArrayOutputStream block = new ByteArrayOutputStream();
@@ -231,7 +237,7 @@ public final class LogbookFile implements AutoCloseable {
         }
     }
 
-    /** Writes the file again if another program has removed it since the last append. */
+    /** Restores the file if another program has removed it since the last append. */
     public void keepInPlace() throws IOException {
         if (file != null) {
             prepare();
@@ -239,7 +245,7 @@ public final class LogbookFile implements AutoCloseable {
         }
     }
 
-    /** Leaves the open file under its name, with just the bytes that count. */
+    /** Ensures that the file is open, exists under its name, and has no bytes left over from a failed write. */
     private void prepare() throws IOException {
         if (file == null) {
             file = disk.open(NAME);
@@ -248,11 +254,11 @@ public final class LogbookFile implements AutoCloseable {
             restore();
         }
         if (file.size() > size) {
-            file.truncate(size); // a write failed; after a failed force its bytes cannot be trusted either
+            file.truncate(size); // Discard a failed append. Even if only its fsync failed, the bytes cannot be trusted.
         }
     }
 
-    /** Another program has removed, replaced or extended the file. The open one still has all events, unless it was cut. */
+    /** Recreates the file from the open handle after another program removed, replaced or extended it. Fails if it was truncated. */
     private void restore() throws IOException {
         disk.delete(COPY);
         try (DiskFile copy = disk.open(COPY)) {
@@ -279,7 +285,7 @@ public final class LogbookFile implements AutoCloseable {
         }
     }
 
-    /** The texts of an {@link EventBatch} from that position, which is below {@link #count}. */
+    /** Returns one {@link EventBatch} of encoded events, starting at {@code position}, which must be less than {@link #count}. */
     public List<String> read(long position) throws IOException {
         EventBatch batch = new EventBatch();
         LogbookLines lines = new LogbookLines(file, offsets.get((int) (position / INDEX_EVERY)), size);

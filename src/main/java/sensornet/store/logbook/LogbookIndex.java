@@ -20,25 +20,25 @@ import sensornet.store.file.DamageReports;
 import sensornet.store.file.FileView;
 
 /**
- * Answers questions about the past from a logbook file. Each {@link Past.Index} is made by its first question, and later ones add what
- * was appended. Nobody has to tell it that the file was repaired or replaced: it finds that out from the file. Any thread.
+ * Answers queries about past events from a logbook file. Each {@link Past.Index} is built on its first query, and later queries add the
+ * newly appended lines. A repaired or replaced file is detected automatically. Thread-safe.
  */
 final class LogbookIndex implements Past.Indexed {
-    /** Of one index. Beyond them, each question reads the rest of the file, and decodes the kinds that it wants. */
+    /** The maximum number of lines cached per index. Beyond it, each query scans the rest of the file for the kinds that it needs. */
     static final int MOST_LINES = 50_000;
-    /** More than the program has. */
+    /** The maximum number of cached indexes, which is more than the program defines. */
     private static final int MOST_INDEXES = 16;
 
     private record Known<T>(LineMark mark, T outline) {
     }
 
-    /** @param end the offset up to which the lines are complete */
+    /** @param end the file offset up to which all matching lines are listed */
     private record Covered<T>(List<Known<T>> lines, long end) {
     }
 
     private final Path path;
     private final int mostLines;
-    /** Guarded by itself. */
+    /** The cache of each index. Synchronize on this map to access it. */
     private final Map<Past.Index<?>, Shelf<?>> shelves = BoundedMap.of(MOST_INDEXES);
 
     LogbookIndex(Path directory, int mostLines) {
@@ -69,19 +69,19 @@ final class LogbookIndex implements Past.Indexed {
         }
     }
 
-    @SuppressWarnings("unchecked") // each shelf is put under its own index
+    @SuppressWarnings("unchecked") // Each value has the same type argument as its key.
     private <T> Shelf<T> shelf(Past.Index<T> index) {
         synchronized (shelves) {
             return (Shelf<T>) shelves.computeIfAbsent(index, key -> new Shelf<>(index, mostLines));
         }
     }
 
-    /** What is known for one index. It has a monitor of its own, so an alarm never waits for the index of a report. */
+    /** The cached lines of one index. Each cache has its own lock, so an alarm never waits while a report's index is built. */
     private static final class Shelf<T> {
         private final Past.Index<T> index;
         private final int mostLines;
         private final List<Known<T>> known = new ArrayList<>();
-        /** The last line that was looked at, of any kind; null if none. It moves if a repair takes out a line before it. */
+        /** The last line scanned, or null if none was. If this line moves, the file was rewritten and the cache is stale. */
         private LineMark last;
 
         Shelf(Past.Index<T> index, int mostLines) {
@@ -89,9 +89,9 @@ final class LogbookIndex implements Past.Indexed {
             this.mostLines = mostLines;
         }
 
-        /** Stops before a damaged line, since a repair may put an event in its place. */
+        /** Indexes newly appended lines. Stops before a damaged line, since a repair may replace it with an event. */
         synchronized Covered<T> extend(FileChannel channel) throws IOException {
-            DiskFile file = new FileView(channel).salvaged(); // only now, or it could end before what another question has added
+            DiskFile file = new FileView(channel).salvaged(); // Created under the lock, so it covers all that other queries indexed.
             if (last != null && !last.isIn(file)) {
                 known.clear();
                 last = null;
@@ -117,7 +117,7 @@ final class LogbookIndex implements Past.Indexed {
         return lines.type() == LogbookLines.Type.EVENT && index.kinds().contains(LineMark.kindOf(lines.text()));
     }
 
-    /** A position is the offset of a line. */
+    /** A {@link Past} backed by the logbook file. An event's position is the byte offset of its line. */
     private final class FilePast implements Past {
         private final FileChannel channel;
 
@@ -156,11 +156,11 @@ final class LogbookIndex implements Past.Indexed {
         }
     }
 
-    /** The file is made with the first event. */
+    /** An empty {@link Past}, used until the first event creates the logbook file. */
     private record NoPast() implements Past {
         @Override
         public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {
-            // There are none.
+            // There are no events.
         }
 
         @Override

@@ -21,14 +21,14 @@ final class LogbookLines {
         /** Any other line with the right checksum. */
         EVENT,
         DAMAGED,
-        /** The end of the file, without a line feed: a write that was not finished, and so never confirmed. */
+        /** A last line without a line feed, left by a write that never finished and so was never confirmed. */
         TORN
     }
 
     private final DiskFile file;
     private final long end;
     private final byte[] buffer = new byte[2 * EventText.MAX_LENGTH];
-    /** Where {@code buffer[0]} is in the file. */
+    /** The file offset of {@code buffer[0]}. */
     private long base;
     private int from;
     private int to;
@@ -36,7 +36,7 @@ final class LogbookLines {
     private Type type;
     private String text;
 
-    /** Reads the bytes from {@code start} to {@code end}; the file may grow meanwhile. */
+    /** Creates a cursor over the bytes from {@code start} to {@code end}. The file may grow while it is read. */
     LogbookLines(DiskFile file, long start, long end) {
         this.file = file;
         this.base = start;
@@ -54,7 +54,7 @@ final class LogbookLines {
         return HexFormat.of().toHexDigits((int) sum.getValue());
     }
 
-    /** Moves to the next line; false at the end. An overlong line comes in damaged pieces. */
+    /** Moves to the next line, or returns false at the end. An overlong line is split into several damaged lines. */
     boolean next() throws IOException {
         from = to;
         do {
@@ -78,8 +78,8 @@ final class LogbookLines {
     }
 
     /**
-     * A last line without a line feed is torn, unless it may once have been whole: only its line feed is wrong, or it ends in a sector of
-     * zeros. Then it is damaged.
+     * Classifies a last line that has no line feed. It is {@code DAMAGED} if it may once have been complete: only its line feed is wrong,
+     * or it ends in zeros that start at a sector boundary. Otherwise it is {@code TORN}.
      */
     private void checkUnfinished() {
         int zeros = to;
@@ -118,12 +118,12 @@ final class LogbookLines {
         return type;
     }
 
-    /** Of a line with the right checksum. */
+    /** Returns the current line's text without its checksum. Valid only for a header or event line. */
     String text() {
         return text;
     }
 
-    /** @throws IOException the checksum is right and the text is no event: that is no damage, so it must not be repaired */
+    /** @throws IOException if the line is intact but cannot be decoded; a newer release wrote it, so it must not be repaired */
     LogbookEvent event() throws IOException {
         try {
             return EventText.decode(text);
@@ -133,7 +133,7 @@ final class LogbookLines {
         }
     }
 
-    /** The line as it is, with its line feed. */
+    /** Returns the current line's raw bytes, including any line feed. */
     byte[] bytes() {
         return Arrays.copyOfRange(buffer, from, to);
     }

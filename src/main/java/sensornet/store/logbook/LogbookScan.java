@@ -13,16 +13,16 @@ import sensornet.store.file.DamageReports;
 import sensornet.store.file.FileView;
 
 /**
- * The result of reading a logbook file without changing it, whether a peer writes it or not. An unfinished last line is no damage.
+ * The result of a read-only scan of a logbook file, which a peer may be writing. An unfinished last line does not count as damage.
  *
- * @param firstDamage the offset of the first damaged line; -1 if there is none
+ * @param firstDamage the offset of the first damaged line, or -1 if there is none
  */
 public record LogbookScan(long events, long damagedLines, long firstDamage) {
 
     /**
-     * Reads the logbook in a peer's directory, until the reader returns false. Without a file there are no events.
+     * Reads the logbook in a peer's directory until {@code reader} returns false. A missing file counts as empty.
      *
-     * @throws IOException it cannot be read, or a later version wrote it
+     * @throws IOException if the file cannot be read, or a newer release wrote it
      */
     public static LogbookScan of(Path directory, Predicate<LogbookEvent> reader) throws IOException {
         try (FileChannel channel = LiveFiles.open(directory.resolve(LogbookFile.NAME))) {
@@ -36,7 +36,7 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
         }
     }
 
-    /** Answers questions about the logbook in a peer's directory, and keeps in memory what makes the next ones cheap. */
+    /** Returns an in-memory index for repeated queries on the logbook in a peer's directory. */
     public static Past.Indexed index(Path directory) {
         return new LogbookIndex(directory, LogbookIndex.MOST_LINES);
     }

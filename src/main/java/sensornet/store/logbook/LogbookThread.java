@@ -20,15 +20,15 @@ import sensornet.logbook.EventLog;
 import sensornet.logbook.LogbookEffects;
 
 /**
- * The thread {@code logbook}: writes and reads the file, and calls listeners. It is not the thread {@code store}, so that readings
- * never wait for the logbook's fsync. Its queue is bounded by what the logbook lets wait for the disk.
+ * The {@code logbook} thread, which writes and reads the logbook file and calls listeners. It is separate from the {@code store} thread, so
+ * that readings never wait for the logbook's fsync. The queue needs no capacity limit, because the logbook limits its pending writes.
  */
 public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogbookThread.class);
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_MS = 1_000;
     private static final long CHECK_NANOS = Duration.ofDays(6).toNanos();
-    /** The shortest time between two checks: a reader reports the same damage at each try. */
+    /** The minimum interval between file checks, needed because a reader reports the same damage on every retry. */
     private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final LogbookFile file;
@@ -37,17 +37,17 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private final Thread thread = new Thread(this::run, "logbook");
     private volatile LongConsumer onStored;
     private volatile BiConsumer<Consumer<List<String>>, List<String>> onRead;
-    /** Why the file cannot be written; null while it can. */
+    /** The reason why the last write failed, or null if it succeeded. */
     private volatile String trouble;
     private volatile Consumer<EventLog> onRepaired = left -> { };
     private final AtomicBoolean isSuspect = new AtomicBoolean();
     private final LongSupplier nanos;
-    // Only the thread uses these.
+    // Only the logbook thread uses the following fields.
     private long checkedAt;
     private final List<String> unwritten = new ArrayList<>();
     private boolean closing;
 
-    /** @param file is open, and is closed with this */
+    /** @param file an open file, which the thread closes when it ends */
     public LogbookThread(LogbookFile file) {
         this(file, System::nanoTime);
     }
@@ -60,8 +60,8 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     }
 
     /**
-     * @param stored told how many events are on disk
-     * @param read runs the callback of a {@link #read} under the monitor
+     * @param stored receives the total number of events on disk after each successful write
+     * @param read runs the callback of a {@link #read} while holding the protocol's monitor
      */
     public void start(LongConsumer stored, BiConsumer<Consumer<List<String>>, List<String>> read) {
         onStored = stored;
@@ -69,12 +69,12 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         thread.start();
     }
 
-    /** @param listener gets the events that the file has left after a repair. Call it before {@link #start} */
+    /** Sets the listener that receives the surviving events after a repair. Call this before {@link #start}. */
     public void onRepaired(Consumer<EventLog> listener) {
         onRepaired = listener;
     }
 
-    /** A reader has met a bad line: the next check comes soon. Any thread. */
+    /** Schedules an early check of the file, after a reader has found a corrupt line. Thread-safe. */
     public void checkSoon() {
         if (isSuspect.compareAndSet(false, true)) {
             tasks.add(() -> { });
@@ -105,7 +105,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         tasks.add(call);
     }
 
-    /** One line for people while the file cannot be written, else null. Any thread. */
+    /** Returns a one-line message for users while the file cannot be written, or null otherwise. Thread-safe. */
     public String trouble() {
         return trouble;
     }
@@ -152,7 +152,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         }
     }
 
-    /** A listener's fault must not end the writing. */
+    /** Runs a task and logs any runtime exception, so that a faulty listener cannot stop this thread. */
     private void runGuarded(Runnable task) {
         try {
             task.run();
@@ -183,7 +183,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         onStored.accept(file.count());
     }
 
-    /** Writes what is queued, and waits for that for a second at most. */
+    /** Asks the thread to write the queued events and stop, and waits for at most one second. */
     @Override
     public void close() {
         tasks.add(() -> closing = true);

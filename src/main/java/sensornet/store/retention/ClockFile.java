@@ -14,23 +14,23 @@ import sensornet.store.file.SideFile;
 import sensornet.store.log.JournalLine;
 
 /**
- * What {@link TrustedClock} keeps across restarts: one line of numbers with a checksum. Times are milliseconds since 1970.
+ * The state that {@link TrustedClock} keeps across restarts: one line of numbers with a checksum. Times are milliseconds since 1970.
  *
- * @param trusted the last time that was trusted, plus the time that the peer has run since
- * @param candidate what the clock showed when it came into doubt, plus the time that the peer has run since
- * @param doubtedMs how long the peer has run with that doubt; negative if there is none
- * @param arrivals oldest first
+ * @param trusted the last trusted time, plus the peer's running time since then
+ * @param candidate the wall clock's time when it became suspect, plus the peer's running time since then
+ * @param doubtedMs how long the peer has run with a suspect clock, or a negative value if the clock is not suspect
+ * @param arrivals checkpoints of when entries reached this host, oldest first
  */
 record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arrivals) {
     static final String NAME = "trusted-time";
     private static final int FIXED = 3;
     private static final int PER_ARRIVAL = 3;
 
-    /** The entries up to {@code seq} were here at that time. The running hash tells whether they are still the same entries. */
+    /** Records that the entries up to {@code seq} had arrived by {@code time}. The running hash detects whether they changed since. */
     record Arrival(long time, long seq, long hash) {
     }
 
-    /** Empty if the file is missing or damaged. */
+    /** Returns the saved state, or empty if the file is missing or damaged. */
     static Optional<ClockFile> read(Disk disk) throws IOException {
         if (!disk.exists(NAME)) {
             return Optional.empty();
@@ -65,7 +65,7 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
         return Optional.of(new ClockFile(numbers[0], numbers[1], numbers[2], arrivals));
     }
 
-    /** Replaces the file atomically, and forces it. */
+    /** Replaces the file atomically, and syncs it to disk. */
     void write(Disk disk) throws IOException {
         StringBuilder text = new StringBuilder(trusted + " " + candidate + " " + doubtedMs);
         arrivals.forEach(each -> text.append(' ').append(each.time()).append(' ').append(each.seq()).append(' ').append(each.hash()));

@@ -18,19 +18,19 @@ import sensornet.store.log.BaseFile;
 import sensornet.store.log.Journal;
 
 /**
- * Expires old readings at a start on a full disk, before anything else needs room. The CSV files are the reserve for that: the journal
- * has all their rows, so they are deleted, and {@link CsvCheck} rebuilds them without the old rows. Unlike a reserve file, they are also
- * there if the disk filled up without {@code --keep-for}. After a crash in between, the next start finds CSV files missing, and no more.
+ * Expires old readings when a peer starts on a full disk, before anything else needs space. To make room, it deletes the CSV files: the
+ * journal has all their rows, and {@link CsvCheck} rebuilds them without the expired rows. Unlike a reserve file, this also works if the
+ * disk filled up without {@code --keep-for}. A crash midway only leaves CSV files for the next startup to rebuild.
  *
- * <p>The group is not asked, since a peer without room cannot join it. It is as if this peer had been alone for a moment.
+ * <p>The group is not consulted, since a peer with a full disk cannot join it. The effect is as if this peer had briefly run alone.
  */
 public final class StartRescue {
     private static final Logger LOG = LoggerFactory.getLogger(StartRescue.class);
     private static final int PIECE = 1 << 20;
-    /** For the views in the head of a journal, and for blocks that are not full. */
+    /** The bytes reserved during compaction for the views in the journal's header and for partly filled blocks. */
     private static final int SPARE = 16 * 1024;
 
-    /** The expiring rows of one file. */
+    /** The number of expiring rows in one CSV file, and the last one's sequence number. */
     private static final class Rows {
         private long count;
         private long last;
@@ -38,7 +38,7 @@ public final class StartRescue {
 
     private final Disk disk;
     private final Journal journal;
-    /** Null if there is none. */
+    /** The archive for expiring rows, or null if none is configured. */
     private final Archive archive;
 
     public StartRescue(Disk disk, Journal journal, Archive archive) {
@@ -47,7 +47,7 @@ public final class StartRescue {
         this.archive = archive;
     }
 
-    /** @param tooOld the last entry that may expire */
+    /** @param tooOld the sequence number of the last entry that may expire */
     public void run(long tooOld) throws IOException {
         if (tooOld <= journal.before()) {
             LOG.warn("{}: the disk is full, and no reading is older than --keep-for: make room, or shorten it for all peers", disk);
@@ -61,7 +61,7 @@ public final class StartRescue {
         for (String name : files.keySet()) {
             disk.delete(name);
         }
-        disk.forceDirectory(); // some file systems hand out the room only after this
+        disk.forceDirectory(); // Some file systems release the space only after a directory sync.
         while (!journal.trim(upTo, PIECE)) {
             LOG.debug("{}: reading the journal up to sequence {}", disk, upTo);
         }
@@ -72,7 +72,7 @@ public final class StartRescue {
                 disk, upTo);
     }
 
-    /** The files that have nothing but rows of the journal. What else they have, {@link CsvCheck} has to save. */
+    /** Returns the CSV files that can be rebuilt from the journal. The others have lines that {@link CsvCheck} must save first. */
     private Map<String, Rows> rebuildable(long upTo) throws IOException {
         Map<String, Rows> files = new TreeMap<>();
         for (String name : disk.list()) {
@@ -88,7 +88,10 @@ public final class StartRescue {
         return files;
     }
 
-    /** Null if the file has a line that the journal cannot have. A torn last line goes, since a full disk leaves one. */
+    /**
+     * Counts the file's expiring rows, or returns null if the file has a line that cannot be in the journal. Truncates an unfinished last
+     * line, which a full disk leaves behind.
+     */
     private Rows count(DiskFile file, long upTo) throws IOException {
         CsvHeader header = CsvHeader.read(file);
         if (header == null) {
@@ -113,7 +116,7 @@ public final class StartRescue {
         return rows;
     }
 
-    /** The archive takes its rows from the CSV files. Returns the last entry that it has afterwards, 0 if none is certain. */
+    /** Copies the expiring rows from the CSV files to the archive. Returns the last archived sequence number, or 0 on failure. */
     private long archive(Map<String, Rows> files, long tooOld) throws IOException {
         long upTo = lastInFiles(files, tooOld);
         if (upTo <= journal.before()) {
@@ -121,12 +124,12 @@ public final class StartRescue {
             return 0;
         }
         for (String name : files.keySet()) {
-            CsvTail.cut(disk, name, upTo); // the archive needs room as well, and may be on this disk
+            CsvTail.cut(disk, name, upTo); // Drop the newer rows to make room, since the archive may be on this disk.
         }
         return archive.copy(upTo) ? upTo : 0;
     }
 
-    /** Up to which entry the files have every row; 0 if one lacks rows in its middle. */
+    /** Returns the sequence number, at most {@code tooOld}, up to which the files have every row, or 0 if a file has a gap. */
     private long lastInFiles(Map<String, Rows> files, long tooOld) throws IOException {
         long[] upTo = {tooOld};
         journal.forEachReading(1, tooOld, (seq, row) -> {
@@ -140,7 +143,7 @@ public final class StartRescue {
         return upTo[0];
     }
 
-    /** Compressing the journal needs room, so it was put off while the disk filled up. There will never be more room than now. */
+    /** Compresses the journal while free space is at its peak. Compression needs space, so it was deferred as the disk filled up. */
     private void seal() throws IOException {
         while (journal.isSealing(journal.marked()) && disk.free() >= journal.roomToSeal()) {
             journal.seal(journal.marked(), PIECE, () -> true);

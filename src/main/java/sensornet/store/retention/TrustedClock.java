@@ -14,40 +14,40 @@ import sensornet.store.log.Journal;
 import sensornet.store.retention.ClockFile.Arrival;
 
 /**
- * The time by which readings expire. It follows this host's clock, unless that leaps. If the clock jumped a year ahead, young readings
- * would look old, and a peer that is alone would delete them. So after a leap this counts on from the last trusted time, until the clock is
- * back, a person confirms it, or the peer has run with it for a day. That outlasts a restart. A host that was switched off for long looks
- * like one whose clock has leapt, and is treated the same.
+ * Provides the time used to expire readings, and guards it against jumps of this host's wall clock. If the clock jumped a year ahead, a
+ * lone peer would otherwise delete recent readings. After a jump, the clock is <em>in doubt</em>, and time advances from the last trusted
+ * value. The doubt survives a restart. It ends when the clock is corrected, a user confirms it, or the peer has run with it for a day (or
+ * the retention period, if shorter). A long shutdown looks like a jump, and is treated as one.
  *
- * <p>It also notes now and then which entry was the journal's last. An entry that has been here for a year is at least a year old, whatever
- * its timestamp says.
+ * <p>This class also periodically records the last committed entry as an arrival checkpoint. An entry that arrived a year ago is at least a
+ * year old, whatever its timestamp says.
  */
 public final class TrustedClock {
     public static final String FILE = ClockFile.NAME;
-    /** A person creates this file to say that the clock is right. It may be empty, so that it fits on a full disk. */
+    /** The file that a user creates to confirm that the clock is right. It may be empty, so that it fits on a full disk. */
     public static final String CONFIRMED = "clock-is-right";
     private static final Logger LOG = LoggerFactory.getLogger(TrustedClock.class);
     private static final long DAY_MS = 86_400_000;
     private static final long SAVE_MS = 3_600_000;
-    /** In doubt the file is written more often, so that short runs add up. */
+    /** The save interval while the clock is in doubt. It is shorter, so that brief uptimes also count towards the waiting period. */
     private static final long SAVE_DOUBT_MS = 600_000;
-    /** Arrivals are noted so many times within {@code --keep-for}. */
+    /** The number of arrival checkpoints per {@code --keep-for} period. */
     private static final int ARRIVALS = 16;
-    /** How many of the last entries are asked for the time if there is no file. */
+    /** How many recent entries are scanned for an initial trusted time if no state was saved. */
     private static final int LAST = 10_000;
 
     private final Disk disk;
     private final Journal journal;
     private final LongSupplier nanos;
     private final List<Arrival> arrivals = new ArrayList<>();
-    /** The last entry from before this start. Later ones carry the time of the clock that is to be judged. */
+    /** The last sequence number at startup. Later entries cannot validate the clock, because their timestamps may come from it. */
     private long lastAtStart;
     private boolean loaded;
     private long lookedAt;
     private long trusted;
     private long candidate;
     private long doubtedMs = -1;
-    /** The trusted time in the file. */
+    /** The value of {@link #trusted} when the state was last loaded or saved. */
     private long saved;
     private boolean mustSave;
     private volatile String warning;
@@ -59,35 +59,35 @@ public final class TrustedClock {
         this.nanos = nanos;
     }
 
-    /** Call it when the journal is open. */
+    /** Records where the journal ends at startup. Call this after opening the journal. */
     public void open() {
         lastAtStart = journal.last();
     }
 
     /**
-     * Judges the clock.
+     * Checks the wall clock for a jump, and updates the trusted time.
      *
-     * @param now milliseconds since 1970, as this host has them
-     * @return the time by which ages are told; never after {@code now}
+     * @param now this host's wall clock, in milliseconds since 1970
+     * @return the time from which to compute the age of readings; never after {@code now}
      */
     long look(long now, long keepForMs) throws IOException {
         if (!loaded) {
             load(now);
         }
         pass();
-        long tolerance = Math.max(keepForMs / 10, Math.min(DAY_MS, keepForMs / 2)); // a host may be off at night
+        long tolerance = Math.max(keepForMs / 10, Math.min(DAY_MS, keepForMs / 2)); // Allow for a host that is off at night.
         long wait = Math.min(DAY_MS, keepForMs);
         if (disk.exists(CONFIRMED)) {
             disk.delete(CONFIRMED);
             accept(now);
         } else if (isInDoubt() && doubtedMs >= wait && Math.abs(now - trusted) > tolerance && now >= candidate - tolerance) {
-            accept(candidate); // not `now`: a further leap gets a wait of its own
+            accept(candidate); // Accepting `now` instead would let a second jump skip its own waiting period.
         }
         if (Math.abs(now - trusted) <= tolerance) {
             trust(now);
             noteArrival(keepForMs);
         } else {
-            // A later time continues the wait: otherwise a host that runs for a few hours each week would never end it.
+            // Another forward jump does not restart the wait, or a host that runs a few hours each week would never finish it.
             doubt(now, wait, !isInDoubt() || now < candidate - tolerance);
         }
         if (mustSave || Math.abs(trusted - saved) >= Math.min(keepForMs / ARRIVALS, isInDoubt() ? SAVE_DOUBT_MS : SAVE_MS)) {
@@ -112,7 +112,10 @@ public final class TrustedClock {
         loaded = true;
     }
 
-    /** The last entry alone says little: it may be from a sensor whose clock is wrong. {@code now} if there is no reading. */
+    /**
+     * Returns the newest timestamp among the recent readings that is not after {@code now}, or {@code now} if there is none. The last entry
+     * alone is unreliable, since its sensor's clock may be wrong.
+     */
     private long newestReading(long now) throws IOException {
         long[] newest = {Long.MIN_VALUE};
         long last = lastAtStart == 0 ? journal.marked() : Math.min(lastAtStart, journal.last());
@@ -137,7 +140,7 @@ public final class TrustedClock {
     private void accept(long time) {
         trusted = time;
         doubtedMs = -1;
-        arrivals.clear(); // they were told by another clock
+        arrivals.clear(); // These checkpoints were timed before the clock jumped.
         mustSave = true;
     }
 
@@ -177,11 +180,11 @@ public final class TrustedClock {
             arrivals.add(new Arrival(trusted, seq, journal.hashAt(seq)));
         }
         if (arrivals.size() > 2 * ARRIVALS) {
-            arrivals.remove(0); // the next one is old as well, and covers it
+            arrivals.remove(0); // The next checkpoint is also past the retention period, and covers the same entries.
         }
     }
 
-    /** The last entries that were here before {@code time}, if they go beyond entry {@code above}. */
+    /** Returns the newest valid checkpoint before {@code time} that is past entry {@code above}. Empty while the clock is in doubt. */
     Optional<Arrival> arrivedBefore(long time, long above) throws IOException {
         for (int i = arrivals.size() - 1; i >= 0 && !isInDoubt(); i--) {
             Arrival each = arrivals.get(i);
@@ -189,13 +192,13 @@ public final class TrustedClock {
                 if (each.seq() <= journal.marked() && journal.hashAt(each.seq()) == each.hash()) {
                     return Optional.of(each);
                 }
-                arrivals.remove(i); // a cut has given these numbers to other entries
+                arrivals.remove(i); // The journal was truncated since, so these sequence numbers no longer name the same entries.
             }
         }
         return Optional.empty();
     }
 
-    /** A full disk must not keep readings from expiring. An older file only makes the next start more careful. */
+    /** Saves the state. Tolerates failure, since a full disk must not stop expiry. A stale file only makes startup more cautious. */
     private void save() {
         try {
             new ClockFile(trusted, candidate, doubtedMs, arrivals).write(disk);
@@ -210,7 +213,7 @@ public final class TrustedClock {
         return doubtedMs >= 0;
     }
 
-    /** Null, or why the clock is in doubt and what to do. Any thread. */
+    /** Returns a message that says why the clock is in doubt and what to do, or null if the clock is trusted. Thread-safe. */
     public String warning() {
         return warning;
     }
