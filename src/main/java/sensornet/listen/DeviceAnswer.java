@@ -3,7 +3,7 @@ package sensornet.listen;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** An answer to a device. */
+/** An HTTP response to a device. */
 record DeviceAnswer(int status, String type, String body) {
     static final DeviceAnswer NO_CONTENT = text(204, "");
 
@@ -22,10 +22,10 @@ record DeviceAnswer(int status, String type, String body) {
         return new DeviceAnswer(status, "application/json", json + "\n");
     }
 
-    /** In one piece, since small clients take what their first read returns. */
+    /** Encodes the response for a single write, because small clients use only what their first read returns. */
     byte[] bytes(boolean withBody, boolean keepAlive) {
         StringBuilder text = new StringBuilder(256).append("HTTP/1.1 ").append(status).append(' ').append(PHRASES.get(status));
-        text.append("\r\nX-Influxdb-Version: 1.8-sensornet"); // its clients look for it in the answer to /ping
+        text.append("\r\nX-Influxdb-Version: 1.8-sensornet"); // InfluxDB clients expect this header in the response to /ping.
         text.append(keepAlive ? "\r\nConnection: keep-alive" : "\r\nConnection: close");
         text.append(switch (status) {
             case 401 -> "\r\nWWW-Authenticate: Basic realm=\"sensornet\"";

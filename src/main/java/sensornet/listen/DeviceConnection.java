@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client, served by a thread of its own, so that a slow one holds up nobody else. */
+/** One client's HTTP connection. Each has its own thread, so that a slow client does not delay the others. */
 final class DeviceConnection {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceConnection.class);
     private static final Duration IDLE = Duration.ofSeconds(75);
     private static final Duration LINGER = Duration.ofSeconds(2);
     private static final Duration MEMORY_WAIT = Duration.ofSeconds(2);
-    /** Each 50,000 bytes give a request another second. */
+    /** Every 50,000 bytes received extend a request's deadline by one second. */
     private static final long NANOS_PER_BYTE = 20_000;
 
     private final Socket socket;
@@ -26,13 +26,13 @@ final class DeviceConnection {
     private final Semaphore memory;
     private final Duration requestTime;
     private long deadline;
-    /** How many more bytes extend the deadline. */
+    /** The number of bytes that can still extend the current deadline. */
     private int credit;
     private int reserved;
     private volatile long waitingSince = System.nanoTime();
     private volatile boolean isWaitingForClient = true;
 
-    /** @param memory bytes for the large bodies of all connections */
+    /** @param memory the memory budget for large bodies, one permit per byte, shared by all connections */
     DeviceConnection(Socket socket, DeviceRoutes routes, Semaphore memory, Duration requestTime) {
         this.socket = socket;
         this.routes = routes;
@@ -40,7 +40,7 @@ final class DeviceConnection {
         this.requestTime = requestTime;
     }
 
-    /** For how long the client has been idle, sending or not reading; -1 while it waits for this peer. Any thread. */
+    /** Returns how long this peer has been waiting for the client, or -1 while the peer is processing a request. Thread-safe. */
     long stalledNanos(long now) {
         return isWaitingForClient ? Math.max(0, now - waitingSince) : -1;
     }
@@ -54,7 +54,7 @@ final class DeviceConnection {
             while (reader.awaitRequest()) {
                 allow(requestTime, RequestReader.MAX_BODY);
                 if (!serve(reader, out)) {
-                    // A close with unread input sends a reset, which can overtake the answer.
+                    // Drain the input first: closing with unread input sends a TCP reset, which can make the client lose the response.
                     socket.shutdownOutput();
                     allow(LINGER, 0);
                     in.transferTo(OutputStream.nullOutputStream());
@@ -67,7 +67,7 @@ final class DeviceConnection {
         }
     }
 
-    /** False if the connection ends with this request. */
+    /** Reads and answers one request. Returns whether the connection can stay open for another. */
     private boolean serve(RequestReader reader, OutputStream out) throws IOException {
         RequestHead head = null;
         DeviceAnswer answer;
@@ -82,7 +82,7 @@ final class DeviceConnection {
                     + " s: is its Content-Length right, and does an empty line follow the headers?"), client());
         } catch (OutOfMemoryError e) {
             answer = routes.rejected(head, new Rejection(503, "this host is short of memory: send smaller batches"), client());
-        } catch (RuntimeException | StackOverflowError e) { // no request may end the peer
+        } catch (RuntimeException | StackOverflowError e) { // A request must never crash the peer.
             answer = routes.rejected(head, new Rejection(500, "this peer has failed on the request: " + e), client());
         } finally {
             memory.release(reserved);
@@ -130,7 +130,7 @@ final class DeviceConnection {
         credit = extendingBytes;
     }
 
-    /** Any thread. */
+    /** Closes the socket. Safe to call from any thread. */
     void close() {
         try {
             socket.close();
@@ -139,7 +139,7 @@ final class DeviceConnection {
         }
     }
 
-    /** A timeout for each read would let a client that sends a byte now and then stay for ever. */
+    /** Enforces one deadline across reads. With a per-read timeout, a client that trickles bytes could stay connected forever. */
     private final class TimedInput extends FilterInputStream {
         TimedInput(InputStream in) {
             super(in);
@@ -155,7 +155,7 @@ final class DeviceConnection {
             int n = in.read(into, at, most);
             int earned = Math.min(credit, Math.max(0, n));
             credit -= earned;
-            // What a fast start has earned does not pay for a long stall.
+            // Cap the extension, so that a client cannot send quickly at first and then stall for a long time.
             deadline = Math.min(deadline + earned * NANOS_PER_BYTE, earned == 0 ? deadline : System.nanoTime() + requestTime.toNanos());
             return n;
         }

@@ -19,11 +19,11 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LineText;
 
-/** Decides what a request means, whether its sender may add readings, and what the answer is. Any thread. */
+/** Routes a device's HTTP request: authorises the sender, records the readings and builds the response. Thread-safe. */
 final class DeviceRoutes {
-    /** The body of a request, which is read only if it is wanted. */
+    /** Reads a request's body on demand. */
     interface BodySource {
-        /** @param ifLarge thrown as soon as the body turns out to be large; null if it may be */
+        /** @param ifLarge thrown as soon as the body turns out to be large, or null to allow a large body */
         byte[] read(Rejection ifLarge) throws IOException;
     }
 
@@ -34,7 +34,7 @@ final class DeviceRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceRoutes.class);
     private static final String IN = "/in/";
     private static final Set<String> INFLUX_WRITES = Set.of("/write", "/api/v2/write");
-    /** The paths without an id. The last three are preset in weather stations. */
+    /** The upload paths that contain no sensor id. The last three are the defaults of weather stations. */
     private static final Set<String> UNNAMED = Set.of("", "/in", "/data/report", "/weatherstation/updateweatherstation.php",
             "/weatherstation/updateweatherstation.asp");
     private static final Set<String> IDS = Set.of("id", "sensor", "sensor_id", "name", "device");
@@ -52,7 +52,7 @@ final class DeviceRoutes {
     private volatile boolean hasRecorded;
     private volatile Refused refused;
 
-    /** @param patience how long the group may take */
+    /** @param patience how long a request waits for the group to record its readings */
     DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration patience, Counters counters) {
         this.settings = settings;
         this.parser = parser;
@@ -61,7 +61,7 @@ final class DeviceRoutes {
         this.counters = counters;
     }
 
-    /** @throws Rejection instead of any answer that is no success */
+    /** Handles a request and returns the success response. Every error response is thrown as a {@link Rejection}. */
     DeviceAnswer answer(RequestHead head, BodySource body) throws IOException {
         String path = head.path();
         if (INFLUX_WRITES.contains(path)) {
@@ -70,7 +70,7 @@ final class DeviceRoutes {
         if (path.startsWith(IN) || UNNAMED.contains(path)) {
             return in(head, path.startsWith(IN) ? path.substring(IN.length()) : null, body);
         }
-        // What clients of InfluxDB ask before they write. It tells nothing about the group, so it needs no token.
+        // InfluxDB clients call these paths before they write. The responses reveal nothing about the group, so no token is needed.
         DeviceAnswer answer = switch (path) {
             case "/ping" -> FormFields.parse(head.query()).getOrDefault("verbose", "false").matches("|0|false") ? DeviceAnswer.NO_CONTENT
                     : DeviceAnswer.json(200, "{\"version\":\"1.8-sensornet\"}");
@@ -104,11 +104,11 @@ final class DeviceRoutes {
         return DeviceAnswer.NO_CONTENT;
     }
 
-    /** @param sensor null if the path names none */
+    /** Handles a form, text or weather station upload. {@code sensor} is the id in the path, or null if there is none. */
     private DeviceAnswer in(RequestHead head, String sensor, BodySource source) throws IOException {
         Map<String, String> fields = FormFields.parse(head.query());
         boolean isAllowed = isAllowed(head, fields);
-        byte[] body = source.read(isAllowed ? null : unauthorized()); // a form may hold the token
+        byte[] body = source.read(isAllowed ? null : unauthorized()); // The token may be in a small form body.
         String start = body.length <= FormFields.MAX_LENGTH ? LineText.ofAll(body) : "";
         boolean isForm = body.length <= FormFields.MAX_LENGTH && (start.isBlank() || FormFields.isForm(start));
         if (isForm) {
@@ -125,7 +125,7 @@ final class DeviceRoutes {
         if (isForm && WeatherUpload.is(fields)) {
             WeatherUpload station = new WeatherUpload(sensor, settings.sensor(), fields);
             record(() -> parser.station(station));
-            return DeviceAnswer.text(200, "success"); // the word that Wunderground's clients look for
+            return DeviceAnswer.text(200, "success"); // Wunderground clients expect exactly this word.
         }
         Map<String, String> values = fields;
         values.keySet().removeIf(name -> DeviceToken.isParameter(name) || name.equals("_"));
@@ -136,7 +136,7 @@ final class DeviceRoutes {
         return DeviceAnswer.text(200, "ok" + (upload.remark() == null ? "" : ", but " + upload.remark()));
     }
 
-    /** A parameter beside JSON or lines is not read, so it must be nothing that belongs to the reading. */
+    /** Rejects a URL parameter that looks like part of the reading, because it would be ignored next to a JSON or text body. */
     private static void checkBesideBody(String name, String value, String sensor) {
         if (Numbers.isNumber(value) || DAY.matcher(value).lookingAt()) {
             throw new Rejection(400, "both the URL and the body have values: send them in one place");
@@ -167,7 +167,7 @@ final class DeviceRoutes {
         if (token != null) {
             return token.isInHeader(head.header("authorization")) || token.isAmong(query);
         }
-        // Any web site can make a browser send a request to this machine. An address that was typed has the site "none".
+        // Any web site can make a browser send a request here, so reject those. A URL that the user typed has Sec-Fetch-Site "none".
         if (!head.header("origin").isEmpty() || !List.of("", "none").contains(head.header("sec-fetch-site"))) {
             throw new Rejection(403, "a web page may add readings only with a token: set one with --sensor-option token-file=FILE");
         }
@@ -181,7 +181,7 @@ final class DeviceRoutes {
     private Upload record(Supplier<Upload> parse) {
         try {
             Upload upload = parse.get();
-            // From now: a slow host must get through a large batch too.
+            // The timeout starts after parsing, so that a slow host can still handle a large batch.
             queue.record(upload, settings, System.nanoTime() + patience.toNanos());
             if (upload.size() > 0) {
                 hasRecorded = true;
@@ -194,10 +194,10 @@ final class DeviceRoutes {
     }
 
     /**
-     * Why the last request with content was refused, if this port has never recorded any; otherwise null. A port that gets no requests
-     * is in order: it may be the spare one for devices that send to another host.
+     * Returns why the last request with content was rejected, if that was within the past hour and this port has never recorded a reading;
+     * otherwise null. A port without requests is not a problem: it may be the fallback for devices that send to another host.
      *
-     * @param now as {@link System#nanoTime}
+     * @param now the current {@link System#nanoTime}
      */
     String trouble(long now) {
         Refused last = refused;
@@ -205,12 +205,13 @@ final class DeviceRoutes {
     }
 
     /**
-     * Counts and logs it, since few devices show an answer to anybody.
+     * Builds the error response. Also counts and logs the rejection, because few devices show a response to the user.
      *
-     * @param head null if it could not be read
+     * @param head null if the request's headers were not read
      */
     DeviceAnswer rejected(RequestHead head, Rejection why, String client) {
-        String message = settings.masked(why.getMessage()); // only for the log: in an answer, a mask would confirm a guess
+        // Mask the token only in the log. In a response, the mask would confirm a guessed token.
+        String message = settings.masked(why.getMessage());
         counters.count("device_requests_" + why.status());
         String line = "a request of " + client + " got " + why.status() + ": " + message;
         log.warn(Integer.toString(why.status()), "Sensor " + settings.sensor() + ": " + line);

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 
-/** The port of one {@code listen:} source. Any thread. */
+/** The HTTP server of one {@code listen:} source. Thread-safe. */
 final class DeviceServer implements AutoCloseable {
-    /** @param requestTime for a request from its first byte on, if it is small */
+    /** The server's limits. {@code requestTime} is the time allowed for receiving a small request, counted from its first byte. */
     record Bounds(int connections, Duration requestTime) {
         static final Bounds USUAL = new Bounds(256, Duration.ofSeconds(10));
     }
@@ -29,7 +29,7 @@ final class DeviceServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceServer.class);
     private static final int BACKLOG = 512;
     private static final long RETRY_MS = 1_000;
-    /** A client that was heard more recently is probably in the middle of an honest request. */
+    /** How long a client must stall before it can be evicted. Until then, it is probably in the middle of a legitimate request. */
     private static final long EVICT_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final String sensor;
@@ -44,11 +44,11 @@ final class DeviceServer implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Binds; nobody is answered yet.
+     * Binds the port. Requests are not served until {@link #start}.
      *
-     * @param port 0 for any free one
-     * @param memory bytes for large bodies
-     * @throws IOException with one line
+     * @param port 0 for any free port
+     * @param memory the memory budget for large bodies, one permit per byte
+     * @throws IOException with a one-line message for the user, if the port cannot be bound
      */
     DeviceServer(String sensor, InetAddress address, int port, Bounds bounds, Semaphore memory) throws IOException {
         this.sensor = sensor;
@@ -92,7 +92,7 @@ final class DeviceServer implements AutoCloseable {
                 port);
     }
 
-    /** Never fails: if the port is taken at the new address, it is tried again, and the peer moves all the same. */
+    /** Moves the server to a new address. Never fails: if the port is in use there, the accept loop keeps trying to bind it. */
     synchronized void moveTo(InetAddress next) {
         if (!next.equals(address)) {
             address = next;
@@ -100,7 +100,7 @@ final class DeviceServer implements AutoCloseable {
         }
     }
 
-    /** Null after {@link #close}. */
+    /** Returns the server socket, binding it again after an address change. Returns null after {@link #close}. */
     private synchronized ServerSocket listening() throws IOException {
         if (!closed && socket.isClosed()) {
             socket = bound(address, port);
@@ -134,7 +134,8 @@ final class DeviceServer implements AutoCloseable {
             try (client) {
                 client.getOutputStream().write(routes.rejected(null, full, client.getInetAddress().getHostAddress()).bytes(true, false));
                 client.shutdownOutput();
-                client.getInputStream().skipNBytes(client.getInputStream().available()); // or the close sends a reset
+                // Closing with unread input would send a TCP reset.
+                client.getInputStream().skipNBytes(client.getInputStream().available());
             } catch (IOException e) {
                 LOG.trace("refusing a device: {}", e.toString());
             }
@@ -152,15 +153,15 @@ final class DeviceServer implements AutoCloseable {
                 }
             });
             return true;
-        } catch (RejectedExecutionException | OutOfMemoryError e) { // there may be no thread for it
+        } catch (RejectedExecutionException | OutOfMemoryError e) { // The pool or the OS has no thread to spare.
             connections.remove(connection);
             return false;
         }
     }
 
     /**
-     * If the port is full, closes the connection that has kept this peer waiting longest, so that idle and slow clients cannot lock a
-     * device out. False if all are busy.
+     * At the connection limit, closes the connection that has kept this peer waiting longest, so that idle and slow clients cannot lock a
+     * device out. Returns false if all connections are busy.
      */
     private boolean makeRoom() {
         for (boolean hasWaited = false; connections.size() >= bounds.connections(); hasWaited = true) {

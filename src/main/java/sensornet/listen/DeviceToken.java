@@ -10,9 +10,9 @@ import java.util.Set;
 
 /** The secrets that allow adding readings at one port, and nothing else. Never shown, and compared in constant time. */
 final class DeviceToken {
-    /** Wunderground's and Ecowitt's names, and ours. In lower case. */
+    /** The parameters that can carry a token, in lower case: Sensornet's, Wunderground's and Ecowitt's. */
     private static final Set<String> PARAMETERS = Set.of("token", "password", "passkey");
-    /** A message may quote a line that was cut within the token. */
+    /** A token's prefix is masked from this length on, because a message may quote a line that was truncated inside the token. */
     private static final int TELLING_PREFIX = 6;
 
     private final List<String> secrets;
@@ -29,7 +29,10 @@ final class DeviceToken {
         return secrets.stream().anyMatch(secret -> secret.length() < 16);
     }
 
-    /** {@code Bearer X}, {@code Token X}, or {@code Basic} with any user. InfluxDB 1.8 also knows {@code Token USER:X}. */
+    /**
+     * Checks an Authorization header: {@code Bearer X}, {@code Token X}, InfluxDB 1.8's {@code Token USER:X}, or {@code Basic} with any
+     * user name.
+     */
     boolean isInHeader(String authorization) {
         String given = authorization.substring(authorization.indexOf(' ') + 1).strip();
         if (authorization.regionMatches(true, 0, "Basic ", 0, "Basic ".length())) {
@@ -47,7 +50,7 @@ final class DeviceToken {
         return fields.entrySet().stream().anyMatch(each -> isParameter(each.getKey()) && isValue(each.getValue()));
     }
 
-    /** The plus of a Base64 token that was pasted into a URL arrives as a blank. */
+    /** Returns whether a parameter's value is a valid token. An unencoded '+' in a Base64 token arrives as a space, and is accepted. */
     boolean isValue(String parameter) {
         return is(parameter) || is(parameter.replace(' ', '+'));
     }
@@ -57,7 +60,7 @@ final class DeviceToken {
                 .anyMatch(secret -> MessageDigest.isEqual(guess.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The message without the token, for a device that sent it in the wrong place. */
+    /** Replaces each token in the message with "***". A message can quote a token that a device sent in the wrong place. */
     String masked(String message) {
         return secrets.stream().reduce(message, DeviceToken::masked);
     }

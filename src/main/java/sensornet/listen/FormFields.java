@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LineText;
 
-/** Reads a query or a form as devices write it, who often encode nothing. */
+/** Parses a query string or form body leniently, because devices often do not URL-encode their values. */
 final class FormFields {
     static final int MAX_LENGTH = 16 * 1024;
 
-    /** A Shelly appends {@code ?hum=46} also to a URL that has a query. */
+    /** '?' also separates fields, because a Shelly device appends {@code ?hum=46} even to a URL that already has a query. */
     private static final Pattern BETWEEN = Pattern.compile("[&?]");
     private static final Pattern PAIRS = Pattern.compile("&?[^\\s=&,;|:{\\[]++=(?:[^=&\\n]*+|[^&\\n]*+&[^\\n]*+)");
-    /** The line of a sketch with one value, such as {@code T=22.75C}. It has nothing that a form would have encoded. */
+    /** Matches one value with a unit, such as {@code T=22.75C} from an Arduino sketch. Such a body is a text line, not a form. */
     private static final Pattern WITH_UNIT = Pattern.compile("(?!(?i:token|password|passkey)=)\\p{L}\\w*+=-?[\\d.]++ ?[\\p{L}%\\u00b0]++");
-    /** A time whose plus was not encoded, and so became a blank. */
+    /** Matches a timestamp in which the unencoded '+' of the UTC offset was decoded as a space. */
     private static final Pattern LOST_PLUS = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.]+) (\\d\\d:?\\d\\d)");
 
     private FormFields() {
     }
 
-    /** The content decides: {@code curl -d} calls everything a form, and sketches call a form anything. */
+    /** Detects a form by its content. Content-Type is unreliable: {@code curl -d} always claims a form, and devices send any type. */
     static boolean isForm(String body) {
         return body.indexOf('=') >= 0 && PAIRS.matcher(body.strip()).matches() && !WITH_UNIT.matcher(body.strip()).matches();
     }
@@ -51,7 +51,7 @@ final class FormFields {
         return fields;
     }
 
-    /** A percent sign without two digits stays, as in {@code hum=46%}. */
+    /** Decodes percent escapes. A percent sign that is not followed by two hex digits is kept, as in {@code hum=46%}. */
     static String decoded(String text) {
         if (text.indexOf('%') < 0) {
             return text;

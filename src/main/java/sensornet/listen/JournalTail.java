@@ -9,7 +9,7 @@ import sensornet.feed.CommittedReading;
 import sensornet.feed.RecordFeed;
 import sensornet.feed.Replay;
 
-/** Reads new rows from the journal. A follower of the feed would not do: it is told later, and not of every row. */
+/** Reads new rows directly from the journal. A feed follower is unsuitable, because it is notified later and may skip rows. */
 final class JournalTail implements RecordTail {
     private static final Logger LOG = LoggerFactory.getLogger(JournalTail.class);
     private static final int BATCH = 1_024;
@@ -46,7 +46,8 @@ final class JournalTail implements RecordTail {
         if (due > most) {
             return due == own && replay.skipTo(end + 1);
         }
-        for (int empty = 0; replay.next() <= end && empty < 2;) { // one batch is empty where the journal goes on in another file
+        // Tolerate one empty batch, which occurs where the journal continues in another file.
+        for (int empty = 0; replay.next() <= end && empty < 2;) {
             List<CommittedReading> batch = replay.read(end, BATCH);
             batch.forEach(sink);
             due -= batch.size();

@@ -2,7 +2,7 @@ package sensornet.listen;
 
 import java.util.regex.Pattern;
 
-/** Turns a JSON list of objects into one object a line, without building a tree of a large batch. */
+/** Converts a JSON array of objects to one object per line, without building a parse tree for a large batch. */
 final class JsonList {
     private static final Pattern START = Pattern.compile("\\s*+\\[\\s*+\\{");
 
@@ -13,7 +13,7 @@ final class JsonList {
         return START.matcher(text).lookingAt();
     }
 
-    /** What is inside the objects is left to the parser of lines. */
+    /** Splits the array into lines. Only its outer structure is checked here; the line parser validates each object. */
     static String lines(String text) {
         String list = text.strip();
         StringBuilder lines = new StringBuilder(list.length());
@@ -32,7 +32,7 @@ final class JsonList {
                 lines.append('\n');
             } else {
                 depth += changeOfDepth(c);
-                lines.append(c < ' ' ? ' ' : c); // an object has to stay in one line
+                lines.append(c < ' ' ? ' ' : c); // Replace line breaks, so that each object stays on one line.
             }
         }
         if (depth != 0 || inString || !list.endsWith("]")) {
@@ -41,7 +41,6 @@ final class JsonList {
         return lines.toString();
     }
 
-    /** A blank, a comma, or the brace that opens the next object. */
     private static boolean mayStandBetweenObjects(char c) {
         return c <= ' ' || c == ',' || c == '{';
     }

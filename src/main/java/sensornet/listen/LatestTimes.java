@@ -7,17 +7,17 @@ import java.util.concurrent.TimeUnit;
 import sensornet.feed.PastReadings;
 
 /**
- * Tells from memory that a reading is no repeat: most are later than all that the record has of their sensor. A sensor's file is asked
- * once, and the journal keeps the answer up to date. Not thread-safe.
+ * Rules out duplicate readings from memory, using the fact that most readings are newer than all recorded ones of their sensor. The result
+ * of a lookup in a sensor's file is cached, and kept up to date from the journal. Not thread-safe.
  */
 final class LatestTimes {
     private static final int MOST_SENSORS = 20_000;
-    /** How far a look into a file reaches beyond the request. Without a bound, an old reading would have the whole file read. */
+    /** How far a file lookup extends past the request's latest time. Without a bound, an old reading would cause a full file scan. */
     private static final long REACH_MS = TimeUnit.HOURS.toMillis(1);
-    /** A look into a file costs about as much as so many rows of the journal. */
+    /** One lookup in a sensor's file costs about as much as reading this many journal rows. */
     private static final int ROWS_FOR_A_LOOK = 200;
 
-    /** No reading of the sensor has been recorded or submitted with a time between the two. */
+    /** A time range, exclusive at both ends, in which the sensor has no recorded or submitted reading. */
     private static final class EmptySpan {
         private long after;
         private final long before;
@@ -42,7 +42,7 @@ final class LatestTimes {
         this.tail = tail;
     }
 
-    /** Call it when the record has all that was submitted, before {@link #claim}. */
+    /** Updates the cache from new journal rows. Call it before {@link #claim}, once all submitted readings have been recorded. */
     void catchUp() throws IOException {
         boolean isWhole = tail.readNew(ROWS_FOR_A_LOOK * (spans.size() + 1), own, row -> {
             EmptySpan span = spans.get(row.sensor());
@@ -57,9 +57,9 @@ final class LatestTimes {
     }
 
     /**
-     * Marks that time of the sensor as taken. Returns true if no reading had it, and false if one may have it.
+     * Marks a sensor's timestamp as used. Returns true if it is certainly new, and false if another reading may have it.
      *
-     * @param latest the greatest time of the request
+     * @param latest the latest timestamp in the request
      */
     boolean claim(String sensor, long time, long latest) throws IOException {
         EmptySpan span = spans.get(sensor);
@@ -74,7 +74,7 @@ final class LatestTimes {
         return isNew;
     }
 
-    /** So many readings that have passed {@link #claim} are now rows. */
+    /** Notes that {@code count} readings that went through {@link #claim} have been recorded. */
     void recorded(int count) {
         own += count;
     }

@@ -13,7 +13,7 @@ import sensornet.sensor.source.Texts;
 import sensornet.tls.SecretFiles;
 import sensornet.tls.TlsException;
 
-/** One {@code --sensor listen:PORT}, checked. The command line uses this before logging is set up, so it has no logger. */
+/** The validated settings of one {@code --sensor listen:PORT}. It has no logger, since it is used before logging is set up. */
 public final class ListenSettings {
     private static final String SOURCE = "listen";
     private static final String TOKEN_FILE = "token-file";
@@ -33,10 +33,10 @@ public final class ListenSettings {
     }
 
     /**
-     * The listeners among a peer's sensors, with their tokens.
+     * Returns the settings of each {@code listen:} source among a peer's sensors, and reads their token files.
      *
-     * @param isThisMachineOnly whether no other host can reach the address of {@code --bind}
-     * @throws IllegalArgumentException with one line
+     * @param isThisMachineOnly whether the {@code --bind} address is unreachable from other hosts
+     * @throws IllegalArgumentException with a one-line message for the user, if a setting is invalid
      */
     public static List<ListenSettings> of(List<SensorSpec> sensors, boolean isThisMachineOnly) {
         List<SensorSpec> listeners = sensors.stream().filter(ListenSettings::isListener).toList();
@@ -75,7 +75,7 @@ public final class ListenSettings {
         return option.key().word().equals(TOKEN_FILE);
     }
 
-    /** Null if there is none. A mistyped id must not leave a port open. */
+    /** Returns the listener's token file, or null. Rejects an unknown listener id, so that a typo cannot leave a port unprotected. */
     private static String tokenFile(SensorSpec spec, List<SensorSpec> listeners) {
         String own = null;
         String general = null;
@@ -109,12 +109,12 @@ public final class ListenSettings {
         return port;
     }
 
-    /** Without {@code token-file}. */
+    /** Returns the sensor options, except for {@code token-file}. */
     SensorOptions options() {
         return options;
     }
 
-    /** Whether some sensor of this port may be shared. */
+    /** Returns whether {@code shared=true} applies to any sensor on this port. */
     boolean mayShare() {
         return options.all().stream().anyMatch(option -> option.key() == OptionKey.SHARED && isShared(option.sensor()));
     }
@@ -123,12 +123,12 @@ public final class ListenSettings {
         return options.isShared(id, sensor);
     }
 
-    /** Null if that sensor has none. */
+    /** Returns the sensor's {@code dedup} window, or null if it has none. */
     Duration dedup(String id) {
         return options.fieldRules(id, sensor).dedup();
     }
 
-    /** Null if there is none. */
+    /** Returns the port's token, or null if none is required. */
     DeviceToken token() {
         return token;
     }

@@ -24,10 +24,10 @@ import sensornet.shared.threads.PeerSharing;
 import sensornet.submit.KnownReadings;
 import sensornet.submit.Submitter;
 
-/** The {@code listen:} sources of one peer. Without any, it has no socket and no thread. Any thread. */
+/** Runs the {@code listen:} sources of one peer. If there are none, it opens no socket and starts no thread. Thread-safe. */
 public final class Listeners implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
-    /** Many HTTP clients of small devices give up after five seconds. */
+    /** How long a request waits for its readings to be recorded. Many small devices give up after five seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private record Started(String sensor, int port, UploadParser parser, DeviceRoutes routes) {
@@ -41,9 +41,9 @@ public final class Listeners implements AutoCloseable {
     }
 
     /**
-     * Takes the ports; nobody is answered yet.
+     * Binds the ports. Requests are not served until {@code start} is called.
      *
-     * @throws IOException with one line
+     * @throws IOException with a one-line message for the user, if a setting is invalid or a port cannot be bound
      */
     public static Listeners bind(List<SensorSpec> sensors, InetAddress address) throws IOException {
         Listeners all = new Listeners();
@@ -59,12 +59,12 @@ public final class Listeners implements AutoCloseable {
         }
     }
 
-    /** @param directory the peer's data directory. Without a group to share with, {@code shared=true} has no effect */
+    /** Starts serving without source sharing, so {@code shared=true} has no effect. {@code directory} is the peer's data directory. */
     public void start(Submitter submitter, RecordFeed feed, Path directory, Counters counters) {
         start(submitter, feed, directory, counters, null);
     }
 
-    /** The same for a peer that shares sources with other hosts. Call it before {@link PeerSharing#start}. */
+    /** Starts serving on a peer that shares sources with other hosts. Call it before {@link PeerSharing#start}. */
     @Internal
     public synchronized void start(Submitter submitter, RecordFeed feed, Path directory, Counters counters, PeerSharing sharing) {
         if (servers.isEmpty()) {
@@ -90,17 +90,17 @@ public final class Listeners implements AutoCloseable {
         }
     }
 
-    /** The address of {@code --bind} has changed. */
+    /** Rebinds all ports after the {@code --bind} address has changed. */
     public void moveTo(InetAddress next) {
         servers.values().forEach(server -> server.moveTo(next));
     }
 
-    /** How many values came and were not recorded although their request was. */
+    /** Returns the number of received values that the parsers left out, for example because they were out of range. */
     public long omitted() {
         return started.stream().mapToLong(each -> each.parser().omitted()).sum();
     }
 
-    /** The ports to which devices send, and which have refused all of it. */
+    /** Returns the ports that have recently rejected an upload and have never recorded a reading. */
     public List<SilentSensor> silent() {
         long now = System.nanoTime();
         return started.stream().map(each -> new SilentSensor(each.sensor(), "listen:" + each.port(), each.routes().trouble(now)))

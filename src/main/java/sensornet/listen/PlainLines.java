@@ -11,17 +11,18 @@ import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.source.Range;
 
 /**
- * The fast path for batches, as {@code stdin} has one: lines of the form {@code DATA|id|time|t|h|p} or {@code id,time,t,h,p} with a time in
- * UTC and ordinary values are checked and copied. For a body that it takes, the full parser would give the same readings.
+ * The fast path for batches, like the one for {@code stdin}. It validates and copies lines of the form {@code DATA|id|time|t|h|p} or
+ * {@code id,time,t,h,p} that have a UTC time and ordinary values. For any body that it accepts, the full parser would produce the same
+ * readings.
  */
 final class PlainLines {
     private static final byte[] DATA = "DATA|".getBytes(StandardCharsets.US_ASCII);
-    /** Beyond these are the codes for "no value". */
+    /** The fast path's temperature range, in °C. A value outside it may be a device's code for "no value". */
     private static final double COLDEST = -99;
     private static final double HOTTEST = 280;
     private static final double[] LEAST = {COLDEST, least(Ranges.PROGRAM.humidity()), least(Ranges.PROGRAM.pressure())};
     private static final double[] MOST = {HOTTEST, most(Ranges.PROGRAM.humidity()), most(Ranges.PROGRAM.pressure())};
-    /** A number of this length is exact as a double, unless it has an exponent. */
+    /** A number of up to this many characters loses no digits as a double, unless it has an exponent. */
     private static final int EXACT_LENGTH = 15;
 
     private final Payload payload = new Payload();
@@ -42,13 +43,13 @@ final class PlainLines {
     }
 
     /**
-     * Null unless every line is plain.
+     * Parses the body, or returns null if any line needs the full parser.
      *
-     * @param sensor the id of all readings; null to let the lines decide
+     * @param sensor the id for all readings, or null to use each line's own id
      */
     static Upload read(String sensor, byte[] body) {
         if (body.length > 0 && !Ids.isFirst(body[0])) {
-            return null; // JSON, which needs none of the buffers
+            return null; // The body is probably JSON, so give up before allocating the buffers.
         }
         PlainLines lines = new PlainLines(sensor);
         Upload upload = new Upload(body.length + body.length / 4);
@@ -63,7 +64,7 @@ final class PlainLines {
         return upload;
     }
 
-    /** Puts the line into the form of a payload, unchecked. Returns its length, or -1. */
+    /** Copies a line into {@link #line} in payload format, without validating it. Returns the length, or -1 if it is not convertible. */
     private int convert(byte[] body, int from, int to) {
         boolean isData = to - from > DATA.length && Arrays.equals(body, from, from + DATA.length, DATA, 0, DATA.length);
         int id = isData ? from + DATA.length : from;
@@ -100,7 +101,7 @@ final class PlainLines {
     private boolean isWithin(int from, int to, double least, double most) {
         for (int i = from; i < to; i++) {
             if (line[i] > '9') {
-                return false; // an exponent
+                return false; // Leave numbers with an exponent to the full parser.
             }
         }
         double value = Numbers.value(line, from, to);

@@ -21,12 +21,12 @@ import sensornet.sensor.source.Quantity;
 import sensornet.submit.KnownReadings;
 import sensornet.submit.ReadingBatch;
 
-/** Finds the readings that a device sends again after a calibration has changed, so that the record has them with another offset. */
+/** Detects readings that a device resends after a calibration change, which are already recorded with a different offset. */
 final class RecalibratedRepeats {
     private static final int BATCH = 1000;
     private static final int TEMPERATURE = 3;
 
-    /** The payload that the reading at that place of the upload would have had. */
+    /** The payload that the upload's reading at {@code index} would have had under an earlier calibration. */
     private record Earlier(int index, String payload) {
     }
 
@@ -38,7 +38,7 @@ final class RecalibratedRepeats {
         this.ports = ports;
     }
 
-    /** Their places in the upload. */
+    /** Returns the indexes of the upload's readings that are already recorded with a different offset. */
     BitSet in(Upload upload) throws IOException {
         BitSet repeats = new BitSet();
         Map<String, Set<Offset>> shifts = new HashMap<>();
@@ -58,7 +58,7 @@ final class RecalibratedRepeats {
         return repeats;
     }
 
-    /** From the present offset to each earlier one. Empty for a sensor that was never calibrated. */
+    /** Returns the difference from the current offset to each earlier one, or an empty set if the sensor was never calibrated. */
     private Set<Offset> shifts(String id) {
         Set<Offset> shifts = new HashSet<>();
         for (ListenSettings port : ports) {
@@ -74,7 +74,7 @@ final class RecalibratedRepeats {
         return shifts;
     }
 
-    /** Null if it has no value in that column, or would be no valid payload. */
+    /** Returns the payload with the shift added to its column, or null if that column has no value or the result is invalid. */
     private static String shifted(byte[] payload, Offset shift) {
         String[] fields = new String(payload, StandardCharsets.US_ASCII).split("\\|", -1);
         String label = shift.column().equals(Calibration.MAIN_COLUMN) ? "" : shift.column() + '=';
@@ -90,7 +90,7 @@ final class RecalibratedRepeats {
     }
 
     private void mark(List<Earlier> batch, BitSet repeats) throws IOException {
-        // Each only once: the second of two would count as known.
+        // Remove duplicates, because the second of two equal payloads would be reported as already recorded.
         List<String> payloads = batch.stream().map(Earlier::payload).distinct().toList();
         List<KnownReadings.Match> matches = known.match(ReadingBatch.parse(
                 String.join(Character.toString(Payload.SEPARATOR), payloads).getBytes(StandardCharsets.US_ASCII)));

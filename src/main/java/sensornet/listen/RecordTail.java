@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import sensornet.feed.CommittedReading;
 
-/** What the group has recorded lately, from whichever host. Not thread-safe. */
+/** Follows the end of the replicated log, which holds the newest readings from all hosts. Not thread-safe. */
 interface RecordTail {
     /**
-     * Hands over the rows that have come since the last call.
+     * Passes the rows that were recorded since the last call to the sink.
      *
-     * @param own how many of them the caller has submitted, at least. If there are no others, they need not be handed over
-     * @return false if some may be missing: at the first call, after a merge, or if there are more than {@code most}
+     * @param own a lower bound on how many of these rows the caller submitted. If there are no other rows, they may all be skipped
+     * @return false if rows may be missing: on the first call, after a merge, or if there are more than {@code most}
      */
     boolean readNew(int most, long own, Consumer<CommittedReading> sink) throws IOException;
 
-    /** Lets go of files. The next call is a first one. */
+    /** Closes any open files. The next {@link #readNew} behaves like the first call. */
     void release();
 }

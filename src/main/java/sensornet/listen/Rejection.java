@@ -1,6 +1,6 @@
 package sensornet.listen;
 
-/** A request that is not answered with success. The message is one line for its sender. */
+/** Thrown to answer a request with an HTTP error status. The message is a one-line explanation for the sender. */
 final class Rejection extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

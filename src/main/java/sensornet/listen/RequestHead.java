@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What stands in front of the body of a request.
+ * The request line and headers of an HTTP request.
  *
- * @param path decoded, without a slash at its end
- * @param query as it was sent
- * @param headers by their names in lower case
+ * @param path the decoded path, without a trailing slash
+ * @param query the raw query string
+ * @param headers the header values, keyed by lower-case name
  */
 record RequestHead(String method, String path, String query, boolean isHttp10, Map<String, String> headers) {
-    /** "" if it is not there. */
+    /** Returns the value of the header with this lower-case name, or an empty string if it is absent. */
     String header(String name) {
         return headers.getOrDefault(name, "");
     }

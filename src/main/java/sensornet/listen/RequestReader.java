@@ -20,15 +20,15 @@ import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LineText;
 
 /**
- * Reads the HTTP/1 requests of one connection. It accepts the faults of small devices whose meaning is clear (blanks in the query, lines
- * that end without CR, no Host), and rejects all that may be a part of a request. The JDK's server is not used because it drops what
- * follows a blank in the query, and because its limits hold for the whole process, the page included. Not thread-safe.
+ * Reads the HTTP/1 requests of one connection. It tolerates the unambiguous mistakes of small devices (spaces in the query, lines that end
+ * without CR, no Host header), but rejects any request that may be truncated. The JDK's server is not used, because it drops whatever
+ * follows a space in the query, and because its limits apply to the whole process, including the dashboard. Not thread-safe.
  */
 final class RequestReader {
     static final int MAX_HEAD = 16 * 1024;
-    /** Packed, and unpacked. */
+    /** The maximum size of a body in bytes, both before and after decompression. */
     static final int MAX_BODY = 4 << 20;
-    /** A body up to this size needs no share of the memory for large ones. */
+    /** A body of up to this many bytes does not count against the shared memory budget for large bodies. */
     static final int SMALL_BODY = 16 * 1024;
 
     private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z]{3,10}) ++(\\S.*) HTTP/1\\.([01])", Pattern.DOTALL);
@@ -43,17 +43,20 @@ final class RequestReader {
     private final BufferedInputStream in;
     private final OutputStream out;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    /** How many bytes the lines that are being read may still have. */
+    /** The number of bytes still allowed in the request head or chunk header that is being read. */
     private int room;
     private boolean hasUnreadBody;
 
-    /** @param out for {@code 100 Continue} */
+    /** @param out used only to send {@code 100 Continue} */
     RequestReader(InputStream in, OutputStream out) {
         this.in = new BufferedInputStream(in, 4096);
         this.out = out;
     }
 
-    /** Waits for the first byte of a request. False if the connection ends instead. Sketches send a line end or a NUL after a body. */
+    /**
+     * Waits for the first byte of a request, and returns false if the connection ends instead. Skips the stray line break or NUL that some
+     * Arduino sketches send after a body.
+     */
     boolean awaitRequest() throws IOException {
         for (int skipped = 0; skipped < MAX_HEAD; skipped++) {
             in.mark(1);
@@ -121,15 +124,15 @@ final class RequestReader {
         return new Rejection(400, "the request breaks off before its end: nothing of it is recorded");
     }
 
-    /** If so, the connection cannot go on. */
+    /** Returns whether part of the last request's body is unread, in which case the connection cannot be reused. */
     boolean hasUnreadBody() {
         return hasUnreadBody;
     }
 
     /**
-     * The whole body, unpacked.
+     * Reads and decompresses the whole body.
      *
-     * @param reserve told once how many bytes a large body may take, before it takes them; may reject it
+     * @param reserve called once for a large body, with its maximum size, before the memory is allocated; may throw a {@link Rejection}
      */
     byte[] body(RequestHead head, IntConsumer reserve) throws IOException {
         long length = length(head);
@@ -159,7 +162,7 @@ final class RequestReader {
         return body;
     }
 
-    /** -1 for chunks. */
+    /** Returns the body's declared length in bytes, or -1 for a chunked body. */
     private static long length(RequestHead head) {
         String chunks = head.header("transfer-encoding");
         String length = head.headers().getOrDefault("content-length", "0");
@@ -223,7 +226,10 @@ final class RequestReader {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** A Content-Length that is too small would turn 21.5 into 2. The rest is seen if it came with the body, as it does from one write. */
+    /**
+     * Rejects a body that exceeds its Content-Length, which could truncate 21.5 to 2. The excess is detected only if it has already
+     * arrived, as it has when the device sends the body in one write.
+     */
     private void checkNothingFollows(RequestHead head) throws IOException {
         int waiting = Math.min(PEEK, in.available());
         if (waiting == 0) {
@@ -272,7 +278,7 @@ final class RequestReader {
             return n;
         }
 
-        /** GZIPInputStream looks for a further member only if this is above 0. */
+        /** Returns 1 until the body ends, because GZIPInputStream looks for another gzip member only if this is positive. */
         @Override
         public int available() {
             return left > 0 || hasMoreChunks ? 1 : 0;

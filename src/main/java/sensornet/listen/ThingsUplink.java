@@ -10,23 +10,24 @@ import sensornet.json.JsonWriter;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * A message of a webhook of The Things Stack.
+ * A webhook message from The Things Stack, a LoRaWAN network server.
  *
- * @param json the decoded values and their time, as one line; null for a message without data, such as a join
- * @param normalized the same in the Stack's own schema, a line for each measurement; or null
+ * @param json the decoded values and their time as JSON lines, or null for a message without data, such as a join
+ * @param normalized the values in the Stack's normalized schema, one line each; null unless the message has both forms
  */
 record ThingsUplink(String sensor, String json, String normalized) {
-    /** The metadata of each gateway that heard the device takes about 1 KiB. */
+    /** The maximum length of a message. Each gateway that received the uplink adds about 1 KiB of metadata. */
     private static final int MAX_LENGTH = 256 * 1024;
 
-    /** A number with the digits that it was sent with. */
+    /** A JSON number, kept as text to preserve its original digits. */
     private record Literal(String text) {
     }
 
     /**
-     * Null if the text is something else.
+     * Parses a webhook message, or returns null if the text is not one.
      *
-     * @param named the id in the path, or null. One webhook serves all devices of an application, so it is only a prefix
+     * @param named the id in the URL path, or null. It only prefixes the device id, since one webhook serves all of an application's
+     *     devices
      */
     static ThingsUplink parse(String named, String text) {
         if (text.length() > MAX_LENGTH || !text.contains("\"end_device_ids\"")) {
@@ -55,13 +56,13 @@ record ThingsUplink(String sensor, String json, String normalized) {
         return json instanceof Map<?, ?> object ? object : Map.of();
     }
 
-    /** Null if it has no object. */
+    /** Returns one JSON line for each object in the payload, with the receive time added, or null if the payload has no object. */
     private static String lines(Object payload, Object received) {
         StringJoiner lines = new StringJoiner("\n");
         for (Object item : payload instanceof List<?> list ? list : Collections.singletonList(payload)) {
             if (item instanceof Map<?, ?> values) {
                 Map<Object, Object> members = new LinkedHashMap<>(values);
-                members.put("received_at", received); // it ranks behind a time that the device has sent
+                members.put("received_at", received); // The parser prefers the device's own timestamp, if there is one.
                 lines.add(written(members));
             }
         }
@@ -72,7 +73,7 @@ record ThingsUplink(String sensor, String json, String normalized) {
         try {
             return JsonReader.read(text, Literal::new);
         } catch (IllegalArgumentException e) {
-            return null; // the parser of lines says what is wrong
+            return null; // The line parser will report the syntax error.
         }
     }
 

@@ -8,9 +8,9 @@ import sensornet.payload.Times;
 
 /** The readings of one request, as payloads in one array. One thread fills it, and then hands it to another. */
 final class Upload {
-    /** The time of a reading that got its time from this host. It cannot be told from a repeat. */
+    /** Marks a reading that this host timestamped. Without a timestamp from the device, a resent copy cannot be recognised. */
     static final long NO_OWN_TIME = Long.MIN_VALUE;
-    /** A short line can make a long payload, such as one below a header with many names. */
+    /** The maximum total payload size. Payloads can outgrow the body, as when short CSV rows follow a header with many names. */
     static final int MAX_BYTES = 6 << 20;
 
     private static final int ID_START = "DATA|".length();
@@ -29,7 +29,7 @@ final class Upload {
         this(128);
     }
 
-    /** @param expected about how many bytes the payloads will have */
+    /** @param expected the estimated total size of the payloads, in bytes */
     Upload(int expected) {
         bytes = new byte[Math.min(MAX_BYTES, expected)];
     }
@@ -85,7 +85,7 @@ final class Upload {
         return new String(bytes, id, Scan.indexOf(bytes, id, starts[index + 1], Payload.BAR) - id, StandardCharsets.US_ASCII);
     }
 
-    /** Milliseconds since 1970, or {@link #NO_OWN_TIME}. */
+    /** Returns the timestamp that the device sent, in milliseconds since 1970, or {@link #NO_OWN_TIME}. */
     long ownTime(int index) {
         return times[index];
     }
@@ -100,17 +100,17 @@ final class Upload {
         return latest;
     }
 
-    /** Says that these readings will not come again after a 503. */
+    /** Marks that a retry after a 503 cannot be relied on to deliver these readings. */
     void markSentOnce() {
         isSentOnce = true;
     }
 
-    /** Whether its sender can make up for a 503. A reading without a time cannot be sent again as the same reading. */
+    /** Returns whether the sender can safely retry after a 503. A reading without a timestamp would be retried as a new reading. */
     boolean canBeRepeated() {
         return !isSentOnce && withoutTime == 0;
     }
 
-    /** Why its sender gets 400 when these readings are recorded; or null. */
+    /** Returns the partial-write error to send with status 400 once the valid readings are recorded, or null if there is none. */
     String partial() {
         return partial;
     }
@@ -119,7 +119,7 @@ final class Upload {
         partial = why;
     }
 
-    /** What was left out, in one line; or null. */
+    /** Returns a one-line note for the sender about omitted values, or null if there is none. */
     String remark() {
         return remark;
     }

@@ -28,15 +28,18 @@ import sensornet.sensor.text.TextReadings;
 import sensornet.sensor.text.TextReadings.BadLine;
 
 /**
- * Hands the content of requests to the parsers that {@code follow} uses. A request with a bad line is rejected as a whole, so its sender
- * knows what was recorded; but see {@link #influx}.
- * Each method may throw a {@link Rejection}. Requests take turns, which also bounds the memory.
+ * Parses request content with the same parsers as the {@code follow} source. Except in {@link #influx}, one bad line rejects the whole
+ * request with a {@link Rejection}, so that the sender knows what was recorded. Requests are parsed one at a time, which also bounds memory
+ * use.
  */
 final class UploadParser {
     private static final Logger LOG = LoggerFactory.getLogger(UploadParser.class);
     private static final int SHOWN_BAD_LINES = 3;
 
-    /** For success. A gateway's message that lists no device has no reading, and nothing of it is lost. */
+    /**
+     * What a request must yield to succeed. {@code NO_LOSS} allows a request without readings if no value was left out, such as a gateway's
+     * message that lists no devices.
+     */
     private enum Need { READING, NO_LOSS, NOTHING }
 
     private final ListenSettings settings;
@@ -46,10 +49,10 @@ final class UploadParser {
     private final Spells spells;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 50, Duration.ofMinutes(10));
     private final boolean dropsRepeats;
-    /** Whether the user has asked for values to be left out, so that a request without a reading may be right. */
+    /** Whether the user's options filter out values, in which case a request that yields no reading can still be valid. */
     private final boolean dropsValues;
     private TextReadings readings;
-    /** The one time of the request that is being parsed. A reading that has it got it from this host. */
+    /** The host's time for the current request. A reading with exactly this timestamp is assumed to have had none of its own. */
     private Instant now;
     private String nowText;
     private Upload upload;
@@ -61,7 +64,7 @@ final class UploadParser {
         this(settings, clock, former, count -> { });
     }
 
-    /** @param stamped told how many readings of a request have got their time from that clock, if any */
+    /** @param stamped receives the number of a request's readings that were timestamped from {@code clock}, unless it is 0 */
     UploadParser(ListenSettings settings, Clock clock, FormerIds former, IntConsumer stamped) {
         this.stamped = stamped;
         this.settings = settings;
@@ -82,9 +85,9 @@ final class UploadParser {
     }
 
     /**
-     * JSON, or lines of any form.
+     * Parses a body of JSON, or of text lines in any supported format.
      *
-     * @param sensor a valid id for all readings; null to let the text decide
+     * @param sensor a valid id for all readings, or null to take the ids from the body
      */
     synchronized Upload text(String sensor, byte[] body) {
         boolean keepsValues = settings.options().all().stream().allMatch(option -> option.key() == OptionKey.SHARED)
@@ -117,13 +120,16 @@ final class UploadParser {
         }
     }
 
-    /** The normalized values are mostly the decoded ones again, and must not take their columns. */
+    /**
+     * Parses the decoded values, and adds the normalized ones only if no temperature was found. The normalized values mostly duplicate the
+     * decoded ones, and must not take over their columns.
+     */
     private synchronized List<BadLine> decoded(ThingsUplink uplink) {
         lacksTemperature = uplink.normalized() != null;
         List<BadLine> bad = lines(uplink.sensor(), uplink.json());
         if (lacksTemperature && upload.size() > 0 && bad.isEmpty()) {
             readings.lines(uplink.sensor(), uplink.normalized());
-            readings.unread(); // it must cost neither the decoded values nor the next request
+            readings.unread(); // Discard any error about unreadable values, so that it fails neither this request nor the next.
         }
         return bad;
     }
@@ -144,8 +150,8 @@ final class UploadParser {
     }
 
     /**
-     * Clients such as Telegraf also send points that have only text, so a request may have no reading. They drop a batch after a 400,
-     * so its good lines are kept, as InfluxDB keeps them.
+     * Parses InfluxDB line protocol. A request may yield no reading, because clients such as Telegraf also send text-only points. These
+     * clients drop a batch after a 400, so its valid lines are recorded anyway, as InfluxDB does.
      */
     synchronized Upload influx(byte[] body, TimeUnit precision) {
         return parse(Need.NOTHING, () -> points(LineText.ofAll(body), precision));
@@ -204,7 +210,7 @@ final class UploadParser {
             made.remark("a field was left out, such as text or a time without a zone: see the peer's log for its name");
         }
         if (dropsRepeats) {
-            made.markSentOnce(); // a copy that comes while this one waits is dropped
+            made.markSentOnce(); // The dedup option would drop a retry that arrives while this upload is waiting.
         }
         int withoutTime = made.withoutTime();
         if (withoutTime > 0) {
@@ -231,7 +237,7 @@ final class UploadParser {
                 .collect(Collectors.joining("; ")) + (bad.size() > SHOWN_BAD_LINES ? "; and more" : "");
     }
 
-    /** Call it after a request has failed: {@code dedup} has seen its readings, and would drop them when they are sent again. */
+    /** Resets {@code dedup} after a failed request. Otherwise it would drop that request's readings when they are sent again. */
     void forgetRepeats() {
         if (dropsRepeats) {
             synchronized (this) {
@@ -241,12 +247,12 @@ final class UploadParser {
         }
     }
 
-    /** How many values came and were not recorded. Does not wait for a request that is being parsed. */
+    /** Returns the number of received values that were left out. Does not block while a request is being parsed. */
     long omitted() {
         return omitted;
     }
 
-    /** Stands still during a request. */
+    /** A clock that returns the same instant throughout one request. */
     private final class RequestClock extends Clock {
         @Override
         public Instant instant() {

@@ -24,27 +24,28 @@ import sensornet.submit.Submitted;
 import sensornet.submit.Submitter;
 
 /**
- * Group commit for requests: one thread takes all uploads that wait, leaves out repeats, submits the rest together, and tells their
- * senders when every member has them. A round begins after the one before is in the record, so a repeat always finds its first copy.
+ * Commits the uploads of many requests together. In each round, one thread takes all waiting uploads, drops duplicate readings, submits the
+ * rest, and releases the senders once every member has the readings. A round starts only after the previous one is recorded, so a resent
+ * reading is always checked against its first copy. Thread-safe.
  *
- * <p>An upload whose sender got 503 is dropped if it has not been submitted and can be repeated: the repeat may go to another host, and
- * both would submit at the moment at which the group is back. All other uploads are kept, as far as there is room. Any thread.
+ * <p>After a timeout (503), an upload is dropped if it is not submitted yet and the sender can retry it. The retry may go to another host,
+ * and both hosts would otherwise submit it as soon as the group recovers. All other queued uploads are kept.
  *
- * <p>A shared upload waits here for this host's turn, and its sender with it. By then another host's row is committed, or this host
- * submits its own copy. So success never rests on what another host has merely received.
+ * <p>An upload from a shared sensor, and its response, wait for this host's turn. By then, either another host's row is committed or this
+ * host submits its own copy. A success response therefore never relies on a copy that another host has only received.
  */
 final class UploadQueue implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UploadQueue.class);
     private static final int MAX_BYTES = 8 << 20;
-    /** What an upload takes beside its payloads. */
+    /** The estimated memory that an upload needs in addition to its payloads, in bytes. */
     private static final int OVERHEAD = 512;
-    /** Bounds the memory for checking and comparing readings. */
+    /** A batch is submitted at this size, which bounds the memory for validating and comparing its readings. */
     private static final int BATCH_BYTES = 512 * 1024;
-    /** A round outlasts its requests, so that what is kept gets through a long stall. */
+    /** A round waits much longer than its requests do, so that the uploads that are kept survive a long stall of the group. */
     private static final Duration ROUND_PATIENCE = Duration.ofHours(1);
     private static final long IDLE_SECONDS = 2;
 
-    /** An upload that waits, and the means to tell its sender how it ended. */
+    /** A queued upload, and the result for which its request thread waits. */
     private static final class Ticket {
         private final Upload upload;
         private final ListenSettings port;
@@ -63,11 +64,11 @@ final class UploadQueue implements AutoCloseable {
         }
     }
 
-    /** Readings of several uploads, on their way to one call of the submitter. */
+    /** Collects readings from several uploads for a single call to the submitter. */
     private final class SharedBatch {
         private final boolean mayRepeat;
         private final List<Ticket> owners = new ArrayList<>();
-        /** Each with a separator behind it. */
+        /** The concatenated payloads, each followed by a separator. */
         private byte[] payloads = new byte[0];
         private int length;
         private int withoutTime;
@@ -117,12 +118,15 @@ final class UploadQueue implements AutoCloseable {
     private final Runnable awaitFollowers;
     private final BlockingQueue<Ticket> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(MAX_BYTES);
-    /** An upload that waits for room takes memory as well, so only one may. */
+    /** Lets only one upload at a time wait for queue space, because a waiting upload occupies memory too. */
     private final Semaphore waitingForRoom = new Semaphore(1);
     private final RateLimitedLog trouble = new RateLimitedLog(LOG);
     private final Thread thread;
 
-    /** @param awaitFollowers returns when {@code sharing}, which may be null, has been told what is committed */
+    /**
+     * @param sharing null if this peer shares no sources with other hosts
+     * @param awaitFollowers blocks until {@code sharing} has been notified of the committed readings
+     */
     UploadQueue(Submitter submitter, LatestTimes times, RecalibratedRepeats recalibrated, PeerSharing sharing, Runnable awaitFollowers) {
         this.sharing = sharing;
         this.awaitFollowers = awaitFollowers;
@@ -133,10 +137,10 @@ final class UploadQueue implements AutoCloseable {
     }
 
     /**
-     * Returns when every member has the readings.
+     * Queues the upload, and blocks until every member has its readings.
      *
-     * @param deadline as {@link System#nanoTime}
-     * @throws Rejection otherwise
+     * @param deadline a {@link System#nanoTime} value
+     * @throws Rejection if any reading is refused, or is not confirmed by the deadline
      */
     void record(Upload upload, ListenSettings port, long deadline) {
         Ticket ticket = new Ticket(upload, port, sharing != null);
@@ -181,14 +185,14 @@ final class UploadQueue implements AutoCloseable {
             while (true) {
                 Ticket first = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
                 if (first == null) {
-                    times.forget(); // an open segment of the journal would keep its space when it expires
+                    times.forget(); // Close the journal while idle, because an expired segment keeps its disk space as long as it is open.
                     first = waiting.take();
                 }
                 List<Ticket> round = new ArrayList<>(List.of(first));
                 Thread.sleep(untilTurn(first));
                 for (Ticket next : List.copyOf(waiting)) {
                     if (untilTurn(next) > 0) {
-                        break; // none overtakes: a repeat that dedup has emptied must not be answered before its first copy
+                        break; // Keep the order: a retry whose readings dedup has dropped must not be confirmed before the original.
                     }
                     if (waiting.remove(next)) {
                         round.add(next);
@@ -208,7 +212,7 @@ final class UploadQueue implements AutoCloseable {
     private void finish(List<Ticket> round) throws InterruptedException {
         try {
             submit(round);
-        } catch (IOException | RuntimeException | OutOfMemoryError e) { // this thread has to outlive it, or the port is dead
+        } catch (IOException | RuntimeException | OutOfMemoryError e) { // This thread must survive, or all uploads stop.
             times.forget();
             trouble.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e);
             round.forEach(ticket -> ticket.failure = new Rejection(503, "this host cannot record the readings now: send them again"));
@@ -222,7 +226,7 @@ final class UploadQueue implements AutoCloseable {
     private void submit(List<Ticket> round) throws IOException, InterruptedException {
         boolean isShared = round.stream().anyMatch(ticket -> ticket.isShared);
         if (isShared || round.stream().anyMatch(ticket -> ticket.upload.latest() != Upload.NO_OWN_TIME)) {
-            // What another host had confirmed before these requests came is in this journal, but perhaps not yet in the files.
+            // Wait before checking for duplicates: readings that another host has confirmed may not be in the CSV files yet.
             require(submitter.awaitRecord(ROUND_PATIENCE));
             times.catchUp();
         }
@@ -241,14 +245,14 @@ final class UploadQueue implements AutoCloseable {
     }
 
     /**
-     * Adds the readings of an upload to the batches, and submits those whenever they are full.
+     * Adds the readings of an upload to the two batches, and submits both whenever they are full.
      *
-     * @param fresh for readings that are surely no repeats
-     * @param doubtful for those that have to be compared with the record first
+     * @param fresh the batch for readings that need no duplicate check
+     * @param doubtful the batch for possible duplicates, which are compared with the history first
      */
     private void addReadings(Ticket ticket, SharedBatch fresh, SharedBatch doubtful) throws IOException, InterruptedException {
         Upload upload = ticket.upload;
-        boolean hasDoubt = false; // it lasts to the end of the upload, so that its readings keep their order
+        boolean hasDoubt = false; // Once set, this applies to the rest of the upload, to keep its readings in order.
         BitSet repeats = null;
         for (int i = 0; i < upload.size(); i++) {
             if (upload.ownTime(i) == Upload.NO_OWN_TIME) {
@@ -272,7 +276,10 @@ final class UploadQueue implements AutoCloseable {
         }
     }
 
-    /** Not for a reading with its own time: that is compared with the record, and equal values at another time are news. */
+    /**
+     * Adds a reading without its own timestamp, unless another host has recorded the same values for a shared sensor. Timestamped readings
+     * are compared with the history instead, since equal values at another time are a new reading.
+     */
     private void addUnlessAnotherHostHasIt(Ticket ticket, int index, SharedBatch batch) {
         if (ticket.isShared && ticket.port.isShared(ticket.upload.sensor(index))) {
             Duration dedup = ticket.port.dedup(ticket.upload.sensor(index));
@@ -290,7 +297,7 @@ final class UploadQueue implements AutoCloseable {
         }
     }
 
-    /** Uploads that still wait are lost. None of them was answered with success. */
+    /** Stops the queue's thread. Waiting uploads are lost, but none of them has been confirmed to its sender. */
     @Override
     public void close() {
         thread.interrupt();

@@ -12,9 +12,9 @@ import sensornet.base.Checksum;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.source.SensorIds;
 
-/** Sorts the upload of a weather station (Ecowitt's protocol, or Wunderground's) into one sensor for each channel, in metric units. */
+/** Splits a weather station's upload (Ecowitt or Wunderground protocol) into one sensor per channel, in metric units. */
 final class WeatherUpload {
-    /** Temperature and pressure keep their units in their names, and are converted as those of any source are. */
+    /** Conversions to metric units. The main temperature and pressure need none, because the parser converts them by unit suffix. */
     private enum Conversion {
         NONE("0", "1"), MPH("0", "0.44704"), INCH("0", "25.4"), INCH_HG("0", "33.8638866667"), FAHRENHEIT("-32", "0.5555555556");
 
@@ -37,7 +37,7 @@ final class WeatherUpload {
         }
     }
 
-    /** {@code $1} in the channel or the quantity is the pattern's group. */
+    /** Maps a station's field to a channel and a quantity. In both, {@code $1} stands for the pattern's first group. */
     private record Translation(Pattern name, String channel, String quantity, Conversion conversion) {
     }
 
@@ -74,7 +74,7 @@ final class WeatherUpload {
             as("wh57batt", "-lightning", BATTERY));
     /** A form with one of these fields comes from a weather station. */
     private static final List<String> TYPICAL_FIELDS = List.of("PASSKEY", "stationtype", "dateutc", "tempinf", "baromabsin", "baromin");
-    /** About the station and the upload. */
+    /** The fields that describe the station or the upload rather than a measurement. */
     private static final Pattern NO_MEASUREMENT = Pattern.compile("id|passkey|password|token|mac|model|stationtype|softwaretype|dateutc"
             + "|action|realtime|rtfreq|freq|runtime|heap|interval|lightning_time|.*_ver");
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,12}(?:\\.\\d{1,15})?");
@@ -83,19 +83,19 @@ final class WeatherUpload {
     private final Map<String, String> fields = new LinkedHashMap<>();
     private final String station;
 
-    /** @param named the id in the path, or null */
+    /** @param named the sensor id in the URL path, or null if there is none */
     WeatherUpload(String named, String own, Map<String, String> given) {
         given.forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value));
         station = named != null ? named : stationOf(fields, own);
     }
 
-    /** @param own the id for a station that says nothing of itself */
+    /** Derives the station's sensor id from its fields. Returns {@code own} if the station does not identify itself. */
     private static String stationOf(Map<String, String> fields, String own) {
         String id = fields.getOrDefault("id", "");
         if (!id.isEmpty()) {
             return SensorIds.safe(id);
         }
-        // The passkey tells two stations apart, and may be the token: the id has only a short checksum of it.
+        // The passkey identifies the station but may also be the secret token, so the id contains only a short checksum of it.
         String passkey = fields.getOrDefault("passkey", "");
         return passkey.isEmpty() ? own : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
     }
@@ -116,7 +116,7 @@ final class WeatherUpload {
         return as(letter + "rain_piezo", "-piezo", "rain_" + quantity, Conversion.INCH);
     }
 
-    /** The values of each sensor, with their time if the station has sent one. Unknown names go to the station as they are. */
+    /** Returns each sensor's values, with the station's timestamp if any. Unknown fields go unchanged to the station's main sensor. */
     Map<String, Map<String, String>> bySensor() {
         Map<String, Map<String, String>> sensors = new LinkedHashMap<>();
         fields.forEach((name, value) -> {
@@ -132,7 +132,7 @@ final class WeatherUpload {
     }
 
     private void add(Map<String, Map<String, String>> sensors, String name, String value) {
-        // Wunderground's protocol has no absolute pressure, so the one at sea level is all that most of its stations have.
+        // Most Wunderground stations send no absolute pressure, so their sea-level pressure fills the main pressure column.
         boolean isOnlyPressure = name.equals("baromin") && !fields.containsKey("absbaromin") && !fields.containsKey("baromabsin");
         String channel = "";
         String quantity = name;
@@ -150,7 +150,7 @@ final class WeatherUpload {
         if (!SensorIds.isValid(station + channel)) {
             throw new Rejection(400, "the id of the station with that of a channel must be " + SensorIds.RULE);
         }
-        // A station's other temperatures and pressures are in its own units, or of other places: the bar keeps them extra fields.
+        // The '|' prefix keeps secondary temperatures and pressures out of the main columns, since their unit or place may differ.
         boolean isExtra = !TitleMeaning.of(quantity, "").qualifiers().isEmpty();
         sensors.computeIfAbsent(station + channel, id -> new LinkedHashMap<>()).put(isExtra ? '|' + quantity : quantity, converted);
     }

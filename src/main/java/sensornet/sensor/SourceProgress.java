@@ -3,13 +3,13 @@ package sensornet.sensor;
 import sensornet.base.Internal;
 
 /**
- * How far a source has come since the start of its peer. Only the peer knows under which id a program or a probe reports.
+ * The progress of one source since its peer started. Only the peer knows under which id a program or a probe reports.
  *
- * @param source the id of its {@code --sensor}
- * @param sensor the id of its first reading; until then, the one that is expected
- * @param first the timestamp of its first reading; empty if it has handed over none
- * @param standsBy whether it has measured, and has left the recording of that to another host
- * @param trouble what is wrong with it now; empty if nothing is known
+ * @param source the id of the source's {@code --sensor} option
+ * @param sensor the sensor id of its first reading, or the expected id until there is a reading
+ * @param first the timestamp of its first reading, or empty if it has submitted none
+ * @param standsBy whether the source has taken a reading, but left it to another host to record
+ * @param trouble the source's current problem, or empty if none is known
  */
 @Internal
 public record SourceProgress(String source, String sensor, String first, boolean standsBy, String trouble) {

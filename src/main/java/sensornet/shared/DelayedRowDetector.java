@@ -4,23 +4,27 @@ import java.util.Map;
 import sensornet.base.BoundedMap;
 
 /**
- * Tells punctual rows from those that were delayed, by an election or a cut network for example. A delayed row says nothing about the
- * message that was heard just now, even if the values are equal. A row is punctual if as much time has passed since the previous row of
- * the same host and sensor as their timestamps say. So a clock is only ever compared with itself.
+ * Detects rows that were delayed, for example by an election or a network partition. A delayed row is not evidence about a message that was
+ * just received, even if the values are equal. A row is <em>punctual</em> if the time since the previous row of the same host and sensor
+ * matches the difference of their timestamps. The hosts' clocks therefore need not agree.
  */
 final class DelayedRowDetector {
     private static final long JITTER_MS = 400;
-    /** Clocks without NTP drift by far less than one part in this many. */
+    /** Allows 1 ms of clock drift per this many milliseconds, which is far more than a clock without NTP drifts. */
     private static final long DRIFT = 2_000;
     private static final int MOST = 4_000;
 
-    /** The lags (arrival minus timestamp) of the previous row, and of the last punctual one. */
+    /** The lags (arrival minus timestamp, in ms) of the previous row and the last punctual row, and the previous row's arrival. */
     private record Lags(long previous, long punctual, long at) {
     }
 
     private final Map<String, Lags> lags = BoundedMap.of(MOST);
 
-    /** @param heard when its host heard it, if it is punctual */
+    /**
+     * Updates the stored lags, and returns whether the row is punctual.
+     *
+     * @param heard the local steady time at which the row's host received the message, assuming that the row was not delayed
+     */
     boolean judge(SeenRow row, long heard) {
         String key = row.host() + '|' + row.sensor();
         long lag = heard - row.millis();

@@ -11,30 +11,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The rule for a source that several hosts hear. Each host holds its copy of a message for one {@link #STEP_MS} for every receiver
- * ahead of it, and drops it if another host's equal row is committed. One row cancels one copy, and only a copy that was heard at
- * about the same time: a sensor may well send the same values again, and then perhaps only this host hears it.
+ * Deduplicates messages that several hosts receive. Each host holds its copy for one {@link #STEP_MS} per receiver ranked ahead of it, and
+ * drops the copy if another host's equal row is committed. One row cancels one copy, and only a copy received at about the same time,
+ * because a sensor may repeat its values in a message that only this host receives. Times are steady milliseconds. Not thread-safe.
  *
- * @param <T> a reading
+ * @param <T> the type of a reading
  */
 public final class HeldCopies<T> {
-    /** Longer than receivers differ in hearing a message, plus the time of a commit. */
+    /** The hold time per rank. It exceeds the spread of a message's arrival times at the hosts, plus the time for a commit. */
     public static final long STEP_MS = 1_000;
-    /** How much later than the row's host this one may have heard the message. */
+    /** How much later than a row's host this host may receive the same message. */
     static final long LATER_MS = 500;
-    /** How much earlier. This includes the time of the commit. */
+    /** How much earlier than a row's host this host may receive the same message, including the time for the commit. */
     static final long EARLIER_MS = 750;
-    /** For the copies and for the unmatched rows, each; some 7,000 usual ones. */
+    /** The memory limit for held copies, and separately for unmatched rows. It allows about 7,000 typical entries. */
     static final long MOST_BYTES = 2 << 20;
     private static final int ENTRY_BYTES = 250;
 
-    /** A copy, or a row that has not cancelled one yet. Equal only to itself. */
+    /** A copy that this host holds, or another host's row that has not cancelled a copy yet. Compared by identity. */
     private final class Entry {
         final MessageKey key;
         final String timestamp;
         final long heard;
         final boolean punctual;
-        /** Null for a row. */
+        /** The held reading, or null if this entry is another host's row. */
         final T reading;
 
         Entry(MessageKey key, String timestamp, long heard, boolean punctual, T reading) {
@@ -54,7 +54,7 @@ public final class HeldCopies<T> {
         }
     }
 
-    /** Entries in the order of their arrival, with an index. */
+    /** Entries in order of arrival, indexed by message key. */
     private final class Entries {
         final Set<Entry> all = new LinkedHashSet<>();
         final Map<MessageKey, Deque<Entry>> equal = new HashMap<>();
@@ -75,7 +75,7 @@ public final class HeldCopies<T> {
             return found != null;
         }
 
-        /** Removes the oldest entries while they were heard by that time, or while there are too many. */
+        /** Removes and returns the oldest entries received at or before {@code heard}, and more if the memory limit is exceeded. */
         List<Entry> removeUpTo(long heard) {
             List<Entry> removed = new ArrayList<>();
             while (!all.isEmpty() && (oldest().heard <= heard || bytes > MOST_BYTES)) {
@@ -112,12 +112,12 @@ public final class HeldCopies<T> {
         this.self = self;
     }
 
-    /** The members of the view that hear shared sources, by rank. A host that is not among them holds nothing. */
+    /** Sets the view's members that receive shared sources, in rank order. A host that is not listed submits without delay. */
     public void receivers(List<String> ranked) {
         receivers = List.copyOf(ranked);
     }
 
-    /** This host has heard a message. Call {@link #release} next. */
+    /** Holds a message that this host received, unless another host's row already covers it. Call {@link #release} next. */
     public void heard(MessageKey key, String timestamp, T reading, long now) {
         Entry copy = new Entry(key, timestamp, now, true, reading);
         if (rows.removeFirst(key, row -> row.cancels(copy))) {
@@ -128,9 +128,9 @@ public final class HeldCopies<T> {
     }
 
     /**
-     * A row is committed. One without a host cancels nothing, since it may be this host's own.
+     * Matches a committed row against the held copies. A row with an unknown host is ignored, since it may be this host's own.
      *
-     * @return whether it shows that another host has heard the sensor just now
+     * @return whether the row shows that another host has just received the sensor
      */
     public boolean committed(SeenRow seen, MessageKey key, long now) {
         if (seen.host().isEmpty() || seen.host().equals(self)) {
@@ -147,22 +147,22 @@ public final class HeldCopies<T> {
         return row.punctual;
     }
 
-    /** The readings to submit now, oldest first. If too many are held, the oldest go early. */
+    /** Removes and returns the readings to submit now, oldest first. Above the memory limit, the oldest are released early. */
     public List<T> release(long now) {
         return copies.removeUpTo(now - hold(self)).stream().map(copy -> copy.reading).toList();
     }
 
-    /** When to call {@link #release} again; {@link Long#MAX_VALUE} if nothing is held. */
+    /** Returns the steady time at which to call {@link #release} again, or {@link Long#MAX_VALUE} if nothing is held. */
     public long due() {
         return copies.all.isEmpty() ? Long.MAX_VALUE : copies.oldest().heard + hold(self);
     }
 
-    /** The peer is about to leave: from now on nothing is held. */
+    /** Makes {@link #release} return all copies without delay, because the peer is shutting down. */
     public void stop() {
         stopping = true;
     }
 
-    /** How many copies were dropped for another host's row. */
+    /** Returns the number of copies dropped because another host had recorded the same message. */
     public long cancelled() {
         return cancelled;
     }

@@ -3,21 +3,21 @@ package sensornet.shared;
 import java.math.BigDecimal;
 import java.util.SortedMap;
 
-/** What two copies of one message have in common: the sensor and its values, however these are spelled. */
+/** Identifies copies of the same message by their sensor id and values, regardless of how the numbers are formatted. */
 public record MessageKey(String text) {
-    /** @param values by quantity, without those that describe the reception */
+    /** @param values the values by quantity, excluding those that depend on the receiver, such as signal strength */
     public static MessageKey of(String sensor, SortedMap<String, String> values) {
         StringBuilder text = new StringBuilder(sensor);
         values.forEach((quantity, digits) -> text.append('|').append(quantity).append('=').append(normalised(digits)));
         return new MessageKey(text.toString());
     }
 
-    /** One version of a decoder prints 21.500 where another prints 21.5. */
+    /** Strips trailing zeros, because one version of a decoder may print 21.500 where another prints 21.5. */
     private static String normalised(String digits) {
         try {
             return new BigDecimal(digits).stripTrailingZeros().toString();
         } catch (NumberFormatException | ArithmeticException e) {
-            return digits; // an exponent beyond an int
+            return digits; // The exponent does not fit into an int.
         }
     }
 }

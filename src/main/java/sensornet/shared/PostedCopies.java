@@ -7,27 +7,27 @@ import sensornet.base.BoundedMap;
 import sensornet.base.Internal;
 
 /**
- * The rule for devices that post to several hosts. As in {@link HeldCopies}, hosts take turns by rank, and one committed row cancels one
- * equal copy. But a device waits for its answer. So the turns are shorter, and the next copy may be sent only after the row is
- * committed: that moment counts, and not when the row's host heard it. Any thread.
+ * Deduplicates readings that a device posts to several hosts. As in {@link HeldCopies}, hosts wait according to their rank, and one
+ * committed row cancels one equal copy. The waits are shorter, because the device is waiting for a response. It may also post to the next
+ * host only after that response, so copies are matched against a row's commit time rather than its arrival time. Thread-safe.
  */
 @Internal
 public final class PostedCopies {
-    /** Longer than requests that were sent at once differ in their arrival, plus the time of a commit. */
+    /** The hold time per rank. It exceeds the spread in arrival of simultaneous requests, plus the time for a commit. */
     static final long STEP_MS = 600;
-    /** How long a device may take from one host's answer to its request at the next. */
+    /** The longest expected time between one host's response and the device's request to the next host. */
     static final long NEXT_POST_MS = 2_000;
-    /** The last turn must leave time for a commit before a device gives up. */
+    /** Caps the hold time, in steps, so that even the last host can commit before the device times out. */
     private static final int LAST_TURN = 4;
     private static final int MOST_SENSORS = 1_000;
     private static final int MOST_ROWS = 32;
 
-    /** @param key null if it cancels nothing */
+    /** A recently committed row. Its key is null if the row must not cancel a copy. */
     private record Row(MessageKey key, long committed, long millis, boolean isPunctual) {
     }
 
     private final String self;
-    /** The newest of each sensor, oldest first. */
+    /** The recently committed rows of each sensor, oldest first. */
     private final Map<String, List<Row>> rows = BoundedMap.of(MOST_SENSORS);
     private final DelayedRowDetector delayedRows = new DelayedRowDetector();
     private List<String> receivers = List.of();
@@ -36,17 +36,17 @@ public final class PostedCopies {
         this.self = self;
     }
 
-    /** See {@link HeldCopies#receivers}. */
+    /** Sets the view's members that receive shared sources, in rank order. */
     public synchronized void receivers(List<String> ranked) {
         receivers = List.copyOf(ranked);
     }
 
-    /** How long a request waits here before {@link #tryToCancel} is called. */
+    /** Returns how long this host should hold a request before it calls {@link #tryToCancel}. */
     public synchronized long holdMs() {
         return hold(self);
     }
 
-    /** A row without a host cancels nothing, since it may be this host's own. */
+    /** Remembers a committed row. A row with an unknown host never cancels a copy, since it may be this host's own. */
     public synchronized void committed(SeenRow seen, MessageKey key, long now) {
         List<Row> newest = rows.computeIfAbsent(seen.sensor(), sensor -> new ArrayList<>());
         newest.removeIf(row -> now - row.committed > 2 * (NEXT_POST_MS + hold(self)));
@@ -58,11 +58,11 @@ public final class PostedCopies {
     }
 
     /**
-     * Cancels this copy if another host's row stands for it, and uses that row up, so that the row cancels no second copy. A row that was
-     * delayed stands for no copy. Returns whether the copy was cancelled.
+     * Returns whether the copy can be dropped because another host has recorded an equal row. Each row cancels at most one copy. A delayed
+     * row only matches if its timestamp is close to the copy's.
      *
-     * @param copy as the row that it would become
-     * @param dedupMs the sensor's {@code dedup}, or 0. For so long its newest row counts: an older one would hide a change of the value
+     * @param copy the posted reading, as the row that it would become
+     * @param dedupMs the sensor's {@code dedup} period, or 0. It only applies to the newest row, as an older row would hide a changed value
      */
     public synchronized boolean tryToCancel(SeenRow copy, MessageKey key, long arrived, long dedupMs) {
         List<Row> newest = rows.getOrDefault(copy.sensor(), List.of());
@@ -77,7 +77,7 @@ public final class PostedCopies {
         return false;
     }
 
-    /** @param before for so many milliseconds after its commit, a row stands for a copy that arrives */
+    /** @param before how many milliseconds after the row's commit a copy may arrive and still match */
     private boolean isOfSameTime(Row row, SeenRow copy, long arrived, long before) {
         if (arrived - row.committed > before || row.committed - arrived > NEXT_POST_MS + hold(self)) {
             return false;

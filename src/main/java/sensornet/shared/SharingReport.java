@@ -13,11 +13,11 @@ import sensornet.shared.Declaration.Claim;
 import sensornet.shared.Declaration.State;
 
 /**
- * The declarations of all hosts, by sensor. A warning makes {@code status} fail, so there is one only for what somebody can repair: a
- * sensor at the edge of the range, which only one host hears, gets none.
+ * Summarises all hosts' declarations by sensor. A warning makes {@code status} fail, so only problems that can be fixed get one. For
+ * example, there is no warning if a sensor is in radio range of only one host.
  *
- * @param sensors those that at least one member gets, by id
- * @param warnings one line each
+ * @param sensors the sensors that at least one member receives, sorted by id
+ * @param warnings one-line messages for the user
  */
 public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
     public SharingReport {
@@ -32,15 +32,15 @@ public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
     }
 
     /**
-     * @param declared by host, without retired ones
-     * @param members of the view
-     * @param hidden sensors about which nobody wants to be warned
+     * @param declared the declaration of each host that is not retired
+     * @param members the members of the current view
+     * @param hidden tests whether a sensor is to be left out of the report
      */
     public static SharingReport of(Map<String, Declaration> declared, Collection<String> members, Predicate<String> hidden) {
         return of(declared, members, hidden, UnaryOperator.identity());
     }
 
-    /** @param names gives what the warnings call an id */
+    /** @param names maps a sensor id to the name shown in warnings */
     @Internal
     public static SharingReport of(Map<String, Declaration> declared, Collection<String> members, Predicate<String> hidden,
             UnaryOperator<String> names) {

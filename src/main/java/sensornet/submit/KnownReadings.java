@@ -17,24 +17,25 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.UnitOfMeasure;
 
 /**
- * Finds the readings of a batch that this peer's files have already: the same sensor, time and quantities, with values that are equal as
- * numbers. Memory follows the batch, and time follows the span that the batch covers for each sensor. Any thread; reads files.
+ * Finds the readings of a batch that this peer has already stored: those with the same sensor, time and quantities, and numerically equal
+ * values. Memory use grows with the batch, and running time with the period that it covers for each sensor. Reads files, and may be called
+ * from any thread.
  */
 public final class KnownReadings {
-    /** What the record has of one reading. */
+    /** The result of looking up one reading in the history. */
     public enum Match {
         NEW,
-        /** New as well, but the record has other values of that sensor at that time. */
+        /** The reading is new, but the history has a different reading for the same sensor and millisecond. */
         SAME_TIME,
-        /** The record has it, or it stands earlier in the batch. */
+        /** The reading is already in the history, or occurs earlier in the batch. */
         KNOWN
     }
 
-    /** The length of a time up to its milliseconds. */
+    /** The length of a timestamp up to and including its milliseconds. */
     private static final int MILLIS_END = "0000-00-00T00:00:00.000".length();
-    /** A spreadsheet has 15 digits. */
+    /** The relative tolerance for values from a spreadsheet, which keeps only 15 significant digits. */
     private static final double ROUNDING = 1e-14;
-    /** Of the readings of one millisecond, so many are compared one by one. */
+    /** The maximum number of readings with the same millisecond that are checked for spreadsheet rounding. */
     private static final int MOST_COMPARED = 16;
 
     private final PastReadings past;
@@ -44,13 +45,13 @@ public final class KnownReadings {
         this(past, false);
     }
 
-    /** @param fromFiles whether a reading is also known if it has lost digits in a spreadsheet */
+    /** @param fromFiles whether a reading still counts as a duplicate after a spreadsheet has rounded it */
     public KnownReadings(PastReadings past, boolean fromFiles) {
         this.past = past;
         this.fromFiles = fromFiles;
     }
 
-    /** One match for each reading, in their order. */
+    /** Returns one result for each reading, in batch order. */
     public List<Match> match(ReadingBatch batch) throws IOException {
         Match[] matches = new Match[batch.size()];
         Arrays.fill(matches, Match.NEW);
@@ -64,7 +65,7 @@ public final class KnownReadings {
         return List.of(matches);
     }
 
-    /** The places of the readings by sensor and time. An import sends them so. */
+    /** Returns the batch's indexes, sorted by sensor and time. Skips the sort if the batch is in order, as an import's is. */
     private static int[] inOrder(ReadingBatch batch) {
         Comparator<Integer> order = Comparator.<Integer, String>comparing(batch::sensor).thenComparingLong(batch::millis);
         boolean isSorted = true;
@@ -76,11 +77,11 @@ public final class KnownReadings {
         return isSorted ? places.toArray() : places.boxed().sorted(order).mapToInt(Integer::intValue).toArray();
     }
 
-    /** @param places of one sensor's readings, by time */
+    /** @param places the batch indexes of one sensor's readings, sorted by time */
     private void match(ReadingBatch batch, int[] places, Match[] matches) throws IOException {
         long[] times = new long[places.length];
         Arrays.setAll(times, i -> batch.millis(places[i]));
-        // For each time that has several readings, their places by content.
+        // For each time that has several readings, this maps a reading's content to its batch index.
         Map<Long, Map<String, Integer>> crowded = new HashMap<>();
         for (int i = 0; i < times.length; i++) {
             if (sharesItsTime(times, i)) {
@@ -121,22 +122,25 @@ public final class KnownReadings {
         return fromFiles && isCopy(one, other);
     }
 
-    /** Whether the row is what a spreadsheet has left of the recorded reading. Both are of one millisecond. */
+    /** Returns whether the row is the recorded reading as rounded by a spreadsheet. Both must have the same millisecond. */
     private static boolean isCopy(CommittedReading row, CommittedReading recorded) {
         if (row.timestamp().length() > MILLIS_END + 1) {
-            return false; // a spreadsheet keeps nothing below milliseconds
+            return false; // A spreadsheet would have dropped the sub-millisecond digits.
         }
         boolean hasRecordedValues = recorded.values().stream()
                 .allMatch(value -> Math.abs(row.number(value.quantity()) - value.number()) <= ROUNDING * Math.abs(value.number()));
         return hasRecordedValues && row.values().stream().allMatch(value -> !recorded.digits(value.quantity()).isEmpty() || isState(value));
     }
 
-    /** Such as a door that is open. A row may have states that the record lacks: release 0.3.0 did not read them from words. */
+    /**
+     * Returns whether the value is an on/off state, such as an open door. A duplicate row may have states that the recorded reading lacks,
+     * because release 0.3.0 did not import states written as words.
+     */
     private static boolean isState(Value value) {
         return value.digits().matches("[01]") && ColumnMeaning.of(value.quantity()).unit() == UnitOfMeasure.NONE;
     }
 
-    /** Equal for equal readings of one sensor and millisecond, however their digits are written. */
+    /** Returns a key for comparing readings of the same sensor and millisecond. It ignores formatting, so 1.50 equals 1.5. */
     private static String content(CommittedReading reading) {
         String time = reading.timestamp();
         int end = time.length() - 1;

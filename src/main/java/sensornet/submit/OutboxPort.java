@@ -2,17 +2,17 @@ package sensornet.submit;
 
 import java.util.function.BooleanSupplier;
 
-/** The peer's outbox, as a {@link Submitter} needs it. Any thread; no call blocks. */
+/** The operations that a {@link Submitter} needs from the peer's outbox. Thread-safe and non-blocking. */
 public interface OutboxPort {
     /**
-     * @param payloads joined by {@code ;}, at most {@code Run.MAX_BYTES}
-     * @return false if there is no room; nothing was taken
+     * @param payloads the readings, joined by {@code ;}, and at most {@code Run.MAX_BYTES} long
+     * @return false if the outbox has no room, in which case nothing was added
      */
     boolean tryPut(byte[] payloads, int count);
 
     /**
-     * A condition for one thread to ask. It holds when every member has all that this peer has taken up to this call, and this peer's
-     * files show the group's record up to there.
+     * Returns a condition for a single thread to poll. It becomes true once every member has all the readings that this peer accepted
+     * before this call, and this peer's CSV files have caught up to that point.
      */
     BooleanSupplier barrier();
 }

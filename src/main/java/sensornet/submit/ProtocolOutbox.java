@@ -12,7 +12,7 @@ public final class ProtocolOutbox implements OutboxPort {
     private final PeerProtocol protocol;
     private final LongSupplier delivered;
 
-    /** @param delivered the last sequence number in the CSV files */
+    /** @param delivered supplies the last sequence number written to the CSV files */
     public ProtocolOutbox(PeerProtocol protocol, LongSupplier delivered) {
         this.protocol = protocol;
         this.delivered = delivered;
@@ -32,7 +32,10 @@ public final class ProtocolOutbox implements OutboxPort {
 
     private final class Barrier implements BooleanSupplier {
         private final long counter;
-        /** Where the journal ended when it first had the readings. It stays there, since in a flood the files never reach the end. */
+        /**
+         * The sequence number to wait for: the journal's end when it was first seen to hold the readings. It does not advance with the
+         * journal, since under heavy load the CSV files would never catch up.
+         */
         private long sequence = UNKNOWN;
         private long cuts;
 
@@ -44,7 +47,7 @@ public final class ProtocolOutbox implements OutboxPort {
         public boolean getAsBoolean() {
             synchronized (protocol.group()) {
                 JournalState journal = protocol.group().journal();
-                if (journal.resets() != cuts) { // a merge gives the readings other numbers
+                if (journal.resets() != cuts) { // A merge may have renumbered the readings.
                     cuts = journal.resets();
                     sequence = UNKNOWN;
                 }

@@ -11,10 +11,10 @@ import sensornet.payload.Payload;
 import sensornet.payload.Times;
 import sensornet.sensor.source.Reading;
 
-/** Readings in the form in which they are sent, each checked. Immutable. */
+/** A batch of validated readings in wire format. Immutable. */
 public final class ReadingBatch {
     private final byte[] payloads;
-    /** Where each payload starts, and at the end where the next one would. */
+    /** The offset of each payload, plus a final element for where the next payload would start. */
     private final int[] starts;
     private final String[] sensors;
     private final long[] times;
@@ -22,7 +22,7 @@ public final class ReadingBatch {
     private ReadingBatch(byte[] payloads) {
         int count = payloads.length == 0 ? 0 : Payload.count(payloads, 0, payloads.length);
         if (count > payloads.length / "DATA|s|0000-00-00T00:00Z|0||".length()) {
-            throw new IllegalArgumentException("the data is not a valid batch of readings"); // before any memory is taken for them
+            throw new IllegalArgumentException("the data is not a valid batch of readings"); // Fail before allocating arrays.
         }
         this.payloads = payloads;
         starts = new int[count + 1];
@@ -46,7 +46,7 @@ public final class ReadingBatch {
         }
     }
 
-    /** Null if the payload that was just read up to {@code end} is a reading. */
+    /** Returns why the payload just parsed up to {@code end} is invalid, or null if it is a valid reading. */
     private String fault(Payload payload, int end) {
         if (end < 0) {
             return payload.fault();
@@ -61,8 +61,8 @@ public final class ReadingBatch {
     }
 
     /**
-     * @param payloads joined by {@code ;}; the caller does not touch them again
-     * @throws IllegalArgumentException with one line, if one of them is no reading
+     * @param payloads the readings, joined by {@code ;}. The caller must not modify the array afterwards
+     * @throws IllegalArgumentException with a one-line message, if a payload is not a valid reading
      */
     public static ReadingBatch parse(byte[] payloads) {
         return new ReadingBatch(payloads);
@@ -96,7 +96,7 @@ public final class ReadingBatch {
         return Arrays.copyOfRange(payloads, starts[index], starts[index + 1] - 1);
     }
 
-    /** The reading as the record would have it, without a number. */
+    /** Decodes a reading for comparison with the history. Its sequence number is 0. */
     CommittedReading reading(int index) {
         Payload payload = new Payload();
         payload.read(payloads, starts[index], starts[index + 1] - 1);

@@ -4,18 +4,18 @@ import java.util.List;
 import sensornet.sensor.limit.Refusal;
 
 /**
- * What became of a batch.
+ * The result of submitting a batch of readings.
  *
- * @param taken readings that went into the outbox
- * @param known readings that were skipped because the record has them
- * @param refused each index is a place in the whole batch
+ * @param taken the number of readings added to the outbox
+ * @param known the number of readings skipped as duplicates
+ * @param refused the rejected readings, each with its index in the whole batch
  */
 public record Submitted(Outcome outcome, int taken, int known, List<Refusal> refused) {
     /** How the wait ended. */
     public enum Outcome {
         /** Every member of the view has every reading that was not refused. */
         CONFIRMED,
-        /** The time ran out. The readings that were taken still wait for the group; the others were not submitted. */
+        /** The wait timed out. Readings already in the outbox remain queued for the group; the others were not submitted. */
         TIMED_OUT
     }
 

@@ -18,14 +18,17 @@ import sensornet.sensor.limit.SensorLimit;
 import sensornet.submit.KnownReadings.Match;
 import sensornet.submit.Submitted.Outcome;
 
-/** Submits readings through the sensor limit, and waits until every member has them (G5) or the time is up. Any thread. */
+/**
+ * Submits the readings that the {@link SensorLimit} admits, and waits until every member has them (guarantee G5 in docs/guarantees.md) or a
+ * timeout expires. Thread-safe.
+ */
 public final class Submitter {
     private static final long LONGEST_PAUSE_MS = 20;
 
     private final OutboxPort outbox;
     private final SensorLimit limit;
     private final KnownReadings known;
-    /** Held from the look into the record until the outbox has the readings, so that two requests never both find a reading new. */
+    /** Held from the duplicate check until the outbox has the readings, so that two requests cannot both treat a reading as new. */
     private final ReentrantLock turn = new ReentrantLock(true);
 
     public Submitter(OutboxPort outbox, SensorLimit limit, KnownReadings known) {
@@ -34,14 +37,14 @@ public final class Submitter {
         this.known = known;
     }
 
-    /** Submits every reading, also one that the record has. */
+    /** Submits every reading, without checking for duplicates. */
     public Submitted submit(ReadingBatch batch, Duration patience) throws InterruptedException {
         Attempt attempt = new Attempt(patience);
         attempt.put(batch, index -> true);
         return attempt.confirm();
     }
 
-    /** The same for payloads that the caller has checked, joined by {@code ;}. They are not parsed again. */
+    /** Like {@link #submit}, but takes payloads that the caller has already validated and joined by {@code ;}. */
     public Submitted submitChecked(byte[] payloads, Duration patience) throws InterruptedException {
         Attempt attempt = new Attempt(patience);
         attempt.put(payloads);
@@ -49,8 +52,8 @@ public final class Submitter {
     }
 
     /**
-     * Submits the readings that the record lacks. It first waits for all that this peer has taken before, so a batch that timed out may be
-     * sent again. Only a reading that another peer takes at the same moment can be recorded twice.
+     * Submits only the readings that are not in the history. It first waits until this peer's earlier readings are recorded, so a batch
+     * that timed out can safely be resent. A duplicate is possible only if another peer accepts the same reading concurrently.
      */
     public Submitted submitNew(ReadingBatch batch, Duration patience) throws IOException, InterruptedException {
         Attempt attempt = new Attempt(patience);
@@ -69,18 +72,18 @@ public final class Submitter {
         return attempt.confirm();
     }
 
-    /** Waits until this peer's files show the group's record and all that this peer has taken. False if the time ran out. */
+    /** Waits until the CSV files have the group's history and all readings that this peer has accepted. Returns false on timeout. */
     public boolean awaitRecord(Duration patience) throws InterruptedException {
         return new Attempt(patience).await(outbox.barrier());
     }
 
-    /** One call. */
+    /** The deadline and progress of one call to the submitter. */
     private final class Attempt {
         private final long deadline;
         private final List<Refusal> refused = new ArrayList<>();
         private int taken;
         private int skipped;
-        /** The outbox stayed full. Later readings are then held back too, so that those of a sensor keep their order. */
+        /** Whether the outbox stayed full until the deadline. Later readings are then withheld too, to preserve each sensor's order. */
         private boolean stuck;
 
         Attempt(Duration patience) {
@@ -127,7 +130,7 @@ public final class Submitter {
             }
         }
 
-        /** @param place from an index in the run to the one in the batch */
+        /** @param place maps an index in {@code run} to the index in the whole batch */
         private void pass(byte[] run, IntUnaryOperator place) throws InterruptedException {
             Duration left = Duration.ofNanos(Math.max(0, Math.min(deadline - System.nanoTime(), SensorLimit.PATIENCE.toNanos())));
             for (Refusal refusal : limit.submit(run, this::intoOutbox, left)) {
@@ -148,7 +151,10 @@ public final class Submitter {
             return new Submitted(outcome, taken, skipped, refused);
         }
 
-        /** Asks again and again: a signal from the store would cost every reading something, and few have somebody waiting. */
+        /**
+         * Polls until the condition holds, or returns false at the deadline. A signal from the store instead would add overhead to every
+         * reading, although few readings have a waiting caller.
+         */
         boolean await(BooleanSupplier condition) throws InterruptedException {
             for (long asked = 0; !condition.getAsBoolean(); asked++) {
                 if (System.nanoTime() - deadline >= 0) {

@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 import sensornet.payload.Numbers;
 
 /**
- * A cell that holds a number, in the spelling of any country.
+ * A number parsed from a cell, in any locale's notation. A "mark" is a decimal or thousands separator.
  *
- * @param digits as the record takes them; a mark that may group thousands is taken as the decimal one here
- * @param unit what stands behind the number, or empty
+ * @param digits the number in the history's format, such as "-21.5"; an ambiguous separator is read as a decimal point
+ * @param unit the unit after the number, or an empty string
  */
 public record NumberText(String digits, Mark mark, String unit, double value) {
-    /** What the cell shows about the decimal mark of its file. */
+    /** What a cell reveals about its file's decimal separator. */
     public enum Mark {
         NONE, POINT, COMMA,
-        /** As in {@code 1.013}. */
+        /** A point that may be a decimal or a thousands separator, as in {@code 1.013}. */
         POINT_OR_THOUSANDS,
-        /** As in {@code 1,013}. */
+        /** A comma that may be a decimal or a thousands separator, as in {@code 1,013}. */
         COMMA_OR_THOUSANDS
     }
 
@@ -29,20 +29,20 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
     private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
     private static final int MOST_UNITS = 1_000;
     private static final int LONGEST = 48;
-    /** Matching a unit costs more than all the rest, and a file has few. */
+    /** Caches whether a text is a unit. That check costs more than the rest of the parsing, and a file has few distinct units. */
     private static final Map<String, Boolean> UNITS = new ConcurrentHashMap<>();
 
     private NumberText(String digits, Mark mark, String unit) {
         this(digits, mark, unit, valueOf(digits));
     }
 
-    /** Null if the cell holds no number. */
+    /** Returns the cell's number, or null if it is not a number. */
     public static NumberText parse(String cell) {
         NumberText usual = usual(cell);
         return usual != null ? usual : any(cell);
     }
 
-    /** The short way for a cell such as -21.5, which nearly all are; null for any other. */
+    /** The fast path for plain numbers such as -21.5, which covers nearly all cells. Returns null for anything else. */
     private static NumberText usual(String cell) {
         int length = cell.length();
         if (length == 0 || length >= POWERS.length) {
@@ -65,11 +65,11 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         if (point < 0) {
             return length == from ? null : new NumberText(cell, Mark.NONE, "", signed);
         }
-        double value = signed / POWERS[length - point - 1]; // both are exact, so this rounds as parsing does
+        double value = signed / POWERS[length - point - 1]; // Both operands are exact, so the result is rounded as in Double.parseDouble.
         return new NumberText(cell, onlyMark(cell, from, point), "", value);
     }
 
-    /** What the only point or comma of a number shows. The digits begin at {@code from}, and reach to the end of the text. */
+    /** Classifies a number's only point or comma, at index {@code at}. The number runs from {@code from} to the end of the text. */
     private static Mark onlyMark(String text, int from, int at) {
         int digitsBefore = at - from;
         int digitsBehind = text.length() - at - 1;
@@ -80,13 +80,13 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return mayGroup ? Mark.COMMA_OR_THOUSANDS : Mark.COMMA;
     }
 
-    /** The long way: a sign, digits with marks between them, an exponent and a unit, of which only the digits are needed. */
+    /** The slow path: parses digits with an optional sign, separators, exponent and unit. Returns null if the cell is not a number. */
     private static NumberText any(String cell) {
         if (cell.isEmpty() || cell.length() > LONGEST) {
             return null;
         }
         char first = cell.charAt(0);
-        if (first >= '\uff0b' && first <= '\uff19') { // digits and signs of full width
+        if (first >= '\uff0b' && first <= '\uff19') { // Convert full-width digits and signs to ASCII.
             return parse(Normalizer.normalize(cell, Normalizer.Form.NFKC));
         }
         boolean negative = MINUS_SIGNS.indexOf(first) >= 0;
@@ -101,7 +101,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return plain == null ? null : plain.completed(negative, cell.substring(end, after));
     }
 
-    /** A blank or an apostrophe is a mark only inside a number and before a digit, as in 1'013. */
+    /** Returns whether a separator is at {@code at}. A space or apostrophe counts only inside a number and before a digit: 1'013. */
     private static boolean isMark(String cell, int from, int at) {
         if (at == cell.length()) {
             return false;
@@ -114,7 +114,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return c == '.' || c == ',';
     }
 
-    /** @param text digits and marks */
+    /** Parses a text that contains only digits and separators. Returns null if the text or the unit is invalid. */
     private static NumberText unsigned(String text, String unit) {
         int marks = 0;
         int last = -1;
@@ -136,7 +136,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return grouped(text, last, unit);
     }
 
-    /** Makes 21.5 of "21,5", 0.5 of ".5", and 21 of "21.". */
+    /** Normalizes the decimal separator: "21,5" becomes "21.5", ".5" becomes "0.5", and "21." becomes "21". */
     private static String withPoint(String text, int mark) {
         if (mark == text.length() - 1) {
             return text.substring(0, mark);
@@ -144,7 +144,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return (mark == 0 ? '0' + text : text).replace(',', '.');
     }
 
-    /** As in 1 013 or 1.013,25. The last mark is the decimal one if it differs from those before it. */
+    /** Parses "1 013" or "1.013,25". A last point or comma is the decimal separator if it differs from the earlier separators. */
     private static NumberText grouped(String text, int last, String unit) {
         if (!GROUPED.matcher(text).matches()) {
             return null;
@@ -158,7 +158,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return new NumberText(whole + '.' + text.substring(last + 1), mark == '.' ? Mark.POINT : Mark.COMMA, unit);
     }
 
-    /** With its sign and its exponent; null if the record cannot take that number. */
+    /** Returns this number with the sign and exponent applied, or null if the history cannot store the result. */
     private NumberText completed(boolean negative, String exponent) {
         if (exponent.isEmpty()) {
             if (digits.length() >= Numbers.MAX_LENGTH) {
@@ -167,7 +167,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
             return negative ? new NumberText('-' + digits, mark, unit) : this;
         }
         String all = (negative ? "-" : "") + digits + exponent;
-        Mark sure = switch (mark) { // nobody groups thousands in front of an exponent
+        Mark sure = switch (mark) { // A number with an exponent has no thousands separators.
             case POINT_OR_THOUSANDS -> Mark.POINT;
             case COMMA_OR_THOUSANDS -> Mark.COMMA;
             default -> mark;
@@ -201,17 +201,17 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         return at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9';
     }
 
-    /** Whether its one mark may as well group thousands. */
+    /** Returns whether the number's only separator could be either a decimal or a thousands separator. */
     public boolean isOpen() {
         return mark == Mark.POINT_OR_THOUSANDS || mark == Mark.COMMA_OR_THOUSANDS;
     }
 
-    /** The same cell, if that mark groups thousands. */
+    /** Returns this number with its ambiguous separator read as a thousands separator: 1.013 becomes 1013. */
     public NumberText asThousands() {
         return new NumberText(digits.replace(".", ""), Mark.NONE, unit);
     }
 
-    /** @param digits a number as the record takes it */
+    /** Returns the value of a number in the history's format, such as "-21.5". */
     public static double valueOf(String digits) {
         return Numbers.value(digits.getBytes(StandardCharsets.ISO_8859_1), 0, digits.length());
     }

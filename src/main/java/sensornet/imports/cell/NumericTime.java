@@ -5,12 +5,12 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/** Times that are written as one number. Each method returns null if the cell is none of its kind. */
+/** Parses times that are written as a single number. The methods that take a cell return null if it is not in their format. */
 public final class NumericTime {
-    /** From 1980 to 2100, in seconds. Smaller numbers are more often the time since a start. */
+    /** The accepted Unix times in seconds, from about 1980 to 2100. A smaller number is more likely an elapsed time. */
     private static final double FIRST_EPOCH = 3.15e8;
     private static final double LAST_EPOCH = 4.1e9;
-    /** From 1982 to 2064, in the days of a spreadsheet. */
+    /** The accepted spreadsheet serial dates (days since 1899-12-30), from 1982 to 2064. */
     private static final double FIRST_SERIAL = 30_000;
     private static final double LAST_SERIAL = 60_000;
     private static final LocalDate SERIAL_ZERO = LocalDate.of(1899, 12, 30);
@@ -19,7 +19,7 @@ public final class NumericTime {
     private NumericTime() {
     }
 
-    /** Seconds since 1970, or milli-, micro- or nanoseconds: their ranges do not overlap. */
+    /** Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds. The number's magnitude determines the unit. */
     public static Stamp epoch(String cell) {
         NumberText number = NumberText.parse(cell);
         if (number == null || !number.unit().isEmpty() || isRounded(number.digits())) {
@@ -36,13 +36,13 @@ public final class NumericTime {
         return null;
     }
 
-    /** A spreadsheet saves 1750068000123 as 1.75007E+12, which is hours off. */
+    /** Detects scientific notation that has lost precision: a spreadsheet saves 1750068000123 as 1.75007E+12, which is 33 minutes off. */
     private static boolean isRounded(String digits) {
         int exponent = Math.max(digits.indexOf('e'), digits.indexOf('E'));
         return exponent >= 0 && exponent < "1.7500680".length();
     }
 
-    /** {@code yyyyMMdd}, which hours, minutes and seconds may follow. */
+    /** Parses a time in the format {@code yyyyMMdd[HH[mm[ss]]]}. */
     public static Stamp compact(String cell) {
         if (cell.length() < 8 || cell.length() > 14 || cell.length() % 2 != 0 || !cell.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return null;
@@ -59,7 +59,7 @@ public final class NumericTime {
         return exists ? (hhmmss / 10_000 * 3600 + hhmmss / 100 % 100 * 60 + hhmmss % 100) * Stamp.SECOND : Stamp.NO_CLOCK;
     }
 
-    /** The days of a spreadsheet. They are rounded to seconds, since a text file has too few of their digits for more. */
+    /** Parses a spreadsheet serial date. It is rounded to seconds, because a text file has too few decimals for more precision. */
     public static Stamp serial(String cell) {
         NumberText number = NumberText.parse(cell);
         if (number == null || !number.unit().isEmpty() || number.value() < FIRST_SERIAL || number.value() > LAST_SERIAL) {
@@ -69,7 +69,7 @@ public final class NumericTime {
         return Stamp.of(time.getYear(), time.getMonthValue(), time.getDayOfMonth(), time.toLocalTime().toNanoOfDay(), "");
     }
 
-    /** The days of a spreadsheet, rounded to a multiple of so many milliseconds. */
+    /** Converts a spreadsheet serial date to a date and time, rounded to a multiple of {@code stepMs}. */
     public static LocalDateTime ofSerial(double days, int stepMs) {
         long millis = Math.round(days * DAY_MS / stepMs) * stepMs;
         return SERIAL_ZERO.plusDays(millis / DAY_MS).atStartOfDay().plusNanos(millis % DAY_MS * 1_000_000);

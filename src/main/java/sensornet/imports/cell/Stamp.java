@@ -5,30 +5,30 @@ import java.time.Month;
 import java.time.Year;
 
 /**
- * A timestamp as a cell has it: a date, a time of day or both. Whether 01/02/25 is in January or in February may still be open.
+ * A timestamp as written in a cell: a date, a time of day or both. The date may be ambiguous: 01/02/25 is in January or February.
  *
- * @param first this and the next two are the numbers of the date, in the order of the cell
- * @param mark the character between them
- * @param nanoOfDay {@link #NO_CLOCK} without a time of day; 24:00 is a whole day
- * @param zone as the cell names it, or empty
+ * @param first with {@code second} and {@code third}, the date's numbers: year, month, day if the form is certain, else as written
+ * @param mark the separator between the date's numbers
+ * @param nanoOfDay the time of day, or {@link #NO_CLOCK} if there is none; 24:00 is the length of a whole day
+ * @param zone the time zone or UTC offset that the cell names, or an empty string
  */
 public record Stamp(Form form, int first, int second, int third, char mark, long nanoOfDay, String zone) {
     public static final long NO_CLOCK = -1;
     public static final long SECOND = 1_000_000_000L;
-    /** Nanoseconds since 1970 fit a long between these years. */
+    /** The range of accepted years, within which nanoseconds since 1970 fit in a long. */
     private static final int FIRST_YEAR = 1700;
     private static final int LAST_YEAR = 2250;
-    /** As in POSIX: two digits from 69 on are of the last century. */
+    /** As in POSIX, the two-digit years 69 to 99 mean 1969 to 1999. */
     private static final int PIVOT = 69;
 
-    /** How much the cell says about the order of its date. */
+    /** What the cell reveals about the order of day, month and year. */
     public enum Form {
         NO_DATE,
-        /** Year, month, day. */
+        /** The order is known, and the numbers are stored as year, month, day. */
         CERTAIN,
-        /** The year has four digits and stands last. */
+        /** The year has four digits and comes last; the order of day and month is unknown. */
         YEAR_LAST,
-        /** The year has two digits. */
+        /** The year has two digits, so it may come first or last. */
         SHORT
     }
 
@@ -49,7 +49,7 @@ public record Stamp(Form form, int first, int second, int third, char mark, long
         return new Stamp(form, first, second, third, mark, otherNanoOfDay, otherZone.isEmpty() ? zone : otherZone);
     }
 
-    /** Null if there is no such day in that order. A date that is certain ignores the order. */
+    /** Returns the date read in the given order, or null if it is invalid. A {@link Form#CERTAIN} date ignores the order. */
     public LocalDate date(DateOrder order) {
         if (form == Form.CERTAIN) {
             return day(first, second, third);

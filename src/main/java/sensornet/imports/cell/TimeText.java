@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a date, a time of day or both from a cell, in one scan and without a list of formats: numbers joined by colons are the clock, a
- * signed number behind it is the offset, and the rest is the date. A bare number is no time here, since only its column can tell.
+ * Parses a date, a time of day or both from a cell, in one scan and without a list of formats. Numbers joined by colons are the time of day
+ * (the "clock"), a signed number after them is the UTC offset, and the rest is the date. A bare number is rejected, because only its column
+ * can show whether it is a time.
  */
 public final class TimeText {
     private static final int LONGEST = 80;
@@ -27,16 +28,16 @@ public final class TimeText {
     private static final Set<String> MORNING = Set.of("am", "a", "vorm", "\u4e0a\u5348", "\u5348\u524d", "\uc624\uc804");
     private static final Set<String> AFTERNOON = Set.of("pm", "p", "nachm", "\u4e0b\u5348", "\u5348\u5f8c", "\uc624\ud6c4");
     private static final Pattern ZONE = Pattern.compile("[A-Z]{2,4}[TZ]|MSK|WIB");
-    /** A region behind the time, or the long name that JavaScript adds to an offset. */
+    /** Matches a trailing zone id such as Europe/Berlin, or the long zone name in parentheses that JavaScript adds after an offset. */
     private static final Pattern NAMED = Pattern.compile("[ \\[]([A-Z][a-z]+(?:/[A-Z][A-Za-z_-]+){1,2})]?$|(?<=\\d{4}) \\(\\D{6,}\\)$");
 
     private final String text;
-    /** The numbers of the text, with where each starts and ends. The methods below name a number by its index in these arrays. */
+    /** The numbers in the text, with their start and end positions. The methods below refer to a number by its index in these arrays. */
     private final long[] numbers = new long[MOST_NUMBERS];
     private final int[] starts = new int[MOST_NUMBERS];
     private final int[] ends = new int[MOST_NUMBERS];
     private int count;
-    /** From 1 to 12 if the text has the name of a month; otherwise 0. */
+    /** The month from 1 to 12 if the text contains a month name, otherwise 0. */
     private int month;
     private boolean morning;
     private boolean afternoon;
@@ -62,11 +63,11 @@ public final class TimeText {
                 }
             }
         }
-        months.remove("jui"); // June or July
+        months.remove("jui"); // In French, this prefix could be June (juin) or July (juillet).
         return Map.copyOf(months);
     }
 
-    /** Null if the cell is no date and no time of day. Whether the day exists is left to {@link Stamp#date}. */
+    /** Returns the cell's date or time of day, or null if it has neither. {@link Stamp#date} checks whether the day exists. */
     public static Stamp parse(String cell) {
         if (cell.length() < "0:00".length() || cell.length() > LONGEST || cell.endsWith(",") || !hasThreeDigits(cell)) {
             return null;
@@ -75,10 +76,11 @@ public final class TimeText {
         return time.scan() ? time.stamp() : null;
     }
 
-    /** Cuts the name of a zone off the end, as in {@code 2025-01-13T09:00[Europe/Berlin]}. */
+    /** Creates a parser for the cell, splitting off a trailing zone name as in {@code 2025-01-13T09:00[Europe/Berlin]}. */
     private static TimeText of(String cell) {
         char last = cell.charAt(cell.length() - 1);
-        boolean mayEndWithName = last == ']' || last == ')' || (last >= 'a' && last <= 'z'); // spares most cells the slow pattern
+        // This check skips the slow regex for most cells.
+        boolean mayEndWithName = last == ']' || last == ')' || (last >= 'a' && last <= 'z');
         if (mayEndWithName) {
             Matcher named = NAMED.matcher(cell);
             if (named.find()) {
@@ -88,7 +90,7 @@ public final class TimeText {
         return new TimeText(cell, "");
     }
 
-    /** From 1 to 12 for the name of a month or its beginning; otherwise 0. */
+    /** Returns the month from 1 to 12 for a month name or a prefix of at least three letters, otherwise 0. */
     public static int month(String name) {
         String word = name.toLowerCase(Locale.ROOT);
         return MONTHS.getOrDefault(MONTHS.containsKey(word) ? word
@@ -103,7 +105,7 @@ public final class TimeText {
         return digits == 3;
     }
 
-    /** Collects the numbers and the words. Returns false if the text has something that no time has. */
+    /** Collects the text's numbers and words. Returns false if the text cannot be a timestamp. */
     private boolean scan() {
         char[] chars = text.toCharArray();
         for (int at = 0; at < chars.length;) {
@@ -134,7 +136,7 @@ public final class TimeText {
         return count >= 2;
     }
 
-    /** Notes the month, the zone or the half of the day that the word names. Returns false for a word that no time has. */
+    /** Records the month, zone or AM/PM marker that the word names. Returns false if the word cannot be part of a timestamp. */
     private boolean takeWord(String written) {
         if (written.equals("T") || written.equals("Z")) {
             zone = written.equals("Z") ? written : zone;
@@ -180,7 +182,7 @@ public final class TimeText {
         return hour == 0 ? withClockFirst(end, nanos) : withDateFirst(hour, end, nanos);
     }
 
-    /** The number with which the time of day begins; {@link #count} if there is none. */
+    /** Returns the index of the number that starts the time of day, or {@link #count} if there is none. */
     private int indexOfHour() {
         int hour = 0;
         while (hour + 1 < count && !isMinute(hour + 1)) {
@@ -191,7 +193,7 @@ public final class TimeText {
         return lacksColons || hasColonsInDate ? Math.min(numbersOfDate(), count) : hour;
     }
 
-    /** As the second number of 9:30 or 9h30. */
+    /** Returns whether the number at this index looks like a minute, such as the 30 in 9:30 or 9h30. */
     private boolean isMinute(int index) {
         return isJoined(index) && (before(index) == ':' || before(index) == 'h');
     }
@@ -200,7 +202,7 @@ public final class TimeText {
         return month == 0 ? 3 : 2;
     }
 
-    /** The number after the hour, the minute and the second, as far as the text has them. */
+    /** Returns the index of the first number after the hour and its optional minute and second. */
     private int endOfClock(int hour) {
         int limit = Math.min(count, hour + 3);
         int end = hour + 1;
@@ -210,7 +212,10 @@ public final class TimeText {
         return end;
     }
 
-    /** Minute and second follow letters, as in 9h30m15, or both follow the same mark. So the offset in 09:30-05 is no second. */
+    /**
+     * Returns whether the number is a minute or second. It must follow a letter, as in 9h30m15, or the same separator that follows the
+     * hour. The UTC offset in 09:30-05 is therefore not mistaken for seconds.
+     */
     private boolean isClockPart(int index, int hour) {
         char mark = before(index);
         return isJoined(index) && (Character.isLetter(mark) || (":.-_".indexOf(mark) >= 0 && mark == before(hour + 1)));
@@ -218,7 +223,7 @@ public final class TimeText {
 
     private long clockBetween(int hour, int end) {
         int parts = end - hour;
-        boolean isBareNumber = parts == 1 && !morning && !afternoon; // 9 PM is a time of day, and 9 is none
+        boolean isBareNumber = parts == 1 && !morning && !afternoon; // "9 PM" is a time of day, but "9" is not.
         if (isBareNumber || digits(hour) > 2) {
             return Stamp.NO_CLOCK;
         }
@@ -231,7 +236,7 @@ public final class TimeText {
         return index < count && isJoined(index) && ".,:".indexOf(before(index)) >= 0;
     }
 
-    /** @param end the number after the time of day and its offset, where a date may begin */
+    /** @param end the index of the first number after the time of day and its UTC offset, where a date may begin */
     private Stamp withClockFirst(int end, long nanos) {
         if (end < count) {
             return date(end, end + 1, count - end, nanos);
@@ -239,7 +244,7 @@ public final class TimeText {
         return month == 0 ? new Stamp(Stamp.Form.NO_DATE, 0, 0, 0, ' ', nanos, zone) : null;
     }
 
-    /** @param end the number after the time of day and its offset */
+    /** @param end the index of the first number after the time of day and its UTC offset */
     private Stamp withDateFirst(int hour, int end, long nanos) {
         if (end == count) {
             return date(0, 1, hour, nanos);
@@ -248,14 +253,14 @@ public final class TimeText {
         return isYearBehindClock ? date(0, end, 2, nanos) : null;
     }
 
-    /** As in 20250113T090000Z and 20250113 09:00. */
+    /** Parses a timestamp whose date has no separators, such as 20250113T090000Z or 20250113 09:00. Returns null on failure. */
     private Stamp compact() {
         if (digits(0) != "yyyymmdd".length()) {
             boolean hasMinutes = digits(0) == "yyyymmddhh".length() && count == 2 && before(1) == ':';
             return hasMinutes ? NumericTime.compact(text.replace(":", "")) : null;
         }
         if (before(1) == '.' || before(1) == ',') {
-            return null; // a number with decimals
+            return null; // This is a decimal number, not a timestamp.
         }
         int end = 2;
         long all = numbers[1];
@@ -276,7 +281,7 @@ public final class TimeText {
         return end == count ? Stamp.of(date / 10_000, date / 100 % 100, date % 100, nanos, zone) : null;
     }
 
-    /** Four digits are {@code hhmm}, and six are {@code hhmmss}. */
+    /** Converts four digits ({@code hhmm}) or six digits ({@code hhmmss}) to the nanosecond of the day. */
     private long compactClock(long all, int length) {
         return switch (length) {
             case 4 -> clock(all / 100, all % 100, 0);
@@ -285,7 +290,7 @@ public final class TimeText {
         };
     }
 
-    /** The nanosecond of the day; {@link Stamp#NO_CLOCK} if there is no such time. 13:00 PM passes, and 13:00 AM does not. */
+    /** Returns the nanosecond of the day, or {@link Stamp#NO_CLOCK} for an invalid time. 13:00 PM is accepted, but 13:00 AM is not. */
     private long clock(long hour, long minute, long second) {
         if (minute >= 60 || second >= 60 || (morning && hour > 12)) {
             return Stamp.NO_CLOCK;
@@ -298,7 +303,7 @@ public final class TimeText {
         return hours < 24 || isEndOfDay ? ((hours * 60 + minute) * 60 + second) * Stamp.SECOND : Stamp.NO_CLOCK;
     }
 
-    /** The decimals of a second, as nanoseconds. */
+    /** Reads the number at this index as fractional seconds, and returns them in nanoseconds. */
     private long fraction(int index) {
         long nanos = numbers[index];
         for (int length = digits(index); length < 9; length++) {
@@ -310,7 +315,7 @@ public final class TimeText {
         return nanos;
     }
 
-    /** Makes the zone of an offset that begins at that number, if one does, and returns the number after it. */
+    /** If a UTC offset starts at the number with this index, stores it as the zone. Returns the index of the next unread number. */
     private int takeOffset(int index) {
         if (index == count || "+-\u2212".indexOf(before(index)) < 0 || digits(index) > 4) {
             return index;
@@ -320,7 +325,7 @@ public final class TimeText {
         return end;
     }
 
-    /** @param size how many numbers the date has; the first two are at {@code one} and {@code two} */
+    /** Parses a date of {@code size} numbers, the first two at indexes {@code one} and {@code two}. Returns null on failure. */
     private Stamp date(int one, int two, int size, long nanos) {
         if (size != numbersOfDate() || digits(one) > 4 || digits(one) == 3 || digits(two) > 4) {
             return null;
@@ -328,7 +333,7 @@ public final class TimeText {
         return month > 0 ? dateWithMonthName(one, two, nanos) : dateOfThreeNumbers(one, two, nanos);
     }
 
-    /** As in 2025 Jan 13, 13 Jan 2025 and Jan 13, 25. */
+    /** Parses a date such as "2025 Jan 13", "13 Jan 2025" or "Jan 13, 25". Returns null on failure. */
     private Stamp dateWithMonthName(int one, int two, long nanos) {
         int first = (int) numbers[one];
         int second = (int) numbers[two];
@@ -349,7 +354,7 @@ public final class TimeText {
         return new Stamp(form, (int) numbers[one], (int) numbers[two], (int) numbers[two + 1], mark, nanos, zone);
     }
 
-    /** Null if no date has so many digits in its first and its last number. */
+    /** Returns the date form that fits the digit counts of the first and last number, or null if none fits. */
     private static Stamp.Form form(int firstDigits, int lastDigits, boolean hasClock) {
         if (firstDigits == 4) {
             return lastDigits <= 2 ? Stamp.Form.CERTAIN : null;
@@ -357,12 +362,15 @@ public final class TimeText {
         return switch (lastDigits) {
             case 4 -> Stamp.Form.YEAR_LAST;
             case 2 -> Stamp.Form.SHORT;
-            case 1 -> firstDigits == 2 && hasClock ? Stamp.Form.SHORT : null; // 25.1.3 alone may be the version of a program
+            case 1 -> firstDigits == 2 && hasClock ? Stamp.Form.SHORT : null; // Without a time, 25.1.3 may be a version number.
             default -> null;
         };
     }
 
-    /** Commas make a list of numbers, and so do blanks unless a time of day stands beside them. Chinese dates have letters as marks. */
+    /**
+     * Returns whether the two separators can be those of a date. Commas indicate a list of numbers instead, as do spaces unless there is a
+     * time of day. Chinese dates use letters as separators.
+     */
     private static boolean areMarksOfDate(char first, char second, boolean hasClock) {
         if (Character.isLetter(first)) {
             return true;
@@ -379,7 +387,7 @@ public final class TimeText {
         return starts[index] == 0 ? ' ' : text.charAt(starts[index] - 1);
     }
 
-    /** Whether one character stands between this number and the one before. */
+    /** Returns whether exactly one character separates the number at this index from the previous number. */
     private boolean isJoined(int index) {
         return starts[index] == ends[index - 1] + 1;
     }

@@ -8,11 +8,11 @@ import sensornet.internal.quantity.TitleWords;
 /**
  * The title of a column, split into words.
  *
- * @param words in lower case and without accents; units of temperature and pressure are not among them
+ * @param words the title's words, in lower case and without accents, excluding temperature and pressure units
  */
 public record Title(String text, List<String> words) {
     static final Pattern ACCENTS = Pattern.compile("\\p{M}");
-    /** The words for a time that say more than a day. */
+    /** Matches title words that imply a time of day rather than only a date, such as "time" and "timestamp". */
     private static final Pattern CLOCK = Pattern.compile("(?:utc|local|unix|obs|log|sample)?(?:time|datetime|timestamp)(?:utc|stamp)?"
             + "|(?:uhr|orts|mess)?zeit(?:stempel|punkt)?|hora|heure|horodatage|ora|tijd(?:stip)?|tid|czas|aika"
             + "|\u65f6\u95f4|\u65e5\u6642|\u6642\u523b|\u0432\u0440\u0435\u043c\u044f");
@@ -34,25 +34,25 @@ public record Title(String text, List<String> words) {
         return TitleWords.withoutSerials(text);
     }
 
-    /** Whether one of its words matches. */
+    /** Returns whether any word of the title matches the pattern. */
     public boolean has(Pattern word) {
         return words.stream().anyMatch(each -> word.matcher(each).matches());
     }
 
-    /** Whether all its words, written as one, match. */
+    /** Returns whether the title's words, joined without spaces, match the pattern. */
     public boolean is(Pattern whole) {
         return whole.matcher(String.join("", words)).matches();
     }
 
-    /** The title without the names of the objects around it, if it is a path into JSON. */
+    /** Returns the last segment of a JSON path, such as "temp" for "main.temp". A title with spaces is returned unchanged. */
     public Title leaf() {
         return text.contains(" ") ? this : of(text.substring(text.lastIndexOf('.') + 1));
     }
 
-    /** Whether its column holds dates or times. "Time zone" and "Date format" do not, but "Date and time (zone UTC)" does. */
+    /** Returns whether the title names a date or time column. "Time zone" and "Date format" do not; "Date and time (zone UTC)" does. */
     public boolean namesTime() {
         if (!has(TIME)) {
-            return words.equals(List.of("data")); // the date in Italian and Portuguese, but only if it stands alone
+            return words.equals(List.of("data")); // "Data" means date in Italian and Portuguese. It counts only as the whole title.
         }
         return !has(ABOUT_TIME) || (words.size() > 2 && !is(ZONE_OF_PLACE));
     }

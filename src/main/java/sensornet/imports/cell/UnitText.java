@@ -2,7 +2,7 @@ package sensornet.imports.cell;
 
 import sensornet.internal.quantity.UnitsInText;
 
-/** Units as people and loggers write them. Those that can be converted have one spelling here, such as {@code f} and {@code inhg}. */
+/** Recognizes units as people and loggers write them. Convertible units get a canonical name, such as {@code f} or {@code inhg}. */
 public final class UnitText {
     private UnitText() {
     }
@@ -27,7 +27,7 @@ public final class UnitText {
         return UnitsInText.isUnit(text);
     }
 
-    /** Without brackets around it. */
+    /** Returns the text without its enclosing brackets. */
     public static String bare(String text) {
         return UnitsInText.bare(text);
     }

@@ -4,7 +4,7 @@ import java.time.ZoneId;
 import java.util.List;
 import sensornet.base.text.ZoneNames;
 
-/** Names of time zones in titles, remarks, cells and options. */
+/** Recognizes time zone names in column titles, remarks, cells and command-line options. */
 public final class ZoneText {
     private ZoneText() {
     }
@@ -15,9 +15,9 @@ public final class ZoneText {
     }
 
     /**
-     * A zone that the user gives.
+     * Parses the value of {@code --time-zone}.
      *
-     * @throws IllegalArgumentException with one line
+     * @throws IllegalArgumentException if the zone is invalid, with a one-line message for the user
      */
     public static ZoneId given(String text) {
         return ZoneNames.parse(text, ZoneId.systemDefault()).orElseThrow(

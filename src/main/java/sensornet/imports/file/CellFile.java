@@ -7,14 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records in a temporary file, for formats that are too slow to parse twice or whose columns are known only at the end. */
+/** Stores parsed records in a temporary file, for formats that are too slow to parse twice or whose columns are known only at the end. */
 final class CellFile implements RecordSource {
     private final ScratchFile file;
     private final long start;
     private final Map<String, Integer> columns = new LinkedHashMap<>();
     private long count;
 
-    /** Nothing else may be appended to the file until the last record is. */
+    /** Starts at the file's current end. Nothing else may append to the file until the last record has been added. */
     CellFile(ScratchFile file) throws IOException {
         this.file = file;
         this.start = file.end();
@@ -29,7 +29,7 @@ final class CellFile implements RecordSource {
         count++;
     }
 
-    /** Adds values by name. Each new name becomes a column. */
+    /** Adds a record of named values. Each new name becomes a column. */
     void add(long line, Map<String, String> values) throws IOException {
         List<String> cells = new ArrayList<>();
         for (Map.Entry<String, String> value : values.entrySet()) {

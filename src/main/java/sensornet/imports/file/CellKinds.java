@@ -5,7 +5,7 @@ import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 
-/** Tells values from words, which is all that finding a table needs. */
+/** Classifies cells as values (numbers, dates and times) or words, which is enough to locate a table in a file. */
 final class CellKinds {
     private CellKinds() {
     }
@@ -19,7 +19,7 @@ final class CellKinds {
         return stamp != null && stamp.hasDate();
     }
 
-    /** A date, or Unix time. */
+    /** Returns whether the cell contains a date or a Unix time. */
     static boolean isTime(String cell) {
         return isDate(cell) || NumericTime.epoch(cell) != null;
     }
@@ -33,12 +33,12 @@ final class CellKinds {
         return isNumber(cell) || TimeText.parse(cell) != null;
     }
 
-    /** As {@link #isValue}, but quicker for the usual cell, and true for a few more. */
+    /** A faster approximation of {@link #isValue}, with a few false positives. */
     static boolean mayBeValue(String cell) {
         return hasEndsOfValue(cell) || isValue(cell);
     }
 
-    /** As 21.5 and 2025-01-13T09:00Z have them. */
+    /** Returns whether the cell starts with a digit and ends with a digit or Z, like 21.5 and 2025-01-13T09:00Z. */
     private static boolean hasEndsOfValue(String cell) {
         if (cell.length() < 2) {
             return false;
@@ -51,7 +51,7 @@ final class CellKinds {
         return (int) record.cells().stream().filter(CellKinds::isValue).count();
     }
 
-    /** The same for a line that may be a header, in which "10 cm" is the title of a probe at that depth. */
+    /** Counts the values in a possible header line. A length such as "10 cm" does not count, since it may name a probe's depth. */
     static int valuesAmongTitles(TextRecord line) {
         return (int) line.cells().stream().filter(cell -> isValue(cell) && !cell.matches("(?i)-?[\\d.,]+ ?(?:[cm]?m|in|ft)")).count();
     }

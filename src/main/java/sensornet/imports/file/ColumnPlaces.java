@@ -10,15 +10,15 @@ import sensornet.imports.cell.Title;
 import sensornet.imports.file.PlacedCells.Placed;
 
 /**
- * The columns of a table that is laid out with blanks. Counting words fails there for a title of two words and for an empty cell.
+ * The column positions of a space-aligned table. Splitting such a table at spaces fails for two-word titles and empty cells.
  *
- * @param columns each with its title
+ * @param columns each column's title and character range
  */
 record ColumnPlaces(List<Placed> columns) {
-    /** Placing takes time in the square of the width. */
+    /** The maximum number of words or cells in a line, because matching titles to cells takes quadratic time. */
     private static final int WIDEST = 200;
 
-    /** Empty unless the places of the titles tell which cells of the row they stand for. */
+    /** Matches the header's titles to the row's cells. Returns empty if their positions do not determine the match. */
     static Optional<ColumnPlaces> of(TextRecord header, TextRecord row) {
         List<Placed> words = PlacedCells.of(header);
         List<Placed> cells = PlacedCells.of(row);
@@ -27,13 +27,13 @@ record ColumnPlaces(List<Placed> columns) {
         }
         List<Placed> phrases = phrases(words);
         if (phrases.size() == 1 && phrases(cells).size() == 1) {
-            return Optional.empty(); // single blanks everywhere: nothing is laid out
+            return Optional.empty(); // Both lines use only single spaces, so the table is not aligned.
         }
         return inOrder(phrases, cells).or(() -> words.size() == cells.size() ? inOrder(words, cells) : byPlace(words, phrases, cells))
                 .map(ColumnPlaces::new);
     }
 
-    /** By a line with a run of dashes for each cell of the row. */
+    /** Takes the columns from a divider line with one run of dashes per cell. Returns empty if the header or the row does not fit. */
     static Optional<ColumnPlaces> ruled(TextRecord header, TextRecord rule, TextRecord row) {
         List<Placed> runs = PlacedCells.of(rule);
         if (runs.size() != row.width() || runs.size() > WIDEST) {
@@ -50,7 +50,7 @@ record ColumnPlaces(List<Placed> columns) {
         return Optional.of(new ColumnPlaces(columns));
     }
 
-    /** Joins the words that have a single blank between them. */
+    /** Joins words that are separated by a single space into phrases. */
     private static List<Placed> phrases(List<Placed> words) {
         List<Placed> phrases = new ArrayList<>();
         for (Placed word : words) {
@@ -60,7 +60,7 @@ record ColumnPlaces(List<Placed> columns) {
         return phrases;
     }
 
-    /** A title for each cell, where a date and its time of day may share one. */
+    /** Assigns titles to cells from left to right; a date and its time of day may share a title. Returns empty if the counts differ. */
     private static Optional<List<Placed>> inOrder(List<Placed> titles, List<Placed> cells) {
         List<Placed> columns = new ArrayList<>();
         int next = 0;
@@ -75,20 +75,20 @@ record ColumnPlaces(List<Placed> columns) {
         return next == titles.size() ? Optional.of(columns) : Optional.empty();
     }
 
-    /** Gives each word of the header to the cell that stands below it. */
+    /** Assigns each word of the header to the cell below it. Returns empty if the layout is ambiguous. */
     private static Optional<List<Placed>> byPlace(List<Placed> words, List<Placed> phrases, List<Placed> cells) {
         List<String> titles = new ArrayList<>(Collections.nCopies(cells.size(), ""));
         List<Placed> columns = new ArrayList<>();
         for (Placed phrase : phrases) {
             List<Placed> below = cells.stream().filter(cell -> cell.overlap(phrase) > 0).toList();
             if (below.isEmpty()) {
-                columns.add(phrase); // its cell is empty in this row
+                columns.add(phrase); // This title's cell is empty in this row.
                 continue;
             }
             for (Placed word : words.stream().filter(each -> each.overlap(phrase) > 0).toList()) {
                 int at = cells.indexOf(below.get(nearest(below, word)));
                 if (isInGap(word, cells.get(at), below) && CellKinds.isNumber(cells.get(at).text())) {
-                    return Optional.empty(); // it may belong to either neighbour
+                    return Optional.empty(); // The word could belong to the cell on either side.
                 }
                 titles.set(at, (titles.get(at) + ' ' + word.text()).strip());
             }
@@ -96,7 +96,7 @@ record ColumnPlaces(List<Placed> columns) {
         for (int i = 0; i < cells.size(); i++) {
             String title = titles.get(i).isEmpty() ? impliedTitle(cells, i) : titles.get(i);
             if (title.isEmpty() && i > 0) {
-                return Optional.empty(); // only the number of the row goes without a title
+                return Optional.empty(); // Only the first column, which may be a row number, can be untitled.
             }
             columns.add(titled(cells.get(i), title));
         }
@@ -104,7 +104,7 @@ record ColumnPlaces(List<Placed> columns) {
         return Optional.of(columns);
     }
 
-    /** Whether the word stands between two of the cells below its phrase, and not even above the nearest one. */
+    /** Returns whether the word lies above a gap between the cells below its phrase, without overlapping the nearest cell. */
     private static boolean isInGap(Placed word, Placed nearest, List<Placed> below) {
         if (below.size() < 2 || word.overlap(nearest) > 0) {
             return false;
@@ -112,7 +112,7 @@ record ColumnPlaces(List<Placed> columns) {
         return word.from() > below.get(0).from() && word.to() < below.get(below.size() - 1).to();
     }
 
-    /** A date and its time of day need no word above them. Empty for any other cell. */
+    /** Returns the default title for either cell of a date and time-of-day pair, or an empty string for any other cell. */
     private static String impliedTitle(List<Placed> cells, int i) {
         if (isClockOfDate(cells, i)) {
             return HeaderLines.TIME_OF_DAY;
@@ -136,7 +136,10 @@ record ColumnPlaces(List<Placed> columns) {
         return columns.stream().map(Placed::text).toList();
     }
 
-    /** A line of units or a row, with empty cells where it has nothing. One that is full, or fits no columns, keeps its order. */
+    /**
+     * Inserts empty cells into a row or line of units, so that each word is in its column. Returns the line unchanged if it already fills
+     * all columns or does not fit them.
+     */
     TextRecord spread(TextRecord line) {
         List<Placed> words = line.width() >= columns.size() ? List.of() : PlacedCells.of(line);
         List<String> cells = new ArrayList<>();

@@ -6,11 +6,14 @@ import java.util.List;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 
-/** Repeats a date in the empty cells below it, while the time of day beside it rises. Once that falls, the day is unknown. */
+/**
+ * Copies a date into the empty cells below it, as long as the time of day in the next column increases. Once the time stops increasing, the
+ * day is unknown and the cells stay empty.
+ */
 final class DateFiller implements RecordSource.Sink {
     private final int column;
     private final RecordSource.Sink sink;
-    /** Empty while the day is unknown. */
+    /** The date to fill in, or an empty string while the day is unknown. */
     private String date = "";
     private long nanoOfDay;
 

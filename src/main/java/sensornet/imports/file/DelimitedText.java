@@ -10,10 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Splits lines into cells at one separator. A blank as the separator stands for any number of blanks. Not thread-safe. */
+/** Splits lines into cells at a separator character. A space as the separator matches any run of spaces. Not thread-safe. */
 final class DelimitedText {
     static final char BLANKS = ' ';
-    /** A quote that is still open after so many lines was not meant as one. */
+    /** A quote that is still open after this many lines is treated as a stray character. */
     private static final int MOST_LINES = 50;
     private static final Pattern GAP = Pattern.compile("\\s+(?![(\\[]|(?:[AP]M|[\u00b0%]\\S*|hPa)(?:\\s|$))");
 
@@ -48,7 +48,7 @@ final class DelimitedText {
         return ahead.isEmpty() ? lines.next() : ahead.remove();
     }
 
-    /** The lines up to the closing quote; none, and none consumed, if it does not come. */
+    /** Returns the following lines up to the closing quote. If none is found, pushes the lines back and returns an empty list. */
     private List<String> restOfRecord(TextFile.LineSource lines, int length) throws IOException {
         List<String> rest = new ArrayList<>();
         int size = length;
@@ -68,7 +68,7 @@ final class DelimitedText {
         return List.of();
     }
 
-    /** A quote that opens a cell in the middle of the line is another stray one, and closes nothing. */
+    /** Returns whether the line closes an open quote. A quote that opens a cell in mid-line counts as another stray quote instead. */
     private boolean closesQuote(String line) {
         if (!hasOddQuotes(line)) {
             return false;
@@ -94,7 +94,7 @@ final class DelimitedText {
         return Arrays.asList(GAP.split(line.startsWith("# ") ? '#' + line.substring(1).strip() : line.strip()));
     }
 
-    /** The short way for a line whose quotes, if any, only stand around whole cells; null for any other. */
+    /** The fast path: splits a line whose quotes, if any, only enclose whole cells. Returns null if the line needs the full parser. */
     private List<String> usual(String line) {
         List<String> cells = new ArrayList<>();
         int quote = line.indexOf('"');

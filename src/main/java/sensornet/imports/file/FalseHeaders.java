@@ -9,29 +9,33 @@ import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
 
-/** Lines just above a table that have words and its width, and are no header: settings, and rows that lack their time. */
+/** Detects lines just above a table that only look like its header: logger settings, messages, and rows without a timestamp. */
 final class FalseHeaders {
-    /** Such a cell says how times are kept or shown, and is no title of them. */
+    /** Matches the name of a time setting, such as "Time format", which could be mistaken for the title of a time column. */
     private static final Pattern TIME_SETTING = Pattern.compile(
             "(?:date|time|timestamp|datetime|zeit|datums)(?:axis|achse|format|scale|mode|source|sync|server|display|style|settings?)");
-    /** No column of times has such a title. */
+    /** Matches the name of a logger setting, such as "High alarm", which cannot be the title of a time column. */
     private static final Pattern SETTING = Pattern.compile(".*(?:alarm|alert|limit|threshold|grenzwert|setting|config|mode|display"
             + "|channel|kanal|offset|calibration|depth|height|abled)s?\\d*|on|off|max|min|high|low");
 
     private FalseHeaders() {
     }
 
-    /** Whether it has numbers, or nothing, wherever the row has them. */
+    /** Returns whether the line looks like a data row: it has a number or a missing value wherever {@code row} has a measurement. */
     static boolean isLikeRow(TextRecord line, TextRecord row) {
-        // From the right, since words in place of the time may have been split into more cells.
+        // Align space-separated lines from the right, since text in place of the time may have been split into more cells.
         int shift = line.cells() instanceof PlacedCells ? line.width() - row.width() : 0;
         List<String> cells = IntStream.range(0, row.width()).filter(i -> CellKinds.isNumber(row.cell(i)) && !CellKinds.isTime(row.cell(i)))
                 .mapToObj(i -> line.cell(i + shift)).toList();
         return cells.stream().allMatch(cell -> CellKinds.isNumber(cell) || cell.matches("(?i)-*|nan|null|n/?a|err(?:or)?"))
-                && line.cells().stream().anyMatch(cell -> CellKinds.isNumber(cell) && !cell.matches("0[.,]0*1 ?\\D+")); // that is a unit
+                // "0.1 °C" is a unit.
+                && line.cells().stream().anyMatch(cell -> CellKinds.isNumber(cell) && !cell.matches("0[.,]0*1 ?\\D+"));
     }
 
-    /** Such as "waiting for the clock", alone in its line or repeated. A header that each start repeats names a time. */
+    /**
+     * Returns whether the line is a logger's message, such as "waiting for the clock": a single cell of text, or a repeated line. A
+     * repeated line with a time title is not a message, but a header that the logger writes at each startup.
+     */
     static boolean isMessage(List<TextRecord> lines, int index) {
         TextRecord line = lines.get(index);
         if (line.width() == 1 && isProse(line.cell(0))) {
@@ -41,7 +45,7 @@ final class FalseHeaders {
         return isRepeated && line.cells().stream().map(Title::of).noneMatch(title -> title.namesTime() && title.words().size() < 3);
     }
 
-    /** A unit or a zone that stands alone below the titles belongs to the header. */
+    /** Returns whether the cell is ordinary text. A lone unit or time zone below the titles belongs to the header instead. */
     private static boolean isProse(String cell) {
         return Character.isLetter(cell.charAt(0)) && !UnitText.isUnit(cell) && ZoneNames.find(cell).isEmpty();
     }
@@ -51,9 +55,10 @@ final class FalseHeaders {
     }
 
     /**
-     * Whether the line is a setting of the logger, such as "High alarm,8.0,on".
+     * Returns whether the line is a logger setting, such as "High alarm,8.0,on".
      *
-     * @param namesTime whether it has a title of time above a value, which is believed unless it has values itself
+     * @param namesTime whether the line has a time title above one of the row's values; this suggests a header, unless the line contains
+     *     values itself
      */
     static boolean isSetting(List<TextRecord> lines, int index, TextRecord row, boolean namesTime) {
         TextRecord line = lines.get(index);
@@ -71,21 +76,24 @@ final class FalseHeaders {
         return isOneOfSeveral(lines, index) || hasSettingAboveTime(line, row);
     }
 
-    /** As "Channel 1,fridge" next to "Channel 2,freezer". */
+    /** Returns whether the line is one of a series of settings, such as "Channel 1,fridge" next to "Channel 2,freezer". */
     private static boolean isOneOfSeveral(List<TextRecord> lines, int index) {
         TextRecord line = lines.get(index);
         String key = key(line);
         return !key.isEmpty() && neighbours(lines, index).anyMatch(other -> key(other).equals(key) && !other.cells().equals(line.cells()));
     }
 
-    /** The number of a setting follows its key. One that follows a title with a unit, or two names of quantities, is a title too. */
+    /**
+     * Returns whether the cells between the line's first cell and its first value look like titles: one has a unit, or two name quantities.
+     * That value is then a title too, whereas a setting's value directly follows its key.
+     */
     private static boolean beginsAsHeader(TextRecord line) {
         List<String> between = line.cells().stream().takeWhile(cell -> !CellKinds.isValue(cell)).skip(1).toList();
         return between.stream().anyMatch(TitleMeaning::hasUnit)
                 || between.stream().filter(cell -> TitleMeaning.of(cell, "").isNamed()).count() > 1;
     }
 
-    /** Whether a cell that stands above a time of the row cannot be the title of that time. */
+    /** Returns whether the cell above one of the row's timestamps looks like a setting rather than the title of a time column. */
     private static boolean hasSettingAboveTime(TextRecord line, TextRecord row) {
         boolean isAsWide = line.width() >= row.width();
         return IntStream.range(0, row.width()).filter(i -> CellKinds.isTime(row.cell(i))).mapToObj(line::cell)

@@ -3,14 +3,14 @@ package sensornet.imports.file;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The limits of an imported file. They bound its memory and its time. */
+/** Size limits for an imported file, which bound the import's memory use and run time. */
 public final class FileLimits {
-    /** Characters of a line, a record or a JSON object. */
+    /** The maximum length of a line, a record or a JSON object, in characters. */
     public static final int LINE = 64 << 10;
     public static final int COLUMNS = 1024;
-    /** Bytes of a file, unpacked. */
+    /** The maximum uncompressed size of a file, in bytes. */
     static final long SIZE = 4L << 30;
-    /** Tables of readings shrink to a fifth or a twentieth. */
+    /** The maximum compression ratio. Real tables of readings compress by a factor of 5 to 20. */
     private static final int RATIO = 200;
     private static final long ANY_RATIO_BELOW = 16 << 20;
 
@@ -37,7 +37,7 @@ public final class FileLimits {
         }
     }
 
-    /** Unpacks a stream to its end without keeping it, which is many times faster than parsing it. */
+    /** Checks the uncompressed size by reading and discarding the whole stream, which is many times faster than parsing it. */
     static void checkUnpacked(InputStream unpacked, long packed) throws IOException {
         byte[] buffer = new byte[LINE];
         long size = 0;

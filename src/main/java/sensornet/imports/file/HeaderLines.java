@@ -11,44 +11,47 @@ import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
 
 /**
- * The header among the lines above a row: the last line of words that is about as wide as the row. Rows of units below it, and a row of
- * units or first halves of titles above it, add to its titles.
+ * A table's header, found in the lines above a data row: the last line of words that is about as wide as the row. Its titles are extended
+ * by lines of units below it, and by a line of units or first halves of titles above it.
  *
- * @param from the index of the first line that belongs to it
- * @param line the number of the line with the titles
- * @param to the index after its last line; rows without a time may follow
- * @param places of a table that is laid out with blanks
+ * @param from the index of the header's first line
+ * @param line the line number of the titles in the file
+ * @param to the index after the header's last line; rows without a timestamp may follow
+ * @param places the column positions, if the table is aligned with spaces
  */
 record HeaderLines(List<String> titles, int from, long line, int to, Optional<ColumnPlaces> places) {
     static final String TIME_OF_DAY = "time of day";
-    /** Campbell's loggers have two lines below the titles, and others a line of dashes. */
+    /** The maximum number of header lines below the titles. Campbell loggers write two, and some others write a line of dashes. */
     private static final int MOST_BELOW = 4;
     private static final Pattern STATISTIC = Pattern.compile("(?i)avg|average|mean|min(?:imum)?|max(?:imum)?|std|tot(?:al)?");
     private static final Pattern UNITS_LABEL = Pattern.compile("(?i)#? ?(?:units?|einheit(?:en)?):?");
     private static final Pattern FACTOR = Pattern.compile("(?:0[.,]0*1|1/10+|tenths(?: of)?) ?| ?[x*/\u00d7] ?10+");
     private static final Pattern RULE = Pattern.compile("[-=_*#]*");
 
-    /** What the line just above the titles is. */
+    /** The role of the line just above the titles. */
     private enum UpperLine {
-        /** An ordinary remark, which is no part of the header. */
+        /** An ordinary remark that is not part of the header. */
         REMARK,
         UNITS,
-        /** Such as "Inside" above "Temp". */
+        /** The first halves of two-line titles, such as "Inside" above "Temp". */
         FIRST_HALVES
     }
 
-    /** Null if none of the lines is a header for that row. */
+    /** Returns the header among the lines above {@code row}, or null if there is none. */
     static HeaderLines above(List<TextRecord> lines, TextRecord row) {
         int end = row.cells().stream().anyMatch(CellKinds::isTime) ? beforeRows(lines, 0, row) : lines.size();
         int chosen = choose(lines.subList(0, end), row);
         if (end < lines.size() && (chosen < 0 || !isHeaderOfRest(lines.get(chosen), lines.subList(end, lines.size()), row))) {
-            end = lines.size(); // the numbers are titles, such as depths
+            end = lines.size(); // Search all lines, since the numbers in them may be titles, such as depths.
             chosen = choose(lines, row);
         }
         return chosen < 0 ? null : of(lines.subList(0, end), chosen, row);
     }
 
-    /** Whether the lines with numbers between it and the row are rows that lack their time. If not, one of them may be the header. */
+    /**
+     * Returns whether {@code header} is the real header, so that the lines in {@code rest} are rows without a timestamp. Otherwise one of
+     * those lines may be the header.
+     */
     private static boolean isHeaderOfRest(TextRecord header, List<TextRecord> rest, TextRecord row) {
         if (CellKinds.values(header) > 0 || header.width() < row.width() - 1) {
             return false;
@@ -57,13 +60,13 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return namesTime(header, row) || !isRestTitled;
     }
 
-    /** The header that the user has named; null if that line is not among these. */
+    /** Returns the header at the line number that the user gave, or null if that line is not in {@code lines}. */
     static HeaderLines at(long number, List<TextRecord> lines, TextRecord row) {
         int chosen = lines.stream().map(TextRecord::line).toList().indexOf(number);
         return chosen < 0 ? null : of(lines.subList(0, beforeRows(lines, chosen + 1, row)), chosen, row);
     }
 
-    /** The index at which the rows without a time and the messages begin that stand just above the row. */
+    /** Returns the index where the trailing messages and rows without a timestamp begin, but not less than {@code least}. */
     private static int beforeRows(List<TextRecord> lines, int least, TextRecord row) {
         int end = lines.size();
         while (end > least && (FalseHeaders.isLikeRow(lines.get(end - 1), row) || FalseHeaders.isMessage(lines, end - 1))) {
@@ -109,12 +112,12 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return new HeaderLines(titles, from, header.line(), lines.size(), places);
     }
 
-    /** Whether it is a line of dashes or the like. */
+    /** Returns whether the line contains only dashes or similar divider characters. */
     private static boolean isRule(TextRecord line) {
         return line.cells().stream().allMatch(cell -> RULE.matcher(cell).matches());
     }
 
-    /** Whether the line has the words and the width to be the header of that row. */
+    /** Returns whether the line has enough words and columns to be the header of {@code row}. */
     private static boolean fits(TextRecord line, TextRecord row) {
         int filled = CellKinds.filled(line);
         int values = CellKinds.valuesAmongTitles(line);
@@ -132,7 +135,10 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return words > values && isAboutAsWide;
     }
 
-    /** Whether a title of time stands above a value, or beside it if the rows begin with a number that has no title. */
+    /**
+     * Returns whether the line has a time title above any value of the row. An untitled row number may shift the titles, so the value need
+     * not be a time.
+     */
     private static boolean namesTime(TextRecord line, TextRecord row) {
         for (int i = 0; i < line.width(); i++) {
             if (CellKinds.isValue(row.cell(i)) && Title.of(line.cell(i)).namesTime()) {
@@ -142,7 +148,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return false;
     }
 
-    /** Of two lines that both fit, whether the upper one has the titles, and the lower one only adds to them. */
+    /** Given two candidate header lines, returns whether the upper one has the titles, and the lower one only adds units or details. */
     private static boolean isAboveItsUnits(TextRecord upper, TextRecord lower) {
         if (upper.written() < lower.width() || upper.cells().equals(lower.cells())) {
             return false;
@@ -157,7 +163,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return upperIsTimed || isUnits;
     }
 
-    /** Smp, Avg, TS and RN are what Campbell's loggers write below their titles, and are no units. */
+    /** Appends a line's units or statistics to the titles. The codes Smp, Avg, TS and RN of Campbell loggers are not units. */
     private static void addUnits(List<String> titles, TextRecord below) {
         boolean isUnits = below.cells().stream().map(cell -> FACTOR.matcher(cell).replaceAll("")).anyMatch(UnitText::isUnit)
                 && below.cells().stream().noneMatch(cell -> cell.equals("Smp") || cell.equals("Avg"));
@@ -197,7 +203,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     }
 
     private static void addFirstHalves(List<String> titles, TextRecord upper) {
-        // Few words above titles that repeat are merged cells, each over a group of columns.
+        // A sparse line above repeated titles consists of merged cells, each of which spans a group of columns.
         boolean isGroups = 2 * CellKinds.filled(upper) <= titles.size() && titles.stream().distinct().count() < titles.size();
         String word = "";
         for (int i = 0; i < titles.size(); i++) {
@@ -206,7 +212,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
     }
 
-    /** For titles such as "Temp, °C" between commas and without quotes. */
+    /** Rejoins an unquoted title such as "Temp, °C" that was split at its comma. */
     private static void joinUnits(List<String> titles) {
         for (int i = titles.size() - 1; i > 1; i--) {
             if (UnitText.isUnit(titles.get(i)) && TitleMeaning.of(titles.get(i - 1), titles.get(i)).isNamed()
@@ -216,7 +222,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
     }
 
-    /** Gives a title to a cell that the header has not counted: the number of the row, or a time that the separator has split. */
+    /** Aligns the titles with the row's cells. Adds a title for an untitled row number, or for a time of day split from its date. */
     private static void align(List<String> titles, TextRecord row) {
         if (titles.stream().skip(2).filter(UnitText::isUnit).count() == titles.size() - row.width()) {
             joinUnits(titles);
@@ -229,7 +235,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
     }
 
-    /** @param column that of the first title of time */
+    /** @param column the index of the first title that names a date or time */
     private static void alignTime(List<String> titles, int column, TextRecord row) {
         String next = column + 1 < titles.size() ? titles.get(column + 1) : "";
         if (Title.of(next).namesTime()) {
@@ -237,14 +243,15 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
         boolean lacksTitle = titles.size() < row.width();
         if (CellKinds.isDate(row.cell(column))) {
-            // An empty last column makes the counts agree, but a time of day belongs to a title such as "Time", and to no quantity.
+            // An empty last cell can hide that a title is missing. So also assume a split timestamp if its title is like "Time", or if the
+            // time of day would fall under a quantity's title.
             boolean isSplit = Title.of(titles.get(column)).namesClock() || TitleMeaning.of(next, "").quantity() != null
                     || TitleMeaning.hasUnit(next);
             if (CellKinds.isClock(row.cell(column + 1)) && (lacksTitle || isSplit)) {
                 titles.add(column + 1, TIME_OF_DAY);
             }
         } else if (lacksTitle && CellKinds.isDate(row.cell(column + 1))) {
-            titles.add(0, ""); // for the number of the row
+            titles.add(0, ""); // The first cell is an untitled row number.
         }
     }
 }

@@ -13,20 +13,20 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** A file to import. Its first bytes say what it is; its name says nothing. */
+/** A file to import. Its format is detected from its first bytes, not from its name. */
 public final class InputFile implements Closeable {
     private static final int BUFFER = 64 << 10;
 
-    /** Gives the temporary file, and makes it at the first call. */
+    /** Supplies the temporary file, which is created on the first call. */
     @FunctionalInterface
     interface Scratch {
         ScratchFile get() throws IOException;
     }
 
-    /** Told while a text is read. */
+    /** Receives progress updates while a text file is read. */
     @FunctionalInterface
     public interface Progress {
-        /** @param all an estimate, which {@code done} may pass or never reach */
+        /** @param all the estimated total in bytes, which {@code done} may exceed or never reach */
         void at(long done, long all);
     }
 
@@ -35,10 +35,10 @@ public final class InputFile implements Closeable {
     private long bytesRead;
     private long bytesExpected;
     private ScratchFile cells;
-    /** What came through a pipe, which cannot be read twice. */
+    /** A temporary copy of piped input, which cannot be read twice. Null for a regular file. */
     private ScratchFile copy;
 
-    /** @param path null for the standard input */
+    /** @param path the file, or null for standard input */
     public InputFile(Path path) {
         this(path, (done, all) -> { });
     }
@@ -48,12 +48,12 @@ public final class InputFile implements Closeable {
         this.progress = progress;
     }
 
-    /** They can be read until {@link #release}. */
+    /** Returns the file's sheets, which stay readable until {@link #release}. */
     public List<Sheet> sheets() throws IOException {
         return sheets(Optional.empty());
     }
 
-    /** @param separator of a text, where a blank stands for any number of them; empty to find it */
+    /** @param separator a text file's column separator, where a space matches any run of spaces; empty to detect it */
     public List<Sheet> sheets(Optional<Character> separator) throws IOException {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: specify the files inside it instead");
@@ -66,7 +66,7 @@ public final class InputFile implements Closeable {
         }
         boolean isPacked = magic.startsWith("\u001f\u008b");
         bytesRead = 0;
-        bytesExpected = (isPacked ? 3 : 2) * size; // to plan, to convert, and to check an archive
+        bytesExpected = (isPacked ? 3 : 2) * size; // One pass plans, one converts, and a third checks a gzip archive.
         if (magic.equals("PK\3\4")) {
             if (copy != null) {
                 throw new UnreadableFile("a workbook cannot be read from a pipe: give its file name");
@@ -83,7 +83,7 @@ public final class InputFile implements Closeable {
         return List.of(separator.isPresent() ? TextFormat.separated(text, separator.get()) : TextFormat.open(text, this::scratch));
     }
 
-    /** The size in bytes. A pipe has none, so it is copied first. */
+    /** Returns the input's size in bytes. A pipe has no size, so it is first copied to a temporary file. */
     private long measure() throws IOException {
         if (copy != null) {
             return copy.end();
@@ -131,7 +131,7 @@ public final class InputFile implements Closeable {
         return cells;
     }
 
-    /** Frees what the sheets need. {@link #sheets} may be called again. */
+    /** Frees the temporary file that backs the sheets. {@link #sheets} may be called again afterwards. */
     public void release() throws IOException {
         if (cells != null) {
             cells.close();

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.json.JsonReader;
 
-/** Makes a table of JSON: of one object after another, of a list of objects, or of such a list inside an object. */
+/** Converts JSON to a table. Accepts a sequence of objects, an array of objects, or such an array inside an object. */
 final class JsonRows {
     private static final String COMMENT = "(?:\\s*+(?:#|//|```).*+)";
     private static final Pattern START = Pattern.compile(COMMENT + "*+\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
@@ -21,7 +21,7 @@ final class JsonRows {
 
     private final TextFile text;
     private final CellFile rows;
-    /** The start of the text around the list. */
+    /** The JSON text outside the row objects, up to {@link FileLimits#LINE} characters. Its members become the table's remarks. */
     private final StringBuilder around = new StringBuilder();
 
     JsonRows(TextFile text, CellFile rows) {
@@ -68,12 +68,12 @@ final class JsonRows {
             said.put(member.group(1), member.group(2));
             remarks.add(member.group(1) + ": " + member.group(2));
         }
-        // ThingSpeak names its numbered fields in front of the list.
+        // ThingSpeak gives the names of field1, field2 and so on before the array.
         List<String> titles = rows.titles().stream().map(key -> key.matches("field\\d") ? said.getOrDefault(key, key) : key).toList();
         return Sheet.titled(() -> text.encoding() + ", JSON", rows, titles, remarks);
     }
 
-    /** Whether the first of two lines begins a list that the second continues, so that it is no row of its own. */
+    /** Returns whether the first of two lines opens an array that the second continues, so the first is not a row by itself. */
     private boolean opensList(List<String> lines) throws IOException {
         return !lines.get(0).endsWith("}") && LIST_OF_OBJECTS.matcher(String.join("", lines)).find() && wrapsList();
     }
@@ -85,16 +85,16 @@ final class JsonRows {
             pass.skipToObject();
             String first = pass.object();
             if (first == null) {
-                return true; // too long for one reading
+                return true; // The object is too long to be one reading, so assume that it wraps a list.
             }
             boolean hasSecond = pass.skipToObject();
             return !hasSecond && LIST_OF_OBJECTS.matcher(first).find();
         }
     }
 
-    /** @param inList whether only the elements of lists count, and not the objects around them */
+    /** @param inList whether only array elements become rows, and not the objects that enclose the array */
     private void addObjects(Pass pass, boolean inList) throws IOException {
-        int before = ' '; // the last character that was no blank
+        int before = ' '; // the last non-whitespace character
         boolean quoted = false;
         for (int c = pass.next(); c >= 0; c = pass.next()) {
             boolean mayBeginRow = !inList || before == '[' || before == ',';
@@ -108,7 +108,7 @@ final class JsonRows {
             }
             quoted ^= c == '"' && before != '\\';
             if (c == '\\' && before == '\\') {
-                before = '/'; // a backslash that is escaped itself escapes nothing
+                before = '/'; // An escaped backslash must not escape the next character.
             } else if (!Character.isWhitespace(c)) {
                 before = c;
             }
@@ -125,7 +125,7 @@ final class JsonRows {
         add(first, text.decode(object));
     }
 
-    /** Text that is no object becomes a row without cells, so that it is counted. */
+    /** Adds a JSON object as a row. Text that is not a valid object becomes a row without cells, so that it is still counted. */
     private void add(long at, String object) throws IOException {
         if (object.isEmpty()) {
             return;
@@ -147,7 +147,7 @@ final class JsonRows {
         }
     }
 
-    /** One pass over the characters of the file, which knows its line. */
+    /** Reads the file character by character, and tracks the line number. */
     private static final class Pass {
         private final TextFile.Cursor cursor;
         private long line = 1;
@@ -156,14 +156,14 @@ final class JsonRows {
             this.cursor = cursor;
         }
 
-        /** -1 at the end. */
+        /** Returns the next character, or -1 at the end of the file. */
         int next() throws IOException {
             int c = cursor.read();
             line += c == '\n' ? 1 : 0;
             return c;
         }
 
-        /** Reads up to the next opening brace, and that too. Returns false if none comes. */
+        /** Skips past the next opening brace. Returns false if there is none. */
         boolean skipToObject() throws IOException {
             int c = next();
             while (c >= 0 && c != '{') {
@@ -172,7 +172,7 @@ final class JsonRows {
             return c >= 0;
         }
 
-        /** The object whose first brace was just read, or what there is of it at the end of the file; null if it is too long. */
+        /** Returns the object whose opening brace was just read, or null if it is too long. At the end of the file it may be incomplete. */
         String object() throws IOException {
             StringBuilder object = new StringBuilder("{");
             boolean quoted = false;

@@ -13,7 +13,10 @@ import sensornet.payload.Payload;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.text.LabelledFields;
 
-/** Makes a table of lines that name their values: {@code 2025-03-01 12:00:00 Humidity: 52.3% Temperature: 19.4°C}, and our payloads. */
+/**
+ * Converts lines of name-value pairs to a table, such as {@code 2025-03-01 12:00:00 Humidity: 52.3% Temperature: 19.4°C}. Also reads
+ * Sensornet's own {@code DATA|} payloads.
+ */
 final class LabelledLines {
     private static final String TIME = "time";
     private static final String PAYLOAD = "DATA|";
@@ -24,14 +27,14 @@ final class LabelledLines {
     private LabelledLines() {
     }
 
-    /** Whether at least half of the lines with digits name their values, and some value is no time. */
+    /** Returns whether at least half of the lines with digits have name-value pairs, and at least one value is not a date or time. */
     static boolean fit(List<String> sample) {
         List<Map<String, String>> labelled = sample.stream().map(LabelledLines::values).filter(values -> !values.isEmpty()).toList();
         return labelled.stream().flatMap(values -> values.values().stream()).anyMatch(cell -> TimeText.parse(cell) == null)
                 && 2L * labelled.size() >= sample.stream().filter(line -> line.chars().anyMatch(Character::isDigit)).count();
     }
 
-    /** Lines belong to one row until a name comes again or the time changes. */
+    /** Reads the file as one table. Consecutive lines form one row until a value's name repeats or the time changes. */
     static Sheet read(TextFile text, CellFile rows) throws IOException {
         try (TextFile.Cursor lines = text.open()) {
             Map<String, String> row = new LinkedHashMap<>();
@@ -55,7 +58,7 @@ final class LabelledLines {
         return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks);
     }
 
-    /** Empty for any other line. */
+    /** Returns the line's values by name, or an empty map if it has no name-value pairs. */
     private static Map<String, String> values(String line) {
         if (line.startsWith(PAYLOAD)) {
             return valuesOfPayload(line);
@@ -72,7 +75,7 @@ final class LabelledLines {
         return fields.isEmpty() && (hasTime || !rest.isBlank()) ? Map.of() : values;
     }
 
-    /** The first fields have their names by their places, and the further ones are {@code name=value}. */
+    /** Returns a payload's values by name. Its first fields are positional, and its extra fields have the form {@code name=value}. */
     private static Map<String, String> valuesOfPayload(String line) {
         Map<String, String> values = new LinkedHashMap<>();
         List<String> fields = List.of(line.substring(PAYLOAD.length()).split("\\|", -1));
@@ -85,7 +88,7 @@ final class LabelledLines {
         return values;
     }
 
-    /** Our CSV files begin with a sequence number, which a payload lacks, and have the time before the sensor. */
+    /** Returns the CSV column name of a positional payload field. Unlike a payload, a CSV row starts with sequence, time, sensor. */
     private static String columnOf(int field) {
         return QuantityNames.COLUMNS.get(switch (field) {
             case Payload.TIME -> 1;
@@ -94,7 +97,7 @@ final class LabelledLines {
         });
     }
 
-    /** Takes out {@code Date: 01.03.2025} and {@code Time: 12:00:00}, wherever they stand. */
+    /** Moves pairs such as {@code Date: 01.03.2025} and {@code Time: 12:00:00} into {@code times}, and returns the rest of the line. */
     private static String withoutNamedTimes(String line, Map<String, String> times) {
         return NAMED_TIME.matcher(line).replaceAll(found -> {
             if (TimeText.parse(found.group(2)) == null || !Title.of(found.group(1)).namesTime()) {

@@ -4,11 +4,11 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The cells of a line that was split at blanks. They remember the line, since only their places tell which belong together. */
+/** The cells of a line that was split at spaces. Keeps the original line, because only positions show which words share a column. */
 final class PlacedCells extends AbstractList<String> {
-    /** Text that stands at {@code from..to}, without {@code to}. */
+    /** A piece of text and its character range in the line; {@code to} is exclusive. */
     record Placed(String text, int from, int to) {
-        /** Negative for a gap between the two. */
+        /** Returns the number of positions that the two ranges share, or a negative number if there is a gap between them. */
         int overlap(Placed other) {
             return Math.min(to, other.to) - Math.max(from, other.from);
         }
@@ -26,13 +26,13 @@ final class PlacedCells extends AbstractList<String> {
         this.line = line;
     }
 
-    /** None for a record of another format. */
+    /** Returns the record's words with their positions, or an empty list if its cells are not {@code PlacedCells}. */
     static List<Placed> of(TextRecord record) {
         List<Placed> words = new ArrayList<>();
         if (record.cells() instanceof PlacedCells placed) {
             int end = 0;
             for (String cell : placed.cells) {
-                // Splitting keeps a unit with the word before it, however far that is.
+                // DelimitedText attaches a unit to the previous word even across a wide gap, so split such cells again.
                 for (String word : cell.replaceFirst("^#(?=.)", "").split("\\s{2,}")) {
                     int from = Math.max(end, placed.line.indexOf(word, end));
                     end = from + word.length();

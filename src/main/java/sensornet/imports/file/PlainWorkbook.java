@@ -20,14 +20,14 @@ import javax.xml.stream.XMLStreamReader;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Copies a workbook, with shared texts and ISO dates as plain texts in their cells. The library that reads workbooks knows no such
- * dates, and keeps all shared texts in memory.
+ * Copies an XLSX workbook, replacing shared strings and ISO dates with plain text in each cell. The XLSX library does not support ISO date
+ * cells, and keeps all shared strings in memory.
  */
 final class PlainWorkbook {
     private final XMLInputFactory parsers = XMLInputFactory.newFactory();
     private final ScratchFile texts;
     private final long packed;
-    /** Where each shared text begins in {@link #texts}. */
+    /** The byte offset of each shared string in {@link #texts}. */
     private int[] starts = {};
     private long written;
 
@@ -57,7 +57,7 @@ final class PlainWorkbook {
                     if (entry.getName().matches("xl/worksheets/[^/]*\\.xml")) {
                         book.copySheet(in, out);
                     } else if (entry.getName().matches(".*\\.(?:xml|rels)")) {
-                        in.transferTo(out); // the library reads shared texts only when a cell refers to them
+                        in.transferTo(out); // Copying the shared strings is harmless: the library loads them only if a cell refers to one.
                     }
                 }
             }
@@ -116,7 +116,8 @@ final class PlainWorkbook {
 
     private String text(String type, String value) throws IOException {
         if (type.equals("d") || value.isEmpty()) {
-            return value.replaceFirst("^(?:1899-12-3[01])?T", ""); // a time of day stands on a spreadsheet's day zero
+            // Spreadsheets store a bare time of day with their day zero as the date, so remove that date.
+            return value.replaceFirst("^(?:1899-12-3[01])?T", "");
         }
         String text = ScratchFile.text(texts.from(starts[Integer.parseInt(value)]));
         written += text.length();

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
-/** A temporary file that is appended to and read at any place. The system removes it however the process ends. Not thread-safe. */
+/** An append-only temporary file that can be read from any offset. The OS deletes it even after a crash. Not thread-safe. */
 public final class ScratchFile implements Closeable {
     private static final int BUFFER = 32 << 10;
 
@@ -51,13 +51,13 @@ public final class ScratchFile implements Closeable {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Writes out what is buffered, and returns the length. */
+    /** Flushes the buffer, and returns the file's length in bytes. */
     public long end() throws IOException {
         out.flush();
         return channel.position();
     }
 
-    /** Reads from that place on, up to {@link #end}. Closing the stream leaves the file open. */
+    /** Returns a stream that reads the flushed data from byte offset {@code start}. Closing the stream leaves the file open. */
     public DataInputStream from(long start) {
         return new DataInputStream(new Reader(start));
     }
@@ -67,7 +67,9 @@ public final class ScratchFile implements Closeable {
         channel.close();
     }
 
-    /** Has its own buffer, as {@link Reader} does: the JDK's buffered streams take a lock for each byte of a number. */
+    /**
+     * Appends to the file. Like {@link Reader}, it has its own buffer, because the JDK's buffered streams lock for each byte of a number.
+     */
     private final class Appender extends OutputStream {
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
 
@@ -116,7 +118,7 @@ public final class ScratchFile implements Closeable {
             at = start;
         }
 
-        /** False at the end of the file. */
+        /** Refills the buffer if it is empty. Returns false at the end of the file. */
         private boolean fill() throws IOException {
             if (!buffer.hasRemaining()) {
                 at += Math.max(0, channel.read(buffer.clear(), at));

@@ -6,12 +6,12 @@ import java.util.function.Supplier;
 
 /** The records of a text file, or of one sheet of a workbook. It may hold several tables, and lines that belong to none. */
 public final class Sheet {
-    /** Takes the records of a sheet in their order. */
+    /** Receives a sheet's records in file order. */
     @FunctionalInterface
     public interface Visitor {
         void row(TableHead table, TextRecord row) throws IOException;
 
-        /** A line with text that is neither a row nor part of a header. */
+        /** Receives a non-empty line that is neither a row nor part of a header. */
         default void other(TextRecord line) {
         }
     }
@@ -19,7 +19,7 @@ public final class Sheet {
     private final String name;
     private final Supplier<String> format;
     private final RecordSource records;
-    /** Null if the headers have to be found. */
+    /** The header of the sheet's only table, or null if {@link TableFinder} must detect the headers. */
     private final TableHead head;
     private final long headerLine;
 
@@ -31,7 +31,7 @@ public final class Sheet {
         this.head = head;
     }
 
-    /** All records are rows of one table. */
+    /** Creates a sheet with known column titles, in which every record is a row of one table. */
     static Sheet titled(Supplier<String> format, RecordSource rows, List<String> titles, List<String> remarks) {
         return new Sheet("", format, rows, new TableHead(titles, remarks, 0, 0), TableFinder.ANY_LINE);
     }
@@ -40,37 +40,37 @@ public final class Sheet {
         return new Sheet(name, format, records, null, TableFinder.ANY_LINE);
     }
 
-    /** The same sheet with its titles in that line, or with none for 0. A format that names each value keeps those names. */
+    /** Returns a copy whose header is on the given line; 0 means no header. Formats that name each value, such as JSON, ignore this. */
     public Sheet withHeader(long line) {
         return new Sheet(name, format, records, head, line);
     }
 
-    /** The same sheet with only the columns {@code from..to} of that table, without {@code to}. They keep their numbers. */
+    /** Returns a copy with only the table's columns from {@code from} to {@code to} (exclusive). The columns keep their indexes. */
     public Sheet columns(TableHead table, int from, int to) {
         return searched(name, () -> format() + ", columns " + (from + 1) + " to " + to, sink -> records.read(record -> {
-            // Remarks hold for all columns. A wide line just above the titles has their units.
+            // Remarks apply to all columns, so they stay whole. A wide line just above the titles holds units, and is not a remark.
             boolean isRemark = record.line() < table.line() - (2 * record.width() > table.titles().size() ? 1 : 0);
             sink.accept(isRemark ? record : record.only(from, to));
         })).withHeader(headerLine);
     }
 
-    /** The same sheet, where a date in that column also holds for the later times of day below it. */
+    /** Returns a copy in which {@link DateFiller} fills the column's empty cells with the date above them. */
     public Sheet withDatesFilledDown(int column) {
         return searched(name, () -> format() + ", dates filled down", sink -> records.read(new DateFiller(column, sink)))
                 .withHeader(headerLine);
     }
 
-    /** Empty for a text file. */
+    /** Returns the worksheet's name, or an empty string for a text file. */
     public String name() {
         return name;
     }
 
-    /** Encoding and separator, for people. Ask after a walk. */
+    /** Describes the encoding and separator for the user. Call it after {@link #walk}, because the encoding is final only then. */
     public String format() {
         return format.get();
     }
 
-    /** @param timed whether a table begins only at a row with a time; otherwise at any row of numbers */
+    /** @param timed true if a table's first row must have a timestamp; false if any row of numbers can start a table */
     public void walk(boolean timed, Visitor visitor) throws IOException {
         if (head != null) {
             records.read(row -> visitor.row(head, row));

@@ -13,14 +13,14 @@ import sensornet.imports.cell.UnitText;
 import sensornet.imports.cell.ZoneText;
 import sensornet.internal.quantity.TitleMeaning;
 
-/** Sorts records into headers, rows and other lines, in one pass and by their shape. Each pass over a file gives the same tables. */
+/** Classifies records by their shape as headers, rows or other lines, in one pass. Every pass over a file finds the same tables. */
 final class TableFinder {
-    /** In place of the header's line: it is to be found. */
+    /** The header line number that means "detect the header automatically". */
     static final long ANY_LINE = -1;
     private static final int MOST_TABLES = 100;
-    /** Lines above a table that are remembered. */
+    /** The maximum number of lines above a table that are kept in memory. */
     private static final int MOST_LINES = 200;
-    /** A file whose first table has not begun by then has none. */
+    /** The last line number at which a file's first table may begin. */
     private static final int LATEST_START = 10_000;
     static final int LONGEST_REMARK = 300;
     private static final Pattern SUMMARY = Pattern.compile(
@@ -28,11 +28,11 @@ final class TableFinder {
             + "|start(?:ed)?|stop(?:ped)?|end|first|last|export(?:ed)?|created|printed)\\b.*");
 
     /**
-     * How a table would begin at a row.
+     * A candidate for the start of a table.
      *
-     * @param header null if the table has none
-     * @param anchor as in {@link TableHead}
-     * @param hasTitleOfTime whether the title of that column names a time
+     * @param header the table's header, or null if it has none
+     * @param anchor the index of the column that identifies a row, usually the time column; see {@link TableHead}
+     * @param hasTitleOfTime whether the anchor column's title names a date or time
      */
     private record Start(HeaderLines header, int anchor, boolean hasTitleOfTime) {
         List<String> titles() {
@@ -40,14 +40,14 @@ final class TableFinder {
         }
     }
 
-    /** Whether a table begins only at a row with a time; otherwise at any row of numbers. */
+    /** True if a table's first row must have a timestamp; false if any row of numbers can start a table. */
     private final boolean timed;
     private final Sheet.Visitor visitor;
     /** The lines since the last row. */
     private final List<TextRecord> pending = new ArrayList<>();
-    /** The first lines of the file, while no table with a header has begun. */
+    /** The first lines of the file, collected while no table with a time title is being read. */
     private final List<TextRecord> preamble = new ArrayList<>();
-    /** By their titles and their settings. */
+    /** The tables found so far, keyed by their titles and by their remarks about units or time zones. */
     private final Map<List<List<String>>, TableHead> tables = new HashMap<>();
     private final long headerLine;
     private TableHead current;
@@ -56,10 +56,10 @@ final class TableFinder {
     private List<String> currentSettings = List.of();
     /** Whether the first row of the current table has a value in its first cell. */
     private boolean beginsWithValue;
-    /** Whether the table has a title of time. Anything less may be a block of remarks that looks like a table. */
+    /** Whether the current table has a title such as "Time". Without one, it may be a block of remarks that only looks like a table. */
     private boolean isSure;
 
-    /** @param headerLine 0 if there is none, or {@link #ANY_LINE} */
+    /** @param headerLine the header's line number, 0 for no header, or {@link #ANY_LINE} to detect it */
     TableFinder(boolean timed, long headerLine, Sheet.Visitor visitor) {
         this.headerLine = headerLine;
         this.timed = timed;
@@ -76,7 +76,7 @@ final class TableFinder {
             return;
         }
         boolean continues = current != null && CellKinds.mayBeValue(record.cell(current.anchor())) && !isSummary(record);
-        boolean isNextRow = continues && pending.isEmpty(); // as nearly all are: no header can stand above it
+        boolean isNextRow = continues && pending.isEmpty(); // The common case: a row directly after a row has no new header.
         Start start = isNextRow ? null : startAt(record, continues);
         if (start != null) {
             begin(start, record);
@@ -100,12 +100,15 @@ final class TableFinder {
         return !isSure && preamble.size() < MOST_LINES;
     }
 
-    /** Hundreds of rows without a time must not push out the header above them. */
+    /**
+     * Returns the index of the pending line to drop: the newest if it looks like a row, otherwise the oldest. This keeps hundreds of rows
+     * without a timestamp from evicting the header above them.
+     */
     private int toForget(TextRecord next) {
         return FalseHeaders.isLikeRow(pending.get(MOST_LINES - 1), next) ? MOST_LINES - 1 : 0;
     }
 
-    /** Such as "Maximum,2025-01-13 09:00,8.5", with a word in the first column, where the rows have their running number. */
+    /** Detects a summary line such as "Maximum,2025-01-13 09:00,8.5", which has a label where the rows have their row number. */
     private boolean isSummary(TextRecord record) {
         if (!beginsWithValue || current.anchor() == 0) {
             return false;
@@ -115,9 +118,9 @@ final class TableFinder {
     }
 
     /**
-     * Null unless this record is the first row of a table.
+     * Returns the start of a new table, or null if this record is not a table's first row.
      *
-     * @param continues whether it could also be a row of the current table
+     * @param continues whether the record could also be a row of the current table
      */
     private Start startAt(TextRecord row, boolean continues) {
         boolean isRemark = row.cell(0).endsWith(":") || row.cell(0).startsWith("#");
@@ -132,13 +135,13 @@ final class TableFinder {
         }
         boolean hasTitleOfTime = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
         if (timed && !hasTitleOfTime && CellKinds.values(row) < 2) {
-            return null; // a date alone, such as that of the export
+            return null; // A lone date, such as the export date, does not start a table.
         }
         Start start = new Start(header, anchor, hasTitleOfTime);
         return current == null || endsCurrentTable(start, continues) ? start : null;
     }
 
-    /** If the user has named the line of the header, the file has one table, and that begins below the line. */
+    /** Returns whether a table may begin at this line. If the user gave the header's line, there is only one table, below that line. */
     private boolean mayBeginIn(long line) {
         if (line <= headerLine) {
             return false;
@@ -147,7 +150,7 @@ final class TableFinder {
         return current == null ? line <= LATEST_START : !isHeaderGiven;
     }
 
-    /** False if the lines since the last row only interrupt the current table. */
+    /** Returns whether {@code next} starts a new table, or false if the lines since the last row only interrupt the current table. */
     private boolean endsCurrentTable(Start next, boolean continues) {
         List<String> titles = next.titles();
         if (continues && isSure && !isFurtherHeader(titles)) {
@@ -164,7 +167,10 @@ final class TableFinder {
         return beginsAlike || hasOtherShape;
     }
 
-    /** Between rows of one shape, "time lost,19.5,70" is no header. One shares a title with the header before, or names a column. */
+    /**
+     * Returns whether a line between similar rows is a new header, rather than a faulty row such as "time lost,19.5,70". A header either
+     * shares a title with the current header, or has no numbers and at least one recognized column title.
+     */
     private boolean isFurtherHeader(List<String> titles) {
         if (titles.stream().anyMatch(title -> !title.isEmpty() && current.titles().contains(title))) {
             return true;
@@ -178,13 +184,13 @@ final class TableFinder {
         return isWordForTime || TitleMeaning.hasUnit(text) || TitleMeaning.of(text, "").isNamed();
     }
 
-    /** Makes the table of this first row the current one, and takes its header out of the pending lines. */
+    /** Switches to the table that starts at {@code row}, and removes its header from the pending lines. */
     private void begin(Start start, TextRecord row) throws UnreadableFile {
         HeaderLines header = start.header();
         boolean isFirst = current == null || collectsPreamble();
         List<String> own = header == null ? remarks(pending) : remarksAround(header, isFirst);
         List<String> settings = own.stream().filter(TableFinder::isSetting).toList();
-        // A unit or a zone that was said above an earlier table holds until a later one has its own.
+        // A unit or time zone stated above an earlier table applies until a later table states its own.
         boolean inheritsSettings = !isFirst && settings.isEmpty() && !currentSettings.isEmpty();
         List<String> inForce = inheritsSettings ? current.remarks() : own;
         if (!inheritsSettings) {
@@ -204,13 +210,16 @@ final class TableFinder {
         }
     }
 
-    /** The first table gets all lines above its header, also those that looked like a table. A later one gets those since the last row. */
+    /**
+     * Returns a table's remarks. The first table gets all lines above its header, even lines that looked like a table. A later table gets
+     * the lines since the previous row.
+     */
     private List<String> remarksAround(HeaderLines header, boolean isFirst) {
         List<TextRecord> above = isFirst ? preamble.stream().filter(each -> each.line() < header.line()).toList()
                 : pending.subList(0, header.from());
         List<String> remarks = remarks(above);
         if (header.to() < pending.size()) {
-            remarks.addAll(remarks(List.of(pending.get(header.to())))); // it may be a row of factors
+            remarks.addAll(remarks(List.of(pending.get(header.to())))); // The line below the header may hold scale factors.
         }
         return remarks;
     }
@@ -220,7 +229,7 @@ final class TableFinder {
         return !UnitText.temperature(remark).isEmpty() || !UnitText.pressure(remark).isEmpty() || !ZoneText.find(remark).isEmpty();
     }
 
-    /** -1 if the row has no time. */
+    /** Returns the index of the row's time column, or -1 if it has none. */
     private static int timeColumn(List<String> titles, TextRecord row) {
         for (int i = 0; i < titles.size(); i++) {
             if (CellKinds.isValue(row.cell(i)) && Title.of(titles.get(i)).namesTime()
@@ -241,7 +250,7 @@ final class TableFinder {
         return -1;
     }
 
-    /** The first column with a value; -1 if the row begins with a word, and at most half of its cells are values. */
+    /** Returns the index of the row's first value, or -1 if that is not column 0 and at most half of the filled cells are values. */
     private static int numberColumn(TextRecord row) {
         int first = 0;
         while (!CellKinds.isValue(row.cell(first))) {
@@ -250,7 +259,7 @@ final class TableFinder {
         return first == 0 || 2 * CellKinds.values(row) > CellKinds.filled(row) ? first : -1;
     }
 
-    /** A line of names above a line of as many values also gives one remark for each pair. */
+    /** Converts each line to a remark. A line of names above a line of values instead gives one "name: value" remark per column. */
     private static List<String> remarks(List<TextRecord> lines) {
         List<String> remarks = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -269,7 +278,7 @@ final class TableFinder {
         return remarks;
     }
 
-    /** Such as "Model,Serial,Interval" above "RC-5,1234,60". */
+    /** Returns whether the upper line names the values in the lower one, like "Model,Serial,Interval" above "RC-5,1234,60". */
     private static boolean areNamesAboveValues(TextRecord upper, TextRecord lower) {
         if (upper.width() <= 2 || lower.width() != upper.width() || upper.cell(0).endsWith(":")) {
             return false;

@@ -3,12 +3,12 @@ package sensornet.imports.file;
 import java.util.List;
 
 /**
- * What stands above the rows of a table. A header that comes again gives the same head, so its rows continue the table.
+ * The header and remarks above a table's rows. A repeated header yields the same instance, so its rows continue the table.
  *
- * @param titles with the units of a row of units added; none if the table has no header
+ * @param titles the column titles, including the units from a line of units; empty if the table has no header
  * @param remarks the lines above the header
- * @param line of the header; 0 if it has none
- * @param anchor the column whose cell makes a record a row: the first one with a time
+ * @param line the header's line number, or 0 if there is no header line
+ * @param anchor the index of the column that must hold a value for a record to count as a row, usually the first time column
  */
 public record TableHead(List<String> titles, List<String> remarks, long line, int anchor) {
     public TableHead {
@@ -20,7 +20,7 @@ public record TableHead(List<String> titles, List<String> remarks, long line, in
         return !titles.isEmpty();
     }
 
-    /** Empty if the column has none. */
+    /** Returns the column's title, or an empty string if it has none. */
     public String title(int column) {
         return column < titles.size() ? titles.get(column) : "";
     }

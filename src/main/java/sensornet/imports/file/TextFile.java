@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The text of a file. UTF-16 shows in its first bytes. Otherwise each line is UTF-8 if it can be, and else Windows-1252: the one degree
- * sign that tells them apart may come late, and files that were joined may have both.
+ * Reads a text file and detects its encoding. UTF-16 and UTF-32 are detected from the first bytes. Otherwise each line is decoded as UTF-8
+ * if it is valid, or else as Windows-1252. The choice is per line because the only non-ASCII character, such as a degree sign, may come
+ * late, and concatenated files may use both encodings.
  */
 final class TextFile {
     private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -22,20 +23,20 @@ final class TextFile {
     private static final int SAMPLE_LINES = 1_000;
     private static final int SAMPLE_CHARS = 512 << 10;
 
-    /** Opens the bytes anew. */
+    /** Opens a new stream at the start of the file. */
     @FunctionalInterface
     interface Opener {
         InputStream open() throws IOException;
     }
 
-    /** Gives lines, and null at the end. */
+    /** Supplies one line per call, and null at the end of the input. */
     @FunctionalInterface
     interface LineSource {
         String next() throws IOException;
     }
 
     private final Opener opener;
-    /** ISO 8859-1 stands for bytes that are still to be decoded. */
+    /** The charset used for reading. ISO 8859-1 passes the raw bytes through, for {@link #decode} to interpret. */
     private final Charset charset;
     private boolean sawWindows;
 
@@ -51,7 +52,7 @@ final class TextFile {
         if (text.startsWith("\u00ff\u00fe\0\0") || text.startsWith("\0\0\u00fe\u00ff")) {
             return Charset.forName("UTF-32");
         }
-        // Without a byte order mark, UTF-16 shows in its Latin letters and digits: every second byte is zero.
+        // Without a byte order mark, detect UTF-16 by its Latin letters and digits, in which every second byte is zero.
         int evenZeros = zerosInEverySecondByte(head, 0);
         int oddZeros = zerosInEverySecondByte(head, 1);
         int many = head.length / 4;
@@ -78,7 +79,7 @@ final class TextFile {
         return zeros;
     }
 
-    /** Final only when all lines were read. */
+    /** Returns the name of the detected encoding, which may change until all lines have been read. */
     String encoding() {
         if (charset.equals(StandardCharsets.ISO_8859_1)) {
             return sawWindows ? "Windows-1252" : "UTF-8";
@@ -90,7 +91,7 @@ final class TextFile {
         return new Cursor(new InputStreamReader(opener.open(), charset));
     }
 
-    /** The first lines. */
+    /** Returns the first lines of the file, for format detection. */
     List<String> sample() throws IOException {
         List<String> lines = new ArrayList<>();
         try (Cursor cursor = open()) {
@@ -103,7 +104,7 @@ final class TextFile {
         return lines;
     }
 
-    /** Makes text of characters from {@link Cursor#read}. Byte order marks go, and the zeros that a power cut leaves on a card. */
+    /** Decodes characters from {@link Cursor#read}. Removes byte order marks, and the NULs that a power failure leaves on an SD card. */
     String decode(String raw) {
         boolean isPlain = true;
         for (int i = 0; i < raw.length() && isPlain; i++) {
@@ -129,7 +130,7 @@ final class TextFile {
         return c < 0x80 && c != 0 && c != 0x1a;
     }
 
-    /** One pass over the text. */
+    /** Reads the file once from its start, by line or by character. */
     final class Cursor implements LineSource, Closeable {
         private final Reader in;
         private final char[] buffer = new char[32 << 10];

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import sensornet.imports.cell.Title;
 
-/** Finds out how a text is built, by trying each separator on its first lines: the right one gives the most values in rows of a table. */
+/** Detects a text file's format. Tries each separator on the first lines, and picks the one that yields the most values in table rows. */
 final class TextFormat {
-    /** The first wins a tie. A comma may as well be a decimal mark. */
+    /** The candidate separators. The earlier one wins a tie, so the comma, which may also be a decimal separator, comes last. */
     private static final String SEPARATORS = "\t;|,";
     private static final Map<Character, String> NAMES = Map.of('\t', "tabs", ';', "semicolons", '|', "bars", ',', "commas",
             DelimitedText.BLANKS, "blanks");
-    /** A table under a title of time beats any number of lines that only look like one. */
+    /** The score bonus for a table with a title such as "Time". It outweighs any number of lines that only look like a table. */
     private static final long SURE = 1L << 32;
 
     private record Trial(char separator, long score) {
@@ -37,7 +37,7 @@ final class TextFormat {
             }
             best = blanks.score() >= SURE || best.score() == 0 ? blanks : best;
         }
-        if (best.score() == 0) { // no table with times, so one of numbers alone has to do
+        if (best.score() == 0) { // No table has timestamps, so fall back to a table of plain numbers.
             best = best(sample, SEPARATORS + DelimitedText.BLANKS, false);
         }
         return separated(text, best.separator());
@@ -59,7 +59,7 @@ final class TextFormat {
             try {
                 long score = score(sample, separator, timed);
                 best = score > best.score() ? new Trial(separator, score) : best;
-            } catch (UnreadableFile e) { // perhaps only with this separator
+            } catch (UnreadableFile e) { // Another separator may still work.
                 failure = e;
             }
         }
@@ -77,7 +77,7 @@ final class TextFormat {
         return score.values + (score.hasTitleOfTime ? SURE : 0);
     }
 
-    /** Counts what one separator makes of the rows of the sample. */
+    /** Scores one separator by counting the values that it yields in the sample's rows. */
     private static final class Score implements Sheet.Visitor {
         private final char separator;
         private long values;
@@ -93,7 +93,7 @@ final class TextFormat {
             long withOtherSeparator = row.cells().stream().filter(cell -> cell.indexOf(';') >= 0 || cell.indexOf('\t') >= 0).count();
             values += Math.max(0, CellKinds.values(row) - withOtherSeparator);
             if (separator == DelimitedText.BLANKS && CellKinds.values(row) < 2 && row.cell(row.width() - 1).contains(",")) {
-                return; // only the blank between date and time has split it
+                return; // This is a comma-separated row that was split only at the space between date and time.
             }
             boolean isFirstRow = table != last;
             if (isFirstRow && row.width() <= table.titles().size() && Title.of(table.title(table.anchor())).namesTime()) {

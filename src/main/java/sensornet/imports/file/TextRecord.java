@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The cells of one line, or of several if a cell has line breaks.
+ * The cells of one line, or of several lines if a cell contains line breaks.
  *
- * @param line where it begins, from 1 on
- * @param cells without blanks around them, and without the empty ones at the end
+ * @param line the 1-based number of the record's first line
+ * @param cells the cells, stripped of surrounding whitespace and without trailing empty cells
  */
 public record TextRecord(long line, List<String> cells) {
-    /** Cells that had empty ones behind them. */
+    /** A list of cells whose trailing empty cells were removed. It remembers the original count. */
     private static final class Trimmed extends AbstractList<String> {
         private final List<String> cells;
         private final int written;
@@ -33,7 +33,7 @@ public record TextRecord(long line, List<String> cells) {
         }
     }
 
-    /** Cleans the cells in place. */
+    /** Creates a record, cleaning the cells of the given list in place. */
     static TextRecord of(long line, List<String> cells) throws UnreadableFile {
         cells.replaceAll(TextRecord::clean);
         int size = cells.size();
@@ -45,7 +45,7 @@ public record TextRecord(long line, List<String> cells) {
                 : new Trimmed(List.copyOf(cells.subList(0, size)), Math.min(cells.size(), FileLimits.COLUMNS)));
     }
 
-    /** Also without what keeps a spreadsheet from converting a cell: {@code ="007"} and {@code '007}. */
+    /** Strips whitespace, and the quoting that stops a spreadsheet from converting a cell, as in {@code ="007"} and {@code '007}. */
     private static String clean(String cell) {
         if (cell.isEmpty() || (isDigit(cell.charAt(0)) && isDigit(cell.charAt(cell.length() - 1)))) {
             return cell;
@@ -65,24 +65,24 @@ public record TextRecord(long line, List<String> cells) {
         return c >= '0' && c <= '9';
     }
 
-    /** Empty if the record is shorter. */
+    /** Returns the cell in this column, or an empty string if the index is out of range. */
     public String cell(int column) {
         return column >= 0 && column < cells.size() ? cells.get(column) : "";
     }
 
-    /** With the cells outside {@code from..to} empty, {@code to} among them. */
+    /** Returns a copy that keeps the cells from {@code from} to {@code to} (exclusive), and empties all others. */
     TextRecord only(int from, int to) throws UnreadableFile {
         List<String> some = new ArrayList<>(cells.subList(0, Math.min(to, cells.size())));
         Collections.fill(some.subList(0, Math.min(from, some.size())), "");
         return of(line, some);
     }
 
-    /** Whether any blank ended a cell, also one inside a title. */
+    /** Returns whether the line was split at spaces and has no quotes or tabs, so a title of several words may span several cells. */
     public boolean isSplitAtBlanks() {
         return cells instanceof PlacedCells;
     }
 
-    /** With the empty cells at the end: in a header, they are columns without a title. */
+    /** Returns the number of cells including trailing empty ones, which in a header are untitled columns. */
     int written() {
         return cells instanceof Trimmed trimmed ? trimmed.written : cells.size();
     }

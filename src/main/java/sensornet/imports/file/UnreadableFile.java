@@ -2,7 +2,7 @@ package sensornet.imports.file;
 
 import java.io.IOException;
 
-/** Why a file cannot be imported: one line without the file's name. */
+/** Thrown if a file cannot be imported. The message is one line, and does not include the file's name. */
 public final class UnreadableFile extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -33,9 +33,9 @@ import sensornet.imports.cell.UnitText;
 
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
 final class XlsxFile {
-    /** The library streams the sheets, but keeps the shared texts and the other parts in memory. */
+    /** The size limit in bytes for the shared strings and other parts that the library keeps in memory. Sheets are streamed. */
     private static final long MOST_KEPT = 40 << 20;
-    /** Shared texts take several times their size there. More than this go through a {@link PlainWorkbook}. */
+    /** Shared strings take several times their size in memory, so above this many bytes {@link PlainWorkbook} inlines them. */
     private static final long MOST_SHARED = 4 << 20;
     private static final long LONGEST_TEXT = 4L * FileLimits.LINE;
     /** A spreadsheet stores 21.4 as 21.399999999999999, and shows 15 digits. */
@@ -47,7 +47,7 @@ final class XlsxFile {
     private static final Set<Integer> CLOCK_FORMATS = Set.of(18, 19, 20, 21, 22, 45, 46, 47);
     private static final Set<Integer> PERCENT_FORMATS = Set.of(9, 10);
 
-    /** What a number format makes of a number. */
+    /** How a number format displays a number: as a date, a time of day, a percentage, or with a unit. */
     private record Style(boolean date, boolean clock, boolean percent, String unit) {
         static Style of(int id, String format) {
             String code = format.replaceAll("\"[^\"]*\"|\\\\.|\\[[^]]*]|(?i)general", "").toLowerCase(Locale.ROOT);
@@ -62,7 +62,7 @@ final class XlsxFile {
 
     private final Map<Integer, Style> styles = new HashMap<>();
     private boolean from1904;
-    /** Whether {@code peer export} wrote it, whose milliseconds are all meant. */
+    /** Whether {@code peer export} wrote the workbook. If so, its milliseconds are exact and must not be rounded. */
     private boolean isOwn;
     private boolean hasManyTexts;
 
@@ -71,7 +71,7 @@ final class XlsxFile {
         try {
             try {
                 return hasManyTexts ? readPlain(path, scratch) : sheets(path, scratch);
-            } catch (IllegalStateException e) { // how the library refuses a type of cell
+            } catch (IllegalStateException e) { // The library throws this for an unsupported cell type.
                 return readPlain(path, scratch);
             }
         } catch (RuntimeException | XMLStreamException e) { // the library has no checked exception for bad XML
@@ -115,7 +115,7 @@ final class XlsxFile {
         return new UnreadableFile("the workbook is damaged: open it in a spreadsheet and save it again", cause);
     }
 
-    /** Counts what is really there, since the sizes that an archive states may be wrong. */
+    /** Checks the workbook's type and size. Counts the unpacked bytes, because the sizes that an archive states may be wrong. */
     private void check(Path path) throws IOException {
         try (ZipFile zip = new ZipFile(path.toFile())) {
             if (zip.getEntry("[Content_Types].xml") == null || zip.stream().noneMatch(entry -> entry.getName().startsWith("xl/"))) {
@@ -187,7 +187,7 @@ final class XlsxFile {
         return isTime ? timeText(days, style) : numberText(number, style);
     }
 
-    /** A spreadsheet counts days, so 0.5 is noon without a date. */
+    /** Formats a spreadsheet time, which is a number of days. For example, 0.5 is noon without a date. */
     private String timeText(double days, Style style) {
         if (days == 1) {
             return "24:00";
@@ -200,7 +200,7 @@ final class XlsxFile {
         return isDateOnly ? time.toLocalDate().toString() : time.toString();
     }
 
-    /** Times that a formula has added up miss the second by a little, and are rounded to it. */
+    /** Converts a day number to a time. Formulas accumulate small errors, so a time within 5 ms of a whole second is rounded. */
     private LocalDateTime time(double days) {
         LocalDateTime exact = NumericTime.ofSerial(days, 1);
         boolean isNearSecond = exact.getNano() <= 5_000_000 || exact.getNano() >= 995_000_000;

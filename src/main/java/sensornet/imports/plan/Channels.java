@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The probes of a logger that has several. What tells their titles apart is the name of each. */
+/** Names the channels (probes) of a multi-probe logger after the words in which their column titles differ. */
 final class Channels {
     private static final Pattern SCALE_LETTER = Pattern.compile("(?i)(?:(?<=[ _-])|(?<=temp))[cfk](?![\\p{L}\\d])");
 
     private Channels() {
     }
 
-    /** Beside "Temp B", the letter of "Temp F" names a probe and no scale. */
+    /** Reads the F in "Temp F" as a probe name, not a temperature scale, if "Temp B" also exists. The same applies to C and K. */
     static void readLetters(List<ValueColumn> columns) {
         Set<String> titles = columns.stream().map(ValueColumn::title).collect(Collectors.toSet());
         for (ValueColumn column : columns) {
@@ -28,7 +28,7 @@ final class Channels {
         }
     }
 
-    /** Gives each of these columns of one quantity a channel. One measurement in several units has one. */
+    /** Assigns a channel to each column of one quantity. Columns that differ only in their unit share a channel. */
     static void separate(List<ValueColumn> columns) {
         for (ValueColumn column : columns) {
             Measure own = column.measure();

@@ -33,7 +33,7 @@ final class ColumnRoles {
         }
     }
 
-    /** Whether a peer wrote it. Its values are then taken as they are. */
+    /** Whether this is one of Sensornet's own CSV files, whose values are imported unchanged. */
     boolean isOwnFile() {
         return isOwnFile;
     }
@@ -59,17 +59,17 @@ final class ColumnRoles {
         return column.index() < first.size() ? Optional.of(new ColumnRule(title, "", first.get(column.index()))) : Optional.empty();
     }
 
-    /** Returns the rule for the columns of values that no other rule names, and counts it as used. */
+    /** Returns the {@code *} rule, which covers the value columns that no other rule matches, and counts it as used. */
     Optional<ColumnRule> useRuleForOthers() {
         return useRuleFor(ColumnRule.OTHERS);
     }
 
-    /** The columns that a rule gives that name. */
+    /** Returns the columns that a rule maps to {@code name}. */
     List<ColumnSurvey> mapped(String name) {
         return table.columns().stream().filter(column -> rule(column).filter(rule -> rule.name().equals(name)).isPresent()).toList();
     }
 
-    /** The columns that have neither a role nor a rule. In our own files all others are values. */
+    /** Returns the non-empty columns without a role or a rule. Returns none for Sensornet's own files, where these are all values. */
     List<ColumnSurvey> free() {
         return table.columns().stream().filter(column -> !isOwnFile && !has(column) && rule(column).isEmpty() && column.filled() > 0)
                 .toList();

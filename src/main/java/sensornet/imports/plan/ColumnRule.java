@@ -9,10 +9,10 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.text.UnitConversion;
 
 /**
- * One {@code --map TITLE:[SENSOR/]NAME}.
+ * A parsed {@code --map TITLE:[SENSOR/]NAME} option, which says what a column contains.
  *
- * @param title of a column, or its number from 1 on, or {@code *} for all columns of values that no other rule names
- * @param sensor empty unless the column is a sensor of its own
+ * @param title the column's title or 1-based number, or {@code *} for all value columns that no other rule matches
+ * @param sensor the id of a separate sensor for this column, or empty
  */
 public record ColumnRule(String title, String sensor, String name) {
     static final String SKIP = "-";
@@ -21,7 +21,7 @@ public record ColumnRule(String title, String sensor, String name) {
     static final String FRACTION = "fraction";
     static final String OTHERS = "*";
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message for the user, if the text is not a valid rule */
     static ColumnRule parse(String text) {
         int colon = text.lastIndexOf(':');
         int slash = Math.max(colon, text.lastIndexOf('/'));
@@ -42,7 +42,10 @@ public record ColumnRule(String title, String sensor, String name) {
         return rule;
     }
 
-    /** The last rule that names the column by its title or number; failing that, by its title in another spelling or without its unit. */
+    /**
+     * Returns the last rule that matches the column. A rule that equals no title in the table may also match by column number, by another
+     * spelling of the title, or by the title without its unit.
+     */
     static Optional<ColumnRule> of(List<ColumnRule> rules, String title, int column, List<String> allTitles) {
         return rules.stream().filter(rule -> rule.names(title, column, allTitles)).reduce((earlier, later) -> later);
     }
@@ -70,7 +73,7 @@ public record ColumnRule(String title, String sensor, String name) {
         return UnitConversion.of(quantity, unit()).isPresent() || (quantity == Quantity.HUMIDITY && unit().equals(FRACTION));
     }
 
-    /** The unit in the name of a main quantity; empty if the name has none. */
+    /** Returns the unit suffix of the name, such as "f" for {@code temperature_f}, or an empty string. */
     String unit() {
         return name.contains("_") ? name.substring(name.indexOf('_') + 1) : "";
     }

@@ -22,7 +22,7 @@ import sensornet.sensor.source.Texts;
 
 /** What the first pass learns about one column, in bounded memory: how many numbers, dates and words it has, and how it changes. */
 final class ColumnSurvey {
-    /** Different values that are counted in a column with the title of an id, and in any other. */
+    /** How many distinct values are counted in a column whose title suggests an id. Other columns use {@link #FEW}. */
     static final int MOST_IDS = 20_000;
     static final int FEW = 100;
     private static final int MOST_CHANGES = 12;
@@ -37,12 +37,12 @@ final class ColumnSurvey {
     private final int index;
     private final Title title;
     private final int mostDistinct;
-    /** Null unless the column has only words such as open and closed. Among numbers, "off" is no 0. */
+    /** The field name for parsing states such as "open". Null unless the sample has only states, so "off" among numbers is not 0. */
     private final String stateName;
     private final DateEvidence evidence = new DateEvidence();
     private final Map<String, ValueSurvey> values = new LinkedHashMap<>();
     private final Set<Integer> distinct = new HashSet<>();
-    /** Texts that need not be parsed again. */
+    /** A cache of cells that are known to be plain text, and need not be parsed again. */
     private final Set<String> words = new HashSet<>();
     private final TimeCells times = new TimeCells();
     private final List<Step> steps = new ArrayList<>();
@@ -50,7 +50,7 @@ final class ColumnSurvey {
     private long numbers;
     private long texts;
     private long dates;
-    /** Cells above the first date. A logger writes its uptime or a word there until its clock is set. */
+    /** The number of non-empty cells above the first date. A logger writes its uptime or a word there until its clock is set. */
     private long beforeDates;
     private long clocks;
     private long changes;
@@ -63,7 +63,7 @@ final class ColumnSurvey {
     private TextRecord previous;
     private ValueSurvey latest;
 
-    /** @param sample the first rows */
+    /** @param sample the table's first rows, used to detect a column of states such as "open" and "closed" */
     ColumnSurvey(int index, String title, List<TextRecord> sample) {
         this.index = index;
         this.title = Title.of(title);
@@ -76,7 +76,7 @@ final class ColumnSurvey {
                 && mostDistinct == FEW && !Measure.isKnown(title) ? name : null;
     }
 
-    /** Null if the cell has none. States count as 1 and 0, as in live lines. */
+    /** Returns the cell's number, or null if it has none. States such as "on" and "off" count as 1 and 0, as in live input. */
     NumberText number(String cell) {
         OptionalInt state = stateName == null ? OptionalInt.empty() : StateWords.parse(cell, stateName);
         if (state.isPresent()) {
@@ -92,7 +92,7 @@ final class ColumnSurvey {
         return cell.equalsIgnoreCase("false") ? FALSE : null;
     }
 
-    /** What tells the quantities of one column apart. */
+    /** Returns the key that identifies a quantity within a column that holds several. */
     static String key(String label, String unit) {
         return label.isEmpty() ? unit : label + '\n' + unit;
     }
@@ -112,7 +112,7 @@ final class ColumnSurvey {
             texts++;
             return;
         }
-        Stamp date = dates > numbers ? times.parse(cell) : null; // what the column mostly holds is tried first
+        Stamp date = dates > numbers ? times.parse(cell) : null; // Try the column's more common type first.
         NumberText number = date == null ? number(cell) : null;
         Stamp stamp = date == null && number == null ? times.parse(cell) : date;
         if (number != null) {
@@ -184,7 +184,7 @@ final class ColumnSurvey {
         return title;
     }
 
-    /** For messages. */
+    /** Returns the column's name for messages: its title, or its 1-based number if it has no title. */
     String shown() {
         return title.text().isEmpty() ? String.valueOf(index + 1) : Texts.shown(title.text());
     }
@@ -222,18 +222,18 @@ final class ColumnSurvey {
         return beforeDates + dates == filled && !beginsWithNumericTime() && title.namesTime();
     }
 
-    /** Whether the first cell can be a Unix time, or a spreadsheet's number of a day. */
+    /** Whether the first cell could be a Unix time or a spreadsheet's serial date. */
     boolean beginsWithNumericTime() {
         return NumericTime.epoch(first) != null || NumericTime.serial(first) != null;
     }
 
-    /** Whether the title names a time, and the cells do not refute it: "Data" is a date in Italian, and "Measured" may say when or what. */
+    /** Whether the title names a time. For an ambiguous title, such as "Measured" or "Data" (Italian for date), the cells decide. */
     boolean namesTime() {
         boolean mayBeValues = title.is(TIME_OR_VALUE) || Measure.of(title.text(), "").quantity() != null;
         return title.namesTime() && !(mayBeValues && hasPlainNumbers());
     }
 
-    /** Whether it holds numbers that are no times, as 1750068000 and 20250616 would be. */
+    /** Whether the column holds ordinary numbers, as opposed to numeric times such as 1750068000 or 20250616. */
     private boolean hasPlainNumbers() {
         return isNumbers() && !isDates() && NumericTime.epoch(first) == null && NumericTime.compact(first) == null;
     }
@@ -247,7 +247,7 @@ final class ColumnSurvey {
         return hasTimeOfDay;
     }
 
-    /** Whether it goes in steps of one, but for the seams of files that were joined. */
+    /** Whether the column counts up or down by one. A third of the steps may differ, to allow for concatenated files. */
     boolean counts() {
         return isWholeNumbers() && 3 * countsOn >= 2 * (numbers - 1);
     }
@@ -261,7 +261,7 @@ final class ColumnSurvey {
         return first;
     }
 
-    /** Stops counting above {@link #FEW}, or above {@link #MOST_IDS} under the title of an id. */
+    /** Returns the number of distinct values. Counting stops just above {@link #FEW}, or {@link #MOST_IDS} for an id column. */
     int distinct() {
         return distinct.size();
     }
@@ -270,7 +270,7 @@ final class ColumnSurvey {
         return changes;
     }
 
-    /** The first changes. */
+    /** Returns the pairs of rows at which the column's value changes, up to the first {@link #MOST_CHANGES}. */
     List<Step> steps() {
         return steps;
     }

@@ -17,21 +17,21 @@ import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 
-/** The times of a table without dates, from {@code --start}: by {@code --every}, by a column of elapsed time, or by the time of day. */
+/** Computes row times for a table without dates, from {@code --start} plus {@code --every}, an elapsed time or a time of day. */
 final class CountedTime implements RowTime {
     private static final Map<String, Double> SECONDS = Map.of("ms", 0.001, "millis", 0.001, "s", 1.0, "sec", 1.0, "seconds", 1.0,
             "min", 60.0, "minutes", 60.0, "h", 3600.0, "hours", 3600.0);
-    /** Keeps every time within the range of a long. */
+    /** The largest offset from the start time. The limit prevents a long from overflowing. */
     private static final double MOST_SECONDS = 1e9;
     private static final int LAST_YEAR = 2200;
-    /** A time of day that steps back further has passed midnight. A shorter step may be the end of summer time. */
+    /** If the time of day goes back by more nanoseconds than this, midnight has passed. A smaller step may be the end of DST. */
     private static final long LONGEST_STEP_BACK = 2 * 3600 * Stamp.SECOND;
 
     private final ZonedDateTime start;
     private final Optional<Duration> every;
-    /** Null if there is none. */
+    /** The column with the elapsed time or the time of day, or null if there is none. */
     private final ColumnSurvey column;
-    /** The rows so far with {@code --every}, and otherwise the days. */
+    /** With {@code --every}, the number of rows read so far. Otherwise, the number of midnights passed. */
     private long count;
     private long previous = -1;
 
@@ -49,7 +49,7 @@ final class CountedTime implements RowTime {
         start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));
     }
 
-    /** Whether it counts time in a unit that its title names, as "Time (s)" does. */
+    /** Whether the column holds elapsed time in a unit that its title names, such as "Time (s)". */
     private static boolean isElapsedTime(ColumnSurvey column, boolean isMapped) {
         boolean isAboutTime = isMapped || column.title().namesTime() || column.title().has(Vocabulary.ELAPSED);
         return isAboutTime && column.isNumbers() && scale(column) > 0;
@@ -63,7 +63,7 @@ final class CountedTime implements RowTime {
                 ImportOptions.START);
     }
 
-    /** If the rows have dates without a year, the question says so, and keeps its answers. */
+    /** If the rows have dates without a year, rewords the question to say so. The same option still answers it. */
     private static OpenQuestion withCause(OpenQuestion question, TableSurvey table) {
         String advice = MissingYear.ADVICE + ", or " + question.advice();
         return MissingYear.in(table).map(cause -> new OpenQuestion(cause, advice, List.of(), question.option())).orElse(question);
@@ -78,7 +78,7 @@ final class CountedTime implements RowTime {
                 .atZone(zone.orElse(ZoneOffset.UTC));
     }
 
-    /** The seconds in one unit of the column; 0 if its title has none. */
+    /** Returns the length in seconds of the time unit in the column's title, or 0 if the title has no time unit. */
     private static double scale(ColumnSurvey column) {
         return column.title().words().stream().filter(SECONDS::containsKey).findFirst().map(SECONDS::get).orElse(0.0);
     }

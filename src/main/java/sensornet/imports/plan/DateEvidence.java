@@ -10,10 +10,10 @@ import sensornet.imports.cell.Stamp;
 
 /** Collects what the dates of a column show about their order: 13/02/2025 exists only with the day first, and 03/02/2025 either way. */
 final class DateEvidence {
-    /** The dates as read in one order. */
+    /** The result of parsing the column's dates in one candidate order. */
     private static final class Trial {
         private long impossible;
-        /** The sum of the steps from date to date, in days. */
+        /** The sum of the absolute differences between consecutive dates, in days. */
         private long path;
         private LocalDate previous;
         private LocalDate latest = LocalDate.MIN;
@@ -36,7 +36,7 @@ final class DateEvidence {
         }
         previous = stamp;
         if (trials.keySet().stream().allMatch(order -> stamp.date(order) == null)) {
-            return; // such as 00/00/0000, which says nothing
+            return; // A date such as 00/00/0000 is invalid in every order, so it proves nothing.
         }
         dates++;
         example = example == null ? cell : example;
@@ -58,7 +58,7 @@ final class DateEvidence {
                 && previous.third() == stamp.third();
     }
 
-    /** Whether any date depends on the order. */
+    /** Whether the meaning of any date depends on the order of day, month and year. */
     boolean matters() {
         return dates > 0;
     }
@@ -71,12 +71,12 @@ final class DateEvidence {
         return ambiguous != null ? ambiguous : example;
     }
 
-    /** What stands between the numbers. */
+    /** Returns the character between day, month and year, such as '/'. */
     char mark() {
         return previous.mark();
     }
 
-    /** The orders in which every date exists. */
+    /** Returns the orders in which all the collected dates are valid. */
     List<DateOrder> possible() {
         return trials.keySet().stream().filter(order -> trials.get(order).impossible == 0).toList();
     }

@@ -13,17 +13,18 @@ import sensornet.imports.cell.DateOrder;
 import sensornet.sensor.source.Texts;
 
 /**
- * The order of a column's dates: by dates that exist in one order only, then by a pattern in the title, then by the option.
+ * The order of day, month and year that is chosen for a column. Dates that are valid in only one order take precedence, then a pattern such
+ * as dd/mm in the title or remarks, then the user's option, and last the most likely order.
  *
- * @param reason for the plan; empty if no date depends on the order
+ * @param reason the explanation shown in the import plan; empty if no date depends on the order, or the user has to choose
  */
 record DateOrderChoice(DateOrder order, String reason) {
     private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(?<dayFirst>(?:dd?|tt|jj)[-/. ]mm?(?![a-z])|day[-/]month)"
             + "|(?<monthFirst>mm?[-/. ]dd?(?![a-z])|month[-/]day)|(?:yy){1,2}[-/. ]mm[-/. ]dd)");
-    /** If the day is read as the year, the dates leap by years. An order is ruled out if its leaps are so many times those of another. */
+    /** Dates jump by years if the day is misread as the year. An order is ruled out if its jumps exceed another's by this factor. */
     private static final int ROUGHER = 20;
 
-    /** @param texts the title, then the remarks */
+    /** @param texts the texts that may state a date pattern: the column's title, followed by the table's remarks */
     static DateOrderChoice of(DateEvidence dates, List<String> texts, ImportOptions options, LocalDate today, Findings findings) {
         if (!dates.matters()) {
             return new DateOrderChoice(DateOrder.YEAR_FIRST, "");
@@ -66,7 +67,10 @@ record DateOrderChoice(DateOrder order, String reason) {
         return Optional.of(found.group("monthFirst") != null ? DateOrder.MONTH_FIRST : DateOrder.YEAR_FIRST);
     }
 
-    /** Day and month are never told apart by how smooth the dates are: a monthly series would look like a daily one. */
+    /**
+     * Returns the plausible orders. The size of the jumps between dates never decides between day-first and month-first, because a monthly
+     * series would be mistaken for a daily one.
+     */
     private static List<DateOrder> likely(DateEvidence dates, LocalDate today) {
         List<DateOrder> orders = new ArrayList<>(dates.possible());
         if (orders.contains(DateOrder.DAY_FIRST) && (dates.mark() == '.' || !dates.dayAndMonthDiffer())) {

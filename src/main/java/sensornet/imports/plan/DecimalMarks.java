@@ -6,7 +6,7 @@ import sensornet.imports.cell.NumberText.Mark;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
-/** Decides whether 1,013 is a thousand or one: by the other cells of the column, then by those of the table, then by the option. */
+/** Decides whether "1,013" means 1013 or 1.013: by the column's own cells, then by {@code --decimal}, then by other columns. */
 final class DecimalMarks {
     private DecimalMarks() {
     }
@@ -30,19 +30,19 @@ final class DecimalMarks {
         }
     }
 
-    /** Empty if they show neither mark, or both. */
+    /** Returns true if the columns use a decimal comma, false for a decimal point, or empty if they show neither or both. */
     private static Optional<Boolean> usesComma(List<ValueColumn> columns) {
         boolean comma = columns.stream().anyMatch(column -> shows(column, Mark.COMMA, Mark.COMMA_OR_THOUSANDS));
         boolean point = columns.stream().anyMatch(column -> shows(column, Mark.POINT, Mark.POINT_OR_THOUSANDS));
         return comma == point ? Optional.empty() : Optional.of(comma);
     }
 
-    /** Whether the column shows a decimal mark: in a number that has no other reading, or in one that is too large as thousands. */
+    /** Whether the column evidently uses this decimal mark: a number is unambiguous, or would be too large if read as thousands. */
     private static boolean shows(ValueColumn column, Mark sure, Mark open) {
         return column.values().has(sure) || (column.values().has(open) && cannotBeThousands(column));
     }
 
-    /** No humidity is in the thousands, and hardly a temperature. */
+    /** Whether values in the thousands are implausible for the column, as for any humidity and most temperatures. */
     private static boolean cannotBeThousands(ValueColumn column) {
         Quantity quantity = column.measure().quantity();
         return quantity == Quantity.HUMIDITY || (quantity == Quantity.TEMPERATURE && column.values().most() < 500);

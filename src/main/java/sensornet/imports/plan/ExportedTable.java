@@ -5,14 +5,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A table of {@code peer export} for one sensor. Each title begins with the sensor's name, which is no part of the quantity's. */
+/** Detects a single-sensor table from {@code peer export}, whose titles have the sensor's name before the quantity's name. */
 final class ExportedTable {
     private static final Pattern MAIN = Pattern.compile("(.+ )(?:temperature \\(\u00b0C\\)|humidity \\(%\\)|pressure \\(hPa\\))");
 
     private ExportedTable() {
     }
 
-    /** That name and a blank; empty for any other table. */
+    /** Returns the sensor's name followed by a space, or an empty string if the table is not a single-sensor export. */
     static String prefix(TableSurvey table, ImportOptions options) {
         List<String> titles = table.columns().stream().map(column -> column.title().text()).toList();
         if (titles.indexOf("time") != 0) {

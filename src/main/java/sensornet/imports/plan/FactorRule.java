@@ -3,11 +3,11 @@ package sensornet.imports.plan;
 import java.math.BigDecimal;
 import sensornet.imports.cell.NumberText;
 
-/** One {@code --factor TITLE:N}. */
+/** A parsed {@code --factor TITLE:N} option, which multiplies a column's values by N. */
 record FactorRule(String title, BigDecimal factor) {
     private static final double MOST = 1e9;
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message for the user, if the text is not a valid rule */
     static FactorRule parse(String text) {
         int colon = text.lastIndexOf(':');
         NumberText number = NumberText.parse(text.substring(colon + 1).strip());
@@ -22,7 +22,7 @@ record FactorRule(String title, BigDecimal factor) {
         return number.unit().isEmpty() && size >= 1 / MOST && size <= MOST;
     }
 
-    /** Whether the rule is for that column. It names columns in the same ways as {@code --map}. */
+    /** Whether this rule applies to the column. Columns are matched in the same way as for {@code --map}. */
     boolean names(ValueColumn column, TableSurvey table) {
         ColumnRule same = new ColumnRule(title, "", "");
         return title.equals(ColumnRule.OTHERS) || same.names(column.column().title().text(), column.column().index(), table.head().titles())

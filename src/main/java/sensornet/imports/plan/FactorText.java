@@ -8,16 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A factor that a title or a line above the table gives to numbers.
+ * A scale factor that is stated in a column title or in a line near the table, such as "in tenths of a degree".
  *
- * @param factor what to multiply them by; only a proposal unless it is certain
- * @param isCertain false for "x10", which is written both for what was done and for what to do
- * @param mayBeValue true for "0.1 °C" behind unknown words, which may name a channel as well as a statistic
+ * @param factor the number to multiply the values by; only a suggestion unless {@code isCertain}
+ * @param isCertain false for text such as "x10", which can mean "was multiplied by 10" or "multiply by 10"
+ * @param mayBeValue true if "0.1 °C" follows unknown words, so that it could be a channel's unit or the value of a statistic
  */
 record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
     private static final String NUMBER = "(\\d{1,6}(?:[.,]\\d{1,9})?(?:e-\\d)?)";
     private static final Pattern POWER = pattern("\\b(?:10\\^|1e)-([1-3])\\b");
-    /** Between commas, a decimal comma has become a blank. */
+    /** Matches 0.1, 1/10 and so on. Also matches the number in "in 0 1", where CSV parsing has split "0,1" at the comma. */
     private static final String FRACTION = "(?<![\\d.,/-])(0?[.,]0{0,3}1|(?<=in )0 0?1|1 ?/ ?10{1,3})(?:ths?)?(?![\\d/])";
     private static final String MAIN_UNIT = " ?(?:of a )?(?:[\u00b0\u00ba\u2103%]|deg|grad|cel[sc]ius|kelvin|[CFK]\\b|hPa|mbar|percent)";
     private static final List<Pattern> PARTS = List.of(
@@ -29,17 +29,17 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
     private static final Pattern OTHER = pattern("(?:\\b(?:scal(?:ed?|ing)|fa[ck]tor|facteur|multipl|divid|divisor|geteilt|skalier|units of"
             + "|lsb|gain(?=\\W+0[.,])|1 count|1 unit)[\\p{L}_ ]{0,30}[:= ]*"
             + "|(?<!\\d ?)(?:(?<![a-z])x|[*\u00d7]|(?<=[CF%] ?)[/x]| times) ?(?=10{1,3}(?![\\d.,:/])|0[.,]))" + NUMBER);
-    /** How exact a value is, and the settings of an alarm, are written just like a unit. */
+    /** Matches accuracy figures and alarm settings, such as "resolution 0.1 °C", which only look like scale factors. */
     private static final Pattern NO_FACTOR = pattern("(?:\u00b1|\\+/?-|[<>]|resol|r\u00e9sol|aufl|accura|genau|precis|uncertain|toleran"
             + "|round|nearest|hyster|offset|calibrat|correction|drift|deviation|alarm|limit|threshold|full scale|power factor)"
             + "\\D{0,30}[\\d.,/]*|[\\d.,]+ ?\\S{0,8} (?:resolution|accuracy|precision)|(?:and|to) tenths");
-    /** Behind these, "0.1 °C" is a value, as in "Std Dev: 0.1 °C" and "Lowest temperature: 0.1 °C". */
+    /** Matches words after which "0.1 °C" is a value and not a unit, such as "Std Dev:" and "Lowest temperature:". */
     private static final Pattern BEFORE_VALUE = pattern(
             "(?:\\W*(?:min|max|av|mean|mittel|low|high|first|last|mkt)|.*\\b(?:std|sd\\b)).*(?<! of )");
     private static final Pattern BEFORE_UNIT = pattern("(?:.*(?:temp|humid|press|values|data|readings|werte)\\p{L}*"
             + "|.*\\b(?:are|as|multiples of))?\\W*");
     private static final Pattern WITH_UNIT = pattern(FRACTION + MAIN_UNIT);
-    /** A percentage is a share, as in "Outside the band: 0.1%", unless the word before or behind it makes it a unit. */
+    /** Matches a percentage that is a proportion, as in "Outside the band: 0.1%", but not a unit, as in "0.1 %RH". */
     private static final Pattern SHARE = pattern("(?<!(?:\\b(?:in|en|as|are|of|units?|einheit|scale|factor|rh|hum)|humidity|feuchte)"
             + "\\W{1,4})" + FRACTION + " ?(?:%|percent)(?! ?r\\.? ?[hf]\\b)");
 
@@ -47,7 +47,7 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
-    /** @param isOfColumn whether it is a title or a legend, and so known to describe the numbers */
+    /** @param isOfColumn whether the line is a column's title or legend, and is therefore known to describe the values */
     static Optional<FactorText> in(String line, boolean isOfColumn) {
         String text = NO_FACTOR.matcher(line).replaceAll(" ");
         text = isOfColumn ? text : SHARE.matcher(text).replaceAll(" ");
@@ -61,7 +61,7 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
         if (unit.find()) {
             String before = text.substring(0, unit.start());
             boolean isValue = BEFORE_VALUE.matcher(before).matches();
-            boolean isIntroduced = unit.group(2) != null; // by a bracket, or by a word such as "in"
+            boolean isIntroduced = unit.group(2) != null; // The fraction follows a bracket or a word such as "in".
             boolean followsWord = isIntroduced && unit.group("bracket") == null;
             boolean isUnit = isOfColumn || followsWord || (!isValue && BEFORE_UNIT.matcher(before).matches());
             if (isUnit || (!isValue && WITH_UNIT.matcher(text).find())) {

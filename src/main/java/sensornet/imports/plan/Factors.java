@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
-/** Scales a column by the option, its title or its legend, and sees that no other factor above the table is passed over. */
+/** Scales each column as {@code --factor}, its legend or its title says, and reports other possible factors near the table. */
 final class Factors {
-    /** From a deep freezer to a warm room. A refrigerator's tenths of a degree are above it. */
+    /** The usual range in °C, from a deep freezer to a warm room. A refrigerator logged in tenths (40 for 4 °C) falls outside it. */
     private static final double COLDEST_USUAL = -40;
     private static final double WARMEST_USUAL = 30;
 
@@ -30,11 +30,11 @@ final class Factors {
             } else if (legend.isPresent()) {
                 follow(column, legend.get().text(), "as said above the table", findings);
             } else if (column.measure().quantity() != null || column.rule().isPresent()) {
-                follow(column, column.title(), "as the title says", findings); // any other column keeps the factor in its name
+                follow(column, column.title(), "as the title says", findings); // Other columns keep the factor in their name.
             }
         }
         for (String line : table.head().remarks()) {
-            // Weather services explain all their codes, also those that a file does not have.
+            // Weather services list a legend for every column code, including codes that this file does not use.
             boolean isLegend = Legend.of(line).filter(legend -> table.head().titles().stream().anyMatch(legend.title()::equalsIgnoreCase)
                     || (legend.title().matches("[A-Z\\d]{1,3}") && legends.size() > 1)).isPresent();
             FactorText.in(line, false).filter(factor -> !isLegend && rules.isEmpty())
@@ -46,7 +46,7 @@ final class Factors {
         }
     }
 
-    /** A legend tells what a code is: in Dutch weather data, T is the temperature, and RH the rain. */
+    /** Takes a column's meaning from its legend where needed. In Dutch weather data, for example, RH is rain and not humidity. */
     private static void explain(ValueColumn column, Legend legend, List<Quantity> titled) {
         Measure said = legend.measure();
         Measure own = column.measure();
@@ -84,7 +84,10 @@ final class Factors {
         }
     }
 
-    /** Whether it has a unit of its own, and values that fit it. Otherwise a line with a unit is likely to be about its numbers. */
+    /**
+     * Whether the column has its own unit and, for a temperature, a mean in the usual range. If not, a line with a unit such as "0.1 °C"
+     * probably describes this column.
+     */
     private static boolean speaksForItself(ValueColumn column) {
         String scale = column.measure().quantity() == Quantity.TEMPERATURE ? column.measure().unit() : "";
         if (scale.isEmpty()) {

@@ -19,9 +19,9 @@ import sensornet.imports.file.UnreadableFile;
 import sensornet.imports.send.RowSpool;
 import sensornet.sensor.source.Texts;
 
-/** Reads a file twice: first to plan it, then to convert its rows. Not thread-safe. */
+/** Converts an imported file in two passes: the first decides what the columns mean, the second reads the rows. Not thread-safe. */
 public final class FilePlanner {
-    /** Carries a question out of a walk. */
+    /** Wraps {@link OpenQuestions}, because a {@link Sheet.Visitor} can only throw {@link IOException}. */
     private static final class Asked extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -38,10 +38,10 @@ public final class FilePlanner {
     private final Instant now;
     private final Set<ColumnRule> used = new HashSet<>();
     private final Set<FactorRule> usedFactors = new HashSet<>();
-    /** Of the table that is being read; null between files. */
+    /** Supplies the partial plan of the table that is being read. Null between files. */
     private Supplier<TablePlan> soFar;
 
-    /** @param spool gets the readings; after an exception it holds some, and is of no more use */
+    /** @param spool receives the readings; if a conversion throws, the spool is incomplete and must be discarded */
     public FilePlanner(ImportOptions options, RowSpool spool, Instant now) {
         this.options = options;
         this.spool = spool;
@@ -49,9 +49,10 @@ public final class FilePlanner {
     }
 
     /**
-     * @param name of the file, without its directory
-     * @return a plan for each table
-     * @throws UnreadableFile it has no readings, or is past a limit
+     * Converts the file's tables into readings in the spool, and returns a plan for each table.
+     *
+     * @param name the file's name, without its directory
+     * @throws UnreadableFile if the file has no readings, or exceeds a limit
      */
     public List<TablePlan> convert(String name, List<Sheet> sheets) throws IOException, OpenQuestions {
         List<SheetSurvey> surveys = choose(sheets);
@@ -73,7 +74,7 @@ public final class FilePlanner {
         return plans;
     }
 
-    /** After {@link #convert} has thrown: what was understood until then. Empty if no table was found. */
+    /** Returns the partial plan after {@link #convert} has thrown, or empty if no table was found. */
     public Optional<TablePlan> planSoFar() {
         return Optional.ofNullable(soFar).map(Supplier::get);
     }
@@ -95,7 +96,7 @@ public final class FilePlanner {
                 MissingYear.refuseIfFound(survey.sheet());
             }
         }
-        // A sheet of details may have a line with a time and a number. Beside a sheet of readings it does not count.
+        // A metadata sheet may also have a line with a time and a number, so prefer sheets with a titled time column.
         List<SheetSurvey> sure = all.stream().filter(survey -> survey.hasReadings() && survey.tables().get(0).timeTitle().namesTime())
                 .toList();
         return !sure.isEmpty() ? sure : List.of(all.stream().filter(survey -> survey.rows() > 0)
@@ -105,7 +106,7 @@ public final class FilePlanner {
                         + ImportOptions.SEPARATOR + " or " + ImportOptions.HEADER)));
     }
 
-    /** Dates without a year mislead the search for the separator and the table, so the first symptom is seldom the cause. */
+    /** Converts a sheet. On failure, reports any dates without a year as the cause, since they mislead the detection of tables. */
     private List<TablePlan> convert(SheetSurvey survey, String sensor) throws IOException, OpenQuestions {
         try {
             return convertTables(survey, sensor);
@@ -144,7 +145,7 @@ public final class FilePlanner {
                 + (head.line() == 0 ? "" : ", header in line " + head.line());
     }
 
-    /** Returns the lines from the first header or row on that are in no table of readings. */
+    /** Converts the sheet's rows, and returns the count of ignored lines. Remarks above the first table are not counted. */
     private LineCount walk(SheetSurvey survey, Map<TableHead, TableConverter> converters) throws IOException, OpenQuestions {
         LineCount others = new LineCount();
         long header = survey.tables().get(0).head().line();
@@ -183,7 +184,7 @@ public final class FilePlanner {
         return others;
     }
 
-    /** The rules of {@code --map} and {@code --factor} that named no column of any file so far. */
+    /** Returns the {@code --map} and {@code --factor} rules that have not matched a column in any file so far. */
     public List<ColumnRule> unusedRules() {
         Stream<ColumnRule> factors = options.factors().stream().filter(rule -> !usedFactors.contains(rule))
                 .map(rule -> new ColumnRule(rule.title(), "", ""));

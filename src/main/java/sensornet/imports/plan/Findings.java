@@ -4,7 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the planning of one table has to tell or to ask. A step that asks goes on with any answer, so that all questions come at once. */
+/**
+ * Collects the notes and questions for the user while one table is planned. After asking, a planning step continues with a placeholder
+ * answer, so that the user gets all questions at once.
+ */
 final class Findings {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<OpenQuestion> questions = new LinkedHashSet<>();

@@ -18,7 +18,7 @@ import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.ZoneText;
 import sensornet.sensor.source.SensorIds;
 
-/** What the user has said about the files, by an option or as the answer to a question. Immutable. */
+/** The user's import settings, given as options or as answers to questions. Immutable. */
 public final class ImportOptions {
     public static final String SENSOR = "--sensor";
     public static final String ZONE = "--time-zone";
@@ -27,7 +27,7 @@ public final class ImportOptions {
     public static final String DECIMAL = "--decimal";
     public static final String NO_VALUE = "--no-value";
     public static final String START = "--start";
-    /** Its value is in ISO 8601 here. */
+    /** The option for the interval between rows. This class expects its value as an ISO 8601 duration, such as PT5M. */
     public static final String EVERY = "--every";
     public static final String SHEET = "--sheet";
     public static final String CHANNELS = "--channels";
@@ -47,10 +47,10 @@ public final class ImportOptions {
     }
 
     /**
-     * These options and one more.
+     * Returns a copy of these options with one option added.
      *
-     * @param value empty for a flag
-     * @throws IllegalArgumentException with one line, if the value is wrong
+     * @param value the option's value, or empty for a flag
+     * @throws IllegalArgumentException with a one-line message for the user, if the value is invalid or date orders conflict
      */
     public ImportOptions with(String option, String value) {
         check(option, value);
@@ -128,7 +128,7 @@ public final class ImportOptions {
         return last(FORCED_ZONE).map(ZoneText::given);
     }
 
-    /** 0 for none. */
+    /** Returns the line number given with {@code --header}, or 0 for {@code --header none}. */
     Optional<Long> headerLine() {
         return last(HEADER).map(line -> line.equals("none") ? 0 : Long.parseLong(line));
     }
@@ -149,7 +149,7 @@ public final class ImportOptions {
         return all(MAP).stream().map(ColumnRule::parse).toList();
     }
 
-    /** {@code c}, {@code f} or {@code k}. */
+    /** Returns the value of {@code --temperature-unit}, normalized to {@code c}, {@code f} or {@code k}. */
     Optional<String> temperatureUnit() {
         return last(UNIT).map(unit -> unit.replace("\u00b0", "").substring(0, 1).toLowerCase(Locale.ROOT));
     }

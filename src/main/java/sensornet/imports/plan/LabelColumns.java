@@ -20,21 +20,21 @@ final class LabelColumns {
 
     private final List<Title> titles;
     private final List<TextRecord> sample;
-    /** The column of units for a column of values. */
+    /** Maps the index of a value column to the index of the column that holds its unit. */
     private final Map<Integer, Integer> units = new HashMap<>();
     private final int valueColumn;
     private final int labelColumn;
     private final int systemColumn;
-    /** Home Assistant's history has no units, and says the quantity only at the end of each id. */
+    /** The index of Home Assistant's entity id column, or -1. Its history has no units; only the id's suffix names the quantity. */
     private final int entityColumn;
     private final Map<String, String> entityLabels = BoundedMap.of(MOST_ENTITIES);
 
-    /** @param sample the first rows */
+    /** Detects the label and unit columns from the table's titles and a sample of its first rows. */
     LabelColumns(List<String> texts, List<TextRecord> sample) {
         this.titles = texts.stream().map(text -> Title.of(text).leaf()).toList();
         this.sample = sample;
         valueColumn = first(this::isBareValue);
-        int field = first(i -> isLabel(i) && titles.get(i).words().contains("field")); // InfluxDB has a measurement beside it
+        int field = first(i -> isLabel(i) && titles.get(i).words().contains("field")); // Prefer InfluxDB's _field to _measurement.
         labelColumn = field >= 0 ? field : first(this::isLabel);
         systemColumn = texts.indexOf(Vocabulary.UNIT_SYSTEM);
         int[] unitColumns = where(this::isUnits).toArray();
@@ -63,7 +63,7 @@ final class LabelColumns {
         return cells(column).stream().anyMatch(cell -> NumberText.parse(cell) != null);
     }
 
-    /** Whether it holds measurements under a title that does not say of what, such as "Value". */
+    /** Whether the column holds measurements under a generic title that names no quantity, such as "Value". */
     private boolean isBareValue(int column) {
         Title title = titles.get(column);
         boolean isBare = title.is(Vocabulary.ANY_VALUE) || title.is(ColumnSurvey.TIME_OR_VALUE);
@@ -85,12 +85,12 @@ final class LabelColumns {
         return title.is(Vocabulary.QUANTITY_LABEL) || holdsQuantityWords(column) || goesWithUnits(column);
     }
 
-    /** Under any title, a column that holds the bare word "temperature" or "humidity" names quantities. */
+    /** Whether a cell is just a word such as "temperature" or "humidity", which marks a label column whatever its title. */
     private boolean holdsQuantityWords(int column) {
         return cells(column).stream().map(Title::of).anyMatch(cell -> cell.is(Vocabulary.TEMPERATURE) || cell.is(Vocabulary.HUMIDITY));
     }
 
-    /** A column also names quantities if one of its words is like "Water temperature", and each word has a unit of its own. */
+    /** Whether the column's texts pair one-to-one with the units, and at least one names a quantity, as "Water temperature" does. */
     private boolean goesWithUnits(int column) {
         if (titles.get(column).is(Vocabulary.ID) || titles.get(column).is(Vocabulary.PART_OF_ID)) {
             return false;
@@ -115,7 +115,7 @@ final class LabelColumns {
         return Vocabulary.TEMPERATURE.matcher(String.join("", titles.get(column).words())).find() && hasNumbers(column);
     }
 
-    /** The columns of values that a column of units is for. */
+    /** Returns the indexes of the value columns that this unit column applies to. */
     private IntStream targets(int column, boolean isOnly) {
         List<String> about = titles.get(column).words().stream().filter(word -> !Vocabulary.UNIT.matcher(word).matches()).toList();
         IntPredicate named = i -> i != column && !about.isEmpty() && hasNumbers(i)
@@ -133,7 +133,7 @@ final class LabelColumns {
         return IntStream.of(hasNumbers(column - 1) && !titles.get(column - 1).namesTime() ? column - 1 : column + 1);
     }
 
-    /** What the value in that column is in this row; empty if its title says so. */
+    /** Returns the label that this row gives to the column's value, or an empty string if the column has no labels. */
     String label(int column, TextRecord row) {
         if (column != valueColumn) {
             return "";
@@ -141,7 +141,7 @@ final class LabelColumns {
         return entityColumn < 0 ? row.cell(labelColumn) : entityLabels.computeIfAbsent(row.cell(entityColumn), Vocabulary::ofEntity);
     }
 
-    /** The unit behind the number, or else in the row; empty if there is none. */
+    /** Returns the unit written after the number, or else the unit from the row's unit column, or else an empty string. */
     String unit(int column, TextRecord row, NumberText number) {
         Integer from = units.isEmpty() || !number.unit().isEmpty() ? null : units.get(column);
         if (from == null) {
@@ -153,7 +153,7 @@ final class LabelColumns {
         return row.cell(from);
     }
 
-    /** What a column does for the others; empty if it is an ordinary one. */
+    /** Describes the role of a label or unit column for the import plan. Returns an empty string for any other column. */
     String role(int column) {
         if (column == labelColumn) {
             return "names the quantity";
@@ -161,7 +161,7 @@ final class LabelColumns {
         return units.containsValue(column) ? "names the unit" : "";
     }
 
-    /** Empty unless the table has a column of labels. */
+    /** Returns the row's label, or an empty string if the table has no label column. */
     String label(TextRecord row) {
         return row.cell(labelColumn);
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** A line above the table that explains one title, as {@code TG : mean temperature in 0.1 °C} does. */
 record Legend(String line, String title, String text) {
-    /** The places of the column may come first. */
+    /** Matches "title: text". Comment markers and the column's character positions, such as "17-21", may precede the title. */
     private static final Pattern FORM = Pattern.compile("[#/*;\\d\\s-]*+([^:=]{1,40}?)\\s*(?:[:=]| - )\\s*(.+)");
 
     static Optional<Legend> of(String line) {
@@ -20,7 +20,7 @@ record Legend(String line, String title, String text) {
         return all.stream().filter(each -> each.title.equalsIgnoreCase(column.title())).findFirst();
     }
 
-    /** By its first words and its unit. The rest, such as the height of the sensor, would pass for a place. */
+    /** Derives the measure from the text's first words and its unit. Later words, such as a height, would be taken for a location. */
     Measure measure() {
         Measure whole = Measure.of(text, "");
         Measure start = Measure.of(text.replaceFirst("(?:[(\\[,;]| in ).*", ""), "");

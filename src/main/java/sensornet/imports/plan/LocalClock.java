@@ -8,41 +8,44 @@ import java.util.Objects;
 import sensornet.imports.cell.Stamp;
 
 /**
- * Follows one logger's clock through the hour that comes twice in autumn: the second pass begins when the clock steps back. In a file
- * that runs backwards in time, all is mirrored.
+ * Resolves one logger's local times in the hour that repeats when daylight saving time ends. The second pass through that hour begins when
+ * the clock steps back. The logic is mirrored for a file in descending time order.
  */
 final class LocalClock {
     private static final int MOST_SEEN = 4_000;
 
     private final boolean descending;
-    /** Whether the clock had stepped at each row of the latest such hour. A second export of those rows may begin among them. */
+    /**
+     * For each row of the latest repeated hour, by hash, whether the clock had already stepped back. An overlapping export later in the
+     * file may begin at one of these rows.
+     */
     private final Map<Integer, Boolean> seen = new HashMap<>();
     private ZoneOffsetTransition seenIn;
-    /** Times are nanoseconds since 1970 as if the clock showed UTC. */
+    /** The previous row's local time, in nanoseconds since 1970 as if it were UTC. Time parameters use the same form. */
     private long previous = RowTime.NONE;
     private String previousCells = "";
-    /** The last step that went on in time, in seconds; 0 if there was none. */
+    /** The latest gap between two rows that followed the file's time order, in seconds, or 0 if there has been none. */
     private long interval;
-    /** The change whose hour the last row was in; null if it was in none. */
+    /** The DST transition whose repeated hour contains the previous row, or null if that row was outside any repeated hour. */
     private ZoneOffsetTransition change;
     private boolean hasStepped;
     private boolean beginsAfterStep;
     private boolean missedStep;
 
-    /** @param beginsAfterStep whether a first row inside such an hour is of the pass that the file has last */
+    /** @param beginsAfterStep whether the first row, if inside a repeated hour, belongs to the second pass in file order */
     LocalClock(boolean descending, boolean beginsAfterStep) {
         this.descending = descending;
         this.beginsAfterStep = beginsAfterStep;
     }
 
-    /** Moves on to a time that comes once. */
+    /** Advances to a local time outside the repeated hour. */
     void pass(long time) {
         missedStep |= change != null && !hasStepped;
         change = null;
         advance(time);
     }
 
-    /** Moves on to a time inside the hour that comes twice, and returns its offset. */
+    /** Advances to a local time inside the repeated hour, and returns its UTC offset. */
     ZoneOffset passRepeatedHour(long time, ZoneOffsetTransition overlap, String cells) {
         boolean isTwin = false;
         if (!overlap.equals(change)) {
@@ -53,7 +56,8 @@ final class LocalClock {
             }
             hasStepped = seen.getOrDefault(Objects.hash(time, cells), beginsAfterStep);
         } else if (time == previous) {
-            // An hourly logger shows the step as the same time again. For a faster one that is a repeat, or a file sorted by local time.
+            // For an hourly logger, the same time twice means that the clock stepped back. For a faster logger, it means a duplicate row or
+            // a file sorted by local time.
             boolean isSlow = interval == 0 ? !cells.equals(previousCells) : interval >= -overlap.getDuration().getSeconds();
             isTwin = !isSlow && !cells.equals(previousCells);
             hasStepped |= isSlow;
@@ -80,7 +84,7 @@ final class LocalClock {
         beginsAfterStep = false;
     }
 
-    /** Whether the clock went through such an hour without stepping back. */
+    /** Whether the logger's clock went through a repeated hour without stepping back. */
     boolean missedStep() {
         return missedStep;
     }

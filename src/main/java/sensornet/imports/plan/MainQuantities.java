@@ -17,20 +17,20 @@ final class MainQuantities {
 
     /** How well a title suits the main column of its quantity, from the worst to the best. */
     private enum Rank {
-        /** Of the logger itself, or a weather station's further probe, as in "CPU temp" and "Soil temp". */
+        /** A value of the logger itself or of a weather station's additional probe, such as "CPU temp" or "Soil temp". */
         ASIDE,
-        /** With any other word, as in "Freezer temp". */
+        /** A title with a qualifier that no other rank covers, such as "Freezer temp". */
         QUALIFIED,
-        /** The pressure at the station. */
+        /** The absolute pressure at the station, as opposed to sea-level pressure. */
         AT_STATION,
         /** A weather station's value for outdoors. */
         OUTDOOR,
         AVERAGE,
-        /** Without a further word, as in "Temperature". */
+        /** A title without a qualifier, such as "Temperature". */
         PLAIN,
-        /** What is measured, and not set, as in "Current temperature". */
+        /** A measured value as opposed to a set point, such as "Current temperature". */
         MEASURED,
-        /** A humidity with the same further words as the temperature. */
+        /** A humidity whose title has the same qualifiers as the main temperature. */
         AT_TEMPERATURE
     }
 
@@ -41,7 +41,7 @@ final class MainQuantities {
     private final Findings findings;
     private final boolean isWeather;
     private final boolean isThermostat;
-    /** The qualifiers of the temperature. The humidity that has the same is of the same place. */
+    /** The main temperature's qualifiers, such as "freezer". A humidity with the same qualifiers is from the same location. */
     private List<String> place = List.of();
 
     MainQuantities(List<ValueColumn> columns, TableSurvey table, ImportOptions options, Findings findings) {
@@ -76,7 +76,10 @@ final class MainQuantities {
         }
     }
 
-    /** Leaves out a humidity of another place than the temperature, since the two would give a wrong dew point. It asks or says so. */
+    /**
+     * Filters out humidities from a different location than the main temperature, because the pair would give a wrong dew point. Adds a
+     * question or a note for each humidity that is filtered out.
+     */
     private List<ValueColumn> keepBesideTemperature(List<ValueColumn> humidities) {
         ValueColumn main = columns.stream().filter(column -> column.main() == Quantity.TEMPERATURE && column.sensor().isEmpty())
                 .findFirst().orElse(null);
@@ -99,13 +102,13 @@ final class MainQuantities {
         return kept;
     }
 
-    /** The temperatures that are more likely than the main one to be of the humidity's place. */
+    /** Returns the temperature columns that match the humidity's location better than the main temperature does. */
     private List<ValueColumn> closerTemperatures(ValueColumn humidity, ValueColumn main) {
         List<String> there = placeOf(humidity);
         Stream<ValueColumn> others = columns.stream()
                 .filter(column -> column.main() == null && column.rule().isEmpty() && isCandidate(column, Quantity.TEMPERATURE));
         if (there.isEmpty()) {
-            // Beside "Outdoor temp" and "Barn temp", a plain "Humidity" may well be that of the barn.
+            // In a table with "Outdoor temp" and "Barn temp", a plain "Humidity" may belong to the barn.
             boolean choseOutside = main.rule().isEmpty() && placeOf(main).contains(OUTSIDE);
             return choseOutside ? others.filter(column -> rank(column, columns) == Rank.QUALIFIED).toList() : List.of();
         }
@@ -133,7 +136,10 @@ final class MainQuantities {
         return place.matches("in|indoor") ? "inside" : place;
     }
 
-    /** Returns several only if they are channels, or one measurement in several units. It asks if two temperatures are as likely. */
+    /**
+     * Returns the best column for the quantity, or several if they are channels or one measurement in several units. Asks the user if the
+     * choice of temperature is ambiguous.
+     */
     private List<ValueColumn> chooseBest(Quantity quantity) {
         List<ValueColumn> candidates = columns.stream()
                 .filter(column -> column.rule().isEmpty() && (isCandidate(column, quantity) || mayBeProbe(column, quantity))).toList();
@@ -158,8 +164,8 @@ final class MainQuantities {
     }
 
     /**
-     * Whether the user has to choose between this column and the one with the plainest title. Beside "Freezer temp", "Temperature" may well
-     * be that of the room. No list has all that people watch, so every place is a rival unless it is known to be a secondary one.
+     * Whether the user has to choose between this column and the best-ranked one. Next to "Freezer temp", a plain "Temperature" may be the
+     * room's. No word list covers all that people monitor, so every location counts unless it is known to be secondary.
      */
     private boolean isRival(ValueColumn column, ValueColumn plainest) {
         Measure measure = column.measure();
@@ -170,7 +176,7 @@ final class MainQuantities {
         return !measure.saysOnly(Vocabulary.SECONDARY) || isBesideAmbient;
     }
 
-    /** Whether it reads like a limit, and may be a temperature. A weather station's "High outside temp" is an extreme. */
+    /** Whether a title such as "Fridge upper" may be a probe and not a limit. False for weather data, where it is a high or low. */
     private boolean mayBeProbe(ValueColumn column, Quantity quantity) {
         Stream<TitleMeaning> all = columns.stream().map(each -> TitleMeaning.of(each.title(), ""));
         return quantity == Quantity.TEMPERATURE && !isWeather && TitleMeaning.of(column.title(), "").mayBeProbe(all);
@@ -191,7 +197,7 @@ final class MainQuantities {
         if (measure.quantity() == null && columns.size() == 1 && Title.of(column.title()).is(Vocabulary.ANY_VALUE)) {
             return quantity == Quantity.TEMPERATURE && remarked.speaksOfTemperature();
         }
-        if (measure.quantity() == null) { // T says enough beside RH
+        if (measure.quantity() == null) { // A bare "T" is a temperature if the table also has a humidity.
             return quantity == Quantity.TEMPERATURE && column.title().equalsIgnoreCase("t")
                     && columns.stream().anyMatch(other -> other.measure().quantity() == Quantity.HUMIDITY);
         }
@@ -211,7 +217,10 @@ final class MainQuantities {
         return !hasOnlyLetterK || (column.mean() > 200 && column.mean() < 400);
     }
 
-    /** Whether only a part of the title speaks of a temperature. A bare K is kelvin behind a known place, and may be potassium. */
+    /**
+     * Whether the title only appears to be a temperature, like "Temp sensor battery". A bare K may mean potassium, so it counts as kelvin
+     * only after a known location.
+     */
     private static boolean isMisleading(ValueColumn column) {
         Measure measure = column.measure();
         if (measure.isNamed()) {
@@ -244,7 +253,7 @@ final class MainQuantities {
         return isAside(measure) ? Rank.ASIDE : Rank.QUALIFIED;
     }
 
-    /** Whether it is a thermostat's value of the room, beside a plain one that changes less often and so is the set point. */
+    /** Whether the column is a thermostat's room value, and an unqualified column changes less often and so is the set point. */
     private boolean isBesideSetPoint(ValueColumn column, List<ValueColumn> all) {
         if (!isThermostat || !column.measure().says(Vocabulary.OF_ROOM)) {
             return false;

@@ -15,11 +15,11 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.UnitConversion;
 
-/** Finds the unit of a column that becomes the temperature, humidity or pressure, and asks where the file leaves it open. */
+/** Determines the unit of a main temperature, humidity or pressure column, and asks the user if the file is ambiguous. */
 final class MainUnits {
-    /** As in {@code temp_f}, {@code Temp 1 F}, {@code Temperature in F} and {@code degF}. */
+    /** Matches the text before the scale letter in {@code temp_f}, {@code Temp 1 F}, {@code Temperature in F} and {@code degF}. */
     private static final String BEFORE_A_SCALE = "(?:temp\\p{L}*?[\\W_]*(?:\\d+[\\W_]+)?(?:in[ _])?|deg[ _]?)";
-    /** Numbers without a unit are taken as Celsius below this mean: a refrigerator has 32 °F or more. */
+    /** Values without a unit are assumed to be Celsius if their mean is below this, since even a refrigerator is at least 32 °F. */
     private static final double SURELY_CELSIUS = 32;
     private static final double HOTTEST_DAY_CELSIUS = 50;
     private static final double HOTTEST_DAY_FAHRENHEIT = 130;
@@ -27,7 +27,7 @@ final class MainUnits {
     private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
     private static final Map<String, String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K",
             "hpa", "hPa", "pa", "Pa", "kpa", "kPa", "inhg", "inHg", "mmhg", "mmHg");
-    /** The pressures of air in different units are far apart, so the values tell the unit. */
+    /** The ranges of air pressure in these units do not overlap, so a column's values identify its unit. */
     private static final List<AirPressure> AIR_PRESSURES = List.of(
             new AirPressure("hpa", 500, 1100, false),
             new AirPressure("pa", 50_000, 110_000, false),
@@ -60,7 +60,7 @@ final class MainUnits {
         this.findings = findings;
     }
 
-    /** Makes the column that main quantity, with the conversion that its unit needs. */
+    /** Assigns the column to the given main quantity, with the conversion that its unit needs. */
     void convert(ValueColumn column, Quantity quantity) {
         String ruled = column.rule().map(ColumnRule::unit).orElse("");
         if (quantity == Quantity.TEMPERATURE) {
@@ -72,7 +72,7 @@ final class MainUnits {
         }
     }
 
-    /** @param ruled the unit in {@code --map}; empty if it has none */
+    /** @param ruled the unit given with {@code --map}, or an empty string */
     private void temperature(ValueColumn column, String ruled) {
         String own = ownScale(column, ruled);
         List<String> above = remarked.scales();
@@ -93,7 +93,7 @@ final class MainUnits {
         }
     }
 
-    /** The scale that the title or the cells have; empty if there is none that counts. */
+    /** Returns the temperature scale stated in the title or cells, or an empty string if there is none or an option overrides it. */
     private String ownScale(ValueColumn column, String ruled) {
         Measure measure = column.measure();
         if (measure.quantity() != Quantity.TEMPERATURE || isTypeK(column) || isOverruled(column, ruled)) {
@@ -102,15 +102,16 @@ final class MainUnits {
         return measure.unit();
     }
 
-    /** Above values that are too low for kelvin, the letter of "Temp K" is the type of a thermocouple. */
+    /** Whether the K in a title such as "Temp K" means a type K thermocouple, because the values are too low for kelvin. */
     private static boolean isTypeK(ValueColumn column) {
         return column.measure().unit().equals("k") && column.mean() < LEAST_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
     }
 
     /**
-     * A unit in {@code --map} beats any bare letter. The option for all columns beats one that may be part of a name, as in
-     * {@code Room F temperature} or {@code temp1f}. One right behind the word for temperature, as in {@code Temp_C_Avg}, is stated by the
-     * file. So are those of the twins {@code temp1c} and {@code temp1f}, which fill one column and cannot both have the option's scale.
+     * Whether an option overrides a bare scale letter in the title. A unit in {@code --map} always does. {@code --temperature-unit}
+     * overrides a letter that may be part of a name, as in {@code Room F temperature} or {@code temp1f}. It does not override a letter
+     * directly after the word for temperature, as in {@code Temp_C_Avg}, or a pair such as {@code temp1c} and {@code temp1f}, which is one
+     * measurement in two scales.
      */
     private boolean isOverruled(ValueColumn column, String ruled) {
         if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
@@ -123,7 +124,7 @@ final class MainUnits {
         return !ruled.isEmpty() || (options.temperatureUnit().isPresent() && !isStated && !hasTwin);
     }
 
-    /** The scales of the temperatures of other places in the table. */
+    /** Returns the distinct scales ("c" or "f") of the table's temperature columns for other locations. */
     private List<String> scalesBeside(ValueColumn column) {
         return columns.stream().map(ValueColumn::measure)
                 .filter(other -> other.quantity() == Quantity.TEMPERATURE && !other.qualifiers().equals(column.measure().qualifiers()))
@@ -198,7 +199,7 @@ final class MainUnits {
         return column.measure().quantity() == Quantity.PRESSURE ? column.measure().unit() : "";
     }
 
-    /** Empty if neither the file nor the values say one. */
+    /** Returns the pressure unit that the file states or the values imply, or an empty string if the unit is unknown. */
     private String pressureUnit(ValueColumn column) {
         String own = ownPressureUnit(column);
         if (!own.isEmpty()) {
@@ -212,7 +213,7 @@ final class MainUnits {
         return AIR_PRESSURES.stream().filter(range -> range.fits(column.mean(), isAboutAir)).map(AirPressure::unit).findFirst().orElse("");
     }
 
-    /** Whether its values can be the pressure of the air, and not that of a pump or a tank. */
+    /** Whether the column's values are plausible for air pressure, as opposed to the pressure of a pump or a tank. */
     boolean isAirPressure(ValueColumn column) {
         return isAir(column, pressureUnit(column));
     }
@@ -220,13 +221,13 @@ final class MainUnits {
     private static boolean isAir(ValueColumn column, String unit) {
         double factor = UnitConversion.of(Quantity.PRESSURE, unit).map(each -> Double.parseDouble(each.convert("1"))).orElse(0.0);
         double hectopascals = factor * column.mean();
-        if (Double.isNaN(hectopascals)) { // it has only codes for "no value", so its title decides
+        if (Double.isNaN(hectopascals)) { // The column has only "no value" codes, so its title decides.
             return unit.equals("hpa") && column.measure().isNamed();
         }
         return hectopascals >= 300 && hectopascals <= 1200;
     }
 
-    /** @param why for the plan; empty if the column has that unit itself */
+    /** Makes the column a main quantity. {@code why} explains the choice of unit in the import plan, and may be empty. */
     private static void become(ValueColumn column, Quantity quantity, String unit, String why) {
         UnitConversion conversion = UnitConversion.of(quantity, unit).orElseThrow();
         String shown = SHOWN.getOrDefault(unit, unit) + why;

@@ -21,13 +21,13 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return TitleMeaning.hasUnit(title);
     }
 
-    /** @param written the unit that the cells have; it beats the title's */
+    /** @param written the unit found in the cells, which takes precedence over the title's unit */
     static Measure of(String text, String written) {
         TitleMeaning title = TitleMeaning.of(text, written);
         return new Measure(Quantity.measuring(title.quantity()), title.unit(), title.qualifiers(), title.isMeasured(), title.isNamed());
     }
 
-    /** With another word in place of one of its qualifiers. */
+    /** Returns a copy in which the qualifier {@code word} is replaced by {@code other}. */
     Measure renamed(String word, String other) {
         return new Measure(quantity, unit, qualifiers.stream().map(each -> each.equals(word) ? other : each).toList(), isMeasured, isNamed);
     }
@@ -36,7 +36,7 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return qualifiers.stream().anyMatch(each -> word.matcher(each).matches());
     }
 
-    /** Whether each of its qualifiers is such a word, or one for an average. */
+    /** Whether every qualifier either matches the pattern or means "average". */
     boolean saysOnly(Pattern word) {
         return qualifiers.stream().allMatch(each -> word.matcher(each).matches() || Vocabulary.AVERAGE.matcher(each).matches());
     }

@@ -21,7 +21,7 @@ final class MissingYear {
     private MissingYear() {
     }
 
-    /** Throws if a sheet in which no table was found has a line with such a date. */
+    /** Throws if the sheet's first lines contain a date without a year. Called when no table was found in the sheet. */
     static void refuseIfFound(Sheet sheet) throws IOException, OpenQuestions {
         List<TextRecord> lines = new ArrayList<>();
         sheet.walk(true, new Sheet.Visitor() {
@@ -47,7 +47,7 @@ final class MissingYear {
         }
     }
 
-    /** Describes the problem, if the table has dates without a year. Under a title such as "Date", even 31.12 is one. */
+    /** Describes the problem if the table has dates without a year. Under a title such as "Date", even 31.12 counts as a date. */
     static Optional<String> in(TableSurvey table) {
         if (TimeParts.lacksYear(table.columns())) {
             return Optional.of("the dates have no year");
@@ -56,7 +56,10 @@ final class MissingYear {
                 .findFirst().map(MissingYear::describe).or(() -> in(List.of(table.firstRow())));
     }
 
-    /** Numbers under "Time" may be hours. "Datum" is German for a date, although numbers under it usually count as values. */
+    /**
+     * Whether the title says that the column holds dates. "Time" does not count above numbers, which may be hours. The German "Datum"
+     * always counts here, although numbers under it are otherwise treated as values.
+     */
     private static boolean isTitledAsDates(ColumnSurvey column) {
         boolean mayBeHours = column.isNumbers() && column.title().namesClock();
         return (column.namesTime() && !mayBeHours) || column.title().text().equalsIgnoreCase("Datum");
@@ -78,7 +81,10 @@ final class MissingYear {
         return isNumber(cell) || (cell.matches("\\d+[-/]\\d+") && !cell.equals(line.get(0)));
     }
 
-    /** The separator is detected by the dates that it yields, so here it may be the wrong one. */
+    /**
+     * Returns the line's cells, plus those that other separators would give. Separator detection relies on valid dates, so it may have
+     * chosen wrongly.
+     */
     private static List<String> possibleCells(TextRecord line) {
         String text = String.join(line.isSplitAtBlanks() ? " " : "|", line.cells());
         List<String> cells = new ArrayList<>(List.of(text.split(" *[,;|\"] *")));
@@ -86,9 +92,9 @@ final class MissingYear {
         return cells;
     }
 
-    /** A cell lacks the year if it is no time, but becomes a date with a year before or after it. */
+    /** Whether the cell is not a valid time as it is, but becomes a date when a year is added before or after it. */
     private static boolean lacksYear(String cell) {
-        boolean hasStrayMark = !cell.matches("(?U)\\w.*[\\w.]"); // A date's parser would skip the marks in ":2.5" and "2.5-".
+        boolean hasStrayMark = !cell.matches("(?U)\\w.*[\\w.]"); // The date parser would skip the ":" in ":2.5" and the "-" in "2.5-".
         if (hasStrayMark || TimeText.parse(cell) != null) {
             return false;
         }

@@ -3,15 +3,15 @@ package sensornet.imports.plan;
 import java.util.List;
 
 /**
- * Something that a file leaves open.
+ * A question that the user must answer because an imported file is ambiguous or lacks information.
  *
- * @param text what is open, as a sentence without its last stop
- * @param advice which options answer it
- * @param choices the answers, if there are few
- * @param option takes an answer that is typed; empty if there is none
+ * @param text the problem, as a sentence without a final period
+ * @param advice how to solve the problem, usually by naming options
+ * @param choices the answers to pick from; may be empty
+ * @param option the option that takes a typed answer, or empty if no answer can be typed
  */
 public record OpenQuestion(String text, String advice, List<Choice> choices, String option) {
-    /** An answer, and the option that says the same. */
+    /** A possible answer, with the equivalent command-line option and its value. */
     public record Choice(String label, String option, String value) {
     }
 
@@ -27,7 +27,7 @@ public record OpenQuestion(String text, String advice, List<Choice> choices, Str
         return new OpenQuestion(text, "give --time-zone, such as Europe/Berlin, UTC, +01:00 or local", List.of(), ImportOptions.ZONE);
     }
 
-    /** Whether it can be answered at a prompt. */
+    /** Whether the question can be answered at an interactive prompt. */
     public boolean hasPrompt() {
         return !choices.isEmpty() || !option.isEmpty();
     }

@@ -3,7 +3,7 @@ package sensornet.imports.plan;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A file cannot be converted until these are answered. The message is one line with the options that answer them. */
+/** Thrown if a file cannot be converted until the user answers questions. The one-line message lists them with their advice. */
 public final class OpenQuestions extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import sensornet.imports.cell.Title;
 import sensornet.imports.cell.UnitText;
 
-/** The units that the lines above a table state. */
+/** Finds the units that are stated in a table's remarks, which are the lines above it. */
 record RemarkedUnits(List<String> remarks) {
     private static final Pattern STATED = Pattern.compile("(?i)#? ?(.*?)[ _]?(?:units?|einheit)\\b[:= ]+(.+)");
     private static final Pattern US_UNITS = Pattern.compile("(?i).*units?(?: system)?[:= ]+(?:imperial|english|us|u\\.s\\.)(?:\\W.*)?");
     private static final Pattern LAST_LETTER = Pattern.compile("[:= ]([CFcf])$");
 
-    /** The unit of one column, as in "Level unit: ft", or "UNIT: ft" below "LEVEL"; empty if there is none. */
+    /** Returns the unit stated for a column, as in "Level unit: ft" or "UNIT: ft" below "LEVEL", or else an empty string. */
     String of(String title) {
         for (int i = 0; i < remarks.size(); i++) {
             Matcher stated = STATED.matcher(remarks.get(i));
@@ -25,7 +25,7 @@ record RemarkedUnits(List<String> remarks) {
         return "";
     }
 
-    /** The scales of temperature in the lines that speak of units; failing that, in any, such as the limits of an alarm. */
+    /** Returns the temperature scales named in remarks about units, or failing that in any remark, such as an alarm limit. */
     List<String> scales() {
         List<String> stated = scales(remark -> Title.of(remark).has(Vocabulary.UNIT));
         return stated.isEmpty() ? scales(remark -> true) : stated;
@@ -41,7 +41,7 @@ record RemarkedUnits(List<String> remarks) {
         }
         boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(Vocabulary.TEMPERATURE);
         if (!isAboutScale) {
-            return UnitText.temperature(remark.replaceAll("\\(.\\)|^.$", "")); // in such a line, (C) is a copyright
+            return UnitText.temperature(remark.replaceAll("\\(.\\)|^.$", "")); // Here "(C)" is a copyright sign, not Celsius.
         }
         Matcher letter = LAST_LETTER.matcher(remark);
         return UnitText.temperature(letter.find() ? letter.group(1) : remark);
@@ -52,7 +52,7 @@ record RemarkedUnits(List<String> remarks) {
         return scales(remark -> Title.of(remark).has(Vocabulary.UNIT) && !US_UNITS.matcher(remark).matches()).size() == 1;
     }
 
-    /** Empty unless a line about units names one. */
+    /** Returns the pressure unit named in a remark about units, or an empty string if there is none. */
     String pressure() {
         return remarks.stream().filter(remark -> Title.of(remark).has(Vocabulary.UNIT)).map(UnitText::pressure)
                 .filter(unit -> !unit.isEmpty()).findFirst().orElse("");

@@ -3,20 +3,20 @@ package sensornet.imports.plan;
 import java.util.function.Supplier;
 import sensornet.imports.file.TextRecord;
 
-/** Gives the rows of a table their times. They have to come in the order of the file, each once. */
+/** Determines the time of each row of a table. Each row must be passed to {@link #of} once, in file order. */
 interface RowTime {
     long NONE = Long.MIN_VALUE;
 
     /**
-     * Nanoseconds since 1970, or {@link #NONE}.
+     * Returns the row's time in nanoseconds since 1970, or {@link #NONE} if it has no valid time.
      *
-     * @param series rows with the same text come from one clock
-     * @param content gives the values of the row as text, where they are needed to recognise it
-     * @throws OpenQuestions the row shows that the plan cannot be right
+     * @param series a key that is equal for all rows from the same logger's clock
+     * @param content supplies the row's values as text, which are used to recognise a duplicate row
+     * @throws OpenQuestions if the row contradicts the plan, for example with a time that does not exist in the chosen zone
      */
     long of(TextRecord row, String series, Supplier<String> content) throws OpenQuestions;
 
-    /** A number that orders any rows roughly by time; {@link #NONE} if that cannot be said. */
+    /** Returns an approximate time for comparing rows, or {@link #NONE} if it is unknown. Rows may be passed in any order. */
     long rough(TextRecord row);
 
     boolean isDescending();
@@ -24,9 +24,9 @@ interface RowTime {
     /** Whether the rows have only a date. */
     boolean lacksClock();
 
-    /** Whether the zone is the user's word and not the file's. */
+    /** Whether the time zone comes from the user and not from the file. */
     boolean usesGivenZone();
 
-    /** For the plan. */
+    /** Describes how the times are read, for display in the import plan. */
     String describe();
 }

@@ -12,15 +12,15 @@ import sensornet.imports.file.UnreadableFile;
 import sensornet.payload.Payload;
 import sensornet.sensor.source.Quantity;
 
-/** Turns the cells of a row into the values of one sensor, as a payload has them. Not thread-safe. */
+/** Formats one sensor's cells in a row as the values of a payload, such as {@code 4.5|60||co2_ppm=410}. Not thread-safe. */
 final class RowValues {
     private static final int MAIN = Quantity.values().length;
 
-    /** A quantity, and its place among {@link #names}. */
+    /** A value column and the index of its quantity in {@link #names}. */
     private record Slot(ValueColumn column, int place) {
     }
 
-    /** The quantities of one column, by {@link ColumnSurvey#key}. */
+    /** A table column with a slot for each quantity that it holds, keyed by {@link ColumnSurvey#key}. */
     private record Source(int index, Map<String, Slot> slots, ValueColumn first) {
     }
 
@@ -30,7 +30,7 @@ final class RowValues {
     private final String[] digits;
     private final StringBuilder text = new StringBuilder();
 
-    /** @param columns in the order of the table */
+    /** @param columns the sensor's value columns, which must be in table order */
     RowValues(List<ValueColumn> columns, LabelColumns naming) {
         this.naming = naming;
         names = Stream.concat(Arrays.stream(Quantity.values()).map(quantity -> quantity.column),
@@ -45,7 +45,7 @@ final class RowValues {
         }
     }
 
-    /** Null if the row has no value. */
+    /** Returns the row's values in payload format, or null if the row has no value for this sensor. */
     String of(TextRecord row) throws UnreadableFile {
         Arrays.fill(digits, null);
         boolean hasValue = false;
@@ -60,7 +60,7 @@ final class RowValues {
             }
             Slot slot = source.slots().get(ColumnSurvey.key(naming.label(source.index(), row), naming.unit(source.index(), row, number)));
             String value = slot == null ? null : slot.column().take(number, cell);
-            // Of one measurement in two units, the one that needs no conversion counts.
+            // If a measurement appears in two units, prefer the value that needs no conversion.
             if (value != null && (digits[slot.place()] == null || !slot.column().isConverted())) {
                 digits[slot.place()] = value;
                 hasValue = true;

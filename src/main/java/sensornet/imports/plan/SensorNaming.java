@@ -20,21 +20,21 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Finds which sensor each row belongs to. A column with few values that repeat names sensors if its title says so, or if the clock stands
- * still or starts again where the column changes. An id that never repeats only numbers the rows.
+ * Finds which sensor each row belongs to. A column with a few repeating values names sensors if its title says so, or if the time repeats
+ * or goes back where the column changes. An id that never repeats is usually just a row number.
  */
 final class SensorNaming {
     private static final int CHECKSUM = 9;
 
-    /** How surely the title of a column says that it names sensors, from the most to the least. */
+    /** How strongly a column's title suggests that the column names sensors, from strongest to weakest. */
     private enum IdTitle {
-        /** "sensor_id", as in a peer's own files. */
+        /** The title is "sensor_id", as in Sensornet's own CSV files. */
         OWN,
-        /** Such as "Device name". */
+        /** An unambiguous title, such as "Device name". */
         SURE,
-        /** Such as "Room", which may also be the title of a measurement. */
+        /** A title such as "Room", which could also label a measurement. */
         LIKELY,
-        /** Such as "Channel", which is often only a part of an id. */
+        /** A title such as "Channel", whose column often holds only part of an id. */
         PARTIAL,
         NONE;
 
@@ -65,12 +65,12 @@ final class SensorNaming {
     private final RowTime time;
     private final String fallback;
     private final List<ColumnSurvey> columns;
-    /** For each column that writes a name only above its rows, the last name so far. */
+    /** The latest sensor name in each column that has a name only in the first row of a block. See {@link #hasHeadings}. */
     private final Map<ColumnSurvey, String> headings = new HashMap<>();
     private final Map<String, String> ids = new HashMap<>();
     private final Map<String, String> channelIds = new HashMap<>();
 
-    /** @param fallback for rows that name none */
+    /** @param fallback the sensor id for rows that do not name a sensor */
     SensorNaming(TableSurvey table, ColumnRoles roles, RowTime time, String fallback, ImportOptions options, Findings findings) {
         this.table = table;
         this.time = time;
@@ -93,7 +93,7 @@ final class SensorNaming {
         }
     }
 
-    /** Whether it holds measurements in spite of its title. A column "Room" may as well hold the temperature of the room. */
+    /** Whether a column with an id-like title really holds measurements. For example, "Room" may hold the room's temperature. */
     private boolean isMeasured(ColumnSurvey column) {
         if (IdTitle.of(column).isSure() || column.title().has(Vocabulary.NEVER_MEASURED) || !column.isNumbers()) {
             return false;
@@ -109,7 +109,7 @@ final class SensorNaming {
         return column.distinct() <= most && 4L * column.distinct() <= 3 * column.filled();
     }
 
-    /** The column with the surest title, and those that tell further sensors apart. */
+    /** Returns the column whose title most clearly names sensors, plus any other id columns needed to distinguish sensors. */
     private List<ColumnSurvey> byTitle(List<ColumnSurvey> free, boolean hasOption) {
         List<ColumnSurvey> named = free.stream().filter(column -> namesSensorsByTitle(column, hasOption))
                 .sorted(Comparator.comparing(IdTitle::of).thenComparing(ColumnSurvey::distinct, Comparator.reverseOrder())).toList();
@@ -122,7 +122,7 @@ final class SensorNaming {
         return chosen;
     }
 
-    /** @param hasOption whether {@code --sensor} is given, which beats a likely title above one single name */
+    /** @param hasOption whether {@code --sensor} is given, which overrides a {@link IdTitle#LIKELY} column with a single name */
     private boolean namesSensorsByTitle(ColumnSurvey column, boolean hasOption) {
         boolean varies = column.distinct() > 1;
         boolean isOverruled = hasOption && !varies;
@@ -135,7 +135,7 @@ final class SensorNaming {
         };
     }
 
-    /** Returns whether a name stands only in the first row of each logger or export, and holds for the empty cells below it. */
+    /** Whether the column has a name only in the first row of each logger or export, which applies to the empty cells below it. */
     private boolean hasHeadings(ColumnSurvey column) {
         List<TextRecord> rows = table.sample();
         if (rows.size() < 2 || rows.get(0).cell(column.index()).isEmpty() || !rows.get(1).cell(column.index()).isEmpty()) {
@@ -144,7 +144,7 @@ final class SensorNaming {
         if (column.filled() == column.distinct()) {
             return true;
         }
-        // A name that comes back may begin another export of the logger, or it may take turns with an unnamed sensor.
+        // A repeated name may begin another export of the same logger, or it may alternate with an unnamed sensor.
         boolean isFrequent = 3 * column.filled() > table.rows();
         boolean sharesItsTime = standsStill(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
         return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
@@ -154,14 +154,14 @@ final class SensorNaming {
         return 2 * column.filled() > table.rows() && !isMeasured(column);
     }
 
-    /** Whether it tells rows apart that those columns do not. */
+    /** Whether the column distinguishes rows that the chosen columns do not. */
     private boolean splits(ColumnSurvey column, List<ColumnSurvey> chosen) {
         Map<String, String> seen = new HashMap<>();
         return chosen.stream().allMatch(other -> column.distinct() > other.distinct()) || table.sample().stream().anyMatch(row ->
                 !seen.computeIfAbsent(name(chosen, row), name -> row.cell(column.index())).equals(row.cell(column.index())));
     }
 
-    /** The column whose cells behave like the names of sensors, whatever its title; none if there is none, or if the user is asked. */
+    /** Returns the column whose cells look like sensor names. The list is empty if there is none, or if the user has to be asked. */
     private List<ColumnSurvey> byShape(List<ColumnSurvey> free, Findings findings) {
         List<ColumnSurvey> few = free.stream().filter(this::hasFewNames).toList();
         List<ColumnSurvey> words = few.stream().filter(ColumnSurvey::isText).toList();
@@ -186,18 +186,18 @@ final class SensorNaming {
         return byNumbers(few);
     }
 
-    /** Whether most rows have one of a few values in it, and its title names no quantity. */
+    /** Whether the column has one of a few repeating values in most rows, and its title names no quantity. */
     private boolean hasFewNames(ColumnSurvey column) {
         boolean isInMostRows = 4 * column.filled() > 3 * table.rows();
         return isInMostRows && column.distinct() > 1 && repeats(column, ColumnSurvey.FEW) && !Measure.isKnown(column.title().text());
     }
 
-    /** A logger may write a change of its status as a second row with the same time. */
+    /** Whether this is a status column that rarely changes. A logger may write each change as a second row with the same time. */
     private static boolean isRareStatus(ColumnSurvey column) {
         return column.title().is(Vocabulary.STATUS) && column.changes() <= 2;
     }
 
-    /** Whether it goes like A, B, A, B. Elsewhere a single letter is taken for a status. */
+    /** Whether the column alternates between letters, as in A, B, A, B. Otherwise a single letter is treated as a status. */
     private boolean isLettered(ColumnSurvey column) {
         return takesTurns(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
     }
@@ -211,7 +211,7 @@ final class SensorNaming {
         return takesTurns(column) || (changesOften && separatesValues(column, free));
     }
 
-    /** Whether its words come back in long runs while one series goes on, as "sunny" and "cloudy" do. */
+    /** Whether the column describes conditions during one continuous series, as recurring runs of "sunny" and "cloudy" do. */
     private boolean isCircumstance(ColumnSurvey column) {
         boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
         return comesBackInRuns && isOneSeries(column);
@@ -225,7 +225,7 @@ final class SensorNaming {
                         new OpenQuestion.Choice("all rows belong to one sensor", ImportOptions.MAP, number + ":-")));
     }
 
-    /** The column that goes like 1, 2, 1, 2 while the time stands still, unless a column of labels explains why times repeat. */
+    /** Returns a column that cycles through sensor numbers (1, 2, 1, 2) at repeated times, unless labels explain those times. */
     private List<ColumnSurvey> byNumbers(List<ColumnSurvey> few) {
         boolean hasLabels = !table.naming().label(table.sample().get(0)).isEmpty();
         return hasLabels ? List.of() : few.stream().filter(this::numbersSensors).limit(1).toList();
@@ -240,8 +240,8 @@ final class SensorNaming {
     }
 
     /**
-     * Whether times and measurements run on where it changes, as they do when the sky clouds over. Time alone does not tell: a
-     * thermometer that is carried from the cellar to the cask has rising times too, but its values leap.
+     * Whether times and measurements continue smoothly where the column changes, for example from "sunny" to "cloudy". Times alone are not
+     * enough: a thermometer that is carried from room to room also has increasing times, but its values jump.
      */
     private boolean isOneSeries(ColumnSurvey column) {
         List<ColumnSurvey> numbers = table.columns().stream().filter(ColumnSurvey::isNumbers).toList();
@@ -262,7 +262,7 @@ final class SensorNaming {
         }).filter(Double::isFinite).average().orElse(0);
     }
 
-    /** Whether each of its values has a range of its own in a column of measurements, as a freezer and a refrigerator do. */
+    /** Whether each name in the column has a clearly separate range of measurements, as a freezer and a refrigerator do. */
     private boolean separatesValues(ColumnSurvey column, List<ColumnSurvey> free) {
         return free.stream().filter(other -> other.isNumbers() && Measure.isKnown(other.title().text())).anyMatch(measured -> {
             Map<String, DoubleSummaryStatistics> ranges = new HashMap<>();
@@ -282,7 +282,7 @@ final class SensorNaming {
                         && Vocabulary.STATUS_VALUE.matcher(step.before().cell(column.index())).matches());
     }
 
-    /** Whether the time fails to go on at half of the column's first changes. */
+    /** Whether the time repeats or goes back in at least half of the sampled rows where the column changes. */
     private boolean standsStill(ColumnSurvey column) {
         long still = column.steps().stream().filter(this::standsStill).count();
         return still > 0 && 2 * still >= column.steps().size();
@@ -294,7 +294,10 @@ final class SensorNaming {
         return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
     }
 
-    /** Whether the time stands still where it changes, or it has the title of an id and whole numbers that repeat beside a measurement. */
+    /**
+     * Whether the column splits the rows into separate time series. Either the time does not advance where the column changes, or it has an
+     * id-like title and repeating whole numbers while another column holds a measurement.
+     */
     private boolean breaksTime(ColumnSurvey column) {
         if (standsStill(column)) {
             return true;
@@ -313,7 +316,7 @@ final class SensorNaming {
         return cell.isEmpty() ? headings.getOrDefault(column, "") : cell;
     }
 
-    /** The rows must come in the order of the file. */
+    /** Returns the id of the row's sensor. Rows must be passed in file order. */
     String of(TextRecord row) throws UnreadableFile {
         headings.replaceAll((column, above) -> cell(column, row));
         String name = columns.isEmpty() ? "" : name(columns, row);
@@ -329,13 +332,13 @@ final class SensorNaming {
         return ids.computeIfAbsent(key, this::idOfCell);
     }
 
-    /** A short name such as 1 or A follows that of the file, since channel 1 of this logger is not channel 1 of the next. */
+    /** Converts a name to an id. A channel such as 1 or A is prefixed with the file's sensor id, as other loggers also have one. */
     private String idOfCell(String name) {
         boolean isChannel = name.matches("\\d{1,3}|.") && !IdTitle.of(columns.get(0)).isSure();
         return id(isChannel ? fallback + '-' + name : name);
     }
 
-    /** @param channel empty for the sensor itself */
+    /** Returns the id for one channel of a sensor, or the sensor's own id if {@code channel} is empty. */
     String ofChannel(String sensor, String channel) throws UnreadableFile {
         if (channelIds.size() > ColumnSurvey.MOST_IDS) {
             throw new UnreadableFile("it has more than " + ColumnSurvey.MOST_IDS + " channels: leave out " + ImportOptions.CHANNELS);
@@ -343,7 +346,7 @@ final class SensorNaming {
         return channel.isEmpty() ? sensor : channelIds.computeIfAbsent(sensor + '-' + channel, SensorNaming::ofFile);
     }
 
-    /** As live sources make it, so that an import continues their sensors: a name that had to be changed ends in its checksum. */
+    /** Derives an id as live sources do, so that both use the same sensor. An invalid name is sanitized and gets a checksum. */
     private static String id(String written) {
         String name = Normalizer.normalize(written, Normalizer.Form.NFC);
         String safe = SensorIds.safe(name);
@@ -351,7 +354,7 @@ final class SensorNaming {
                 : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - CHECKSUM)) + '-' + Checksum.of(name);
     }
 
-    /** The id for the name of a file or a sheet. It has a checksum only if letters were lost. */
+    /** Derives a sensor id from a file or sheet name. A checksum is added only if the name is too long or would lose letters. */
     static String ofFile(String name) {
         String plain = Normalizer.normalize(name, Normalizer.Form.NFKD).replaceAll("\\p{M}", "").replace("\u00df", "ss");
         boolean isWhole = plain.length() <= Ids.MAX_LENGTH && plain.chars().noneMatch(c -> c > 127 && Character.isLetterOrDigit(c));

@@ -12,10 +12,10 @@ import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
 
 /**
- * The first pass over a sheet.
+ * The result of the first pass over a sheet, which finds its tables of readings.
  *
- * @param timed how the sheet was walked
- * @param tables those with readings: the longest, and the others that have the same title above their times, as joined exports do
+ * @param timed whether a table had to begin at a row with a time; see {@link Sheet#walk}
+ * @param tables the main table, usually the longest, and any others with a similar time title, as in concatenated exports
  */
 record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
     private static final int FOOTER_LINES = 20;
@@ -26,7 +26,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         if (timed.tables.stream().anyMatch(table -> table.timeTitle().namesTime())) {
             return timed.withAllDates();
         }
-        // One date among the remarks must not hide a table that has none.
+        // A single date among the remarks must not hide a table without dates, so also search without requiring times.
         SheetSurvey untimed = timed.rows() > 1 ? timed : of(sheet, false);
         return untimed.rows() > timed.rows() ? untimed : timed;
     }
@@ -65,8 +65,8 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
     }
 
     /**
-     * Reads the sheet again without its header, if the cells are split at blanks and the header has more words than a row has cells. Some
-     * title then has two words, and nothing tells which.
+     * Reads the sheet again without its header if cells are separated by spaces and the header has more words than a row has cells. In that
+     * case some title contains a space, and there is no way to know which.
      */
     SheetSurvey withFittingHeader() throws IOException {
         for (TableSurvey table : tables) {
@@ -79,8 +79,8 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
     }
 
     /**
-     * A log that is kept by hand has the date only in the first row of each day, so it is copied to the rows below. That is done only if
-     * many rows have no date, since a few may just have lost theirs.
+     * Copies dates down in a hand-kept log that has the date only in the first row of each day. This is done only if many rows have no
+     * date, because a few missing dates may just be errors.
      */
     private SheetSurvey withAllDates() throws IOException {
         TableSurvey table = tables.get(0);
@@ -97,7 +97,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         return filled.rows() - rows() >= Math.max(2, rows() / 2) ? filled : this;
     }
 
-    /** Whether it has more readings of the main table's kind, as the second of two joined exports has. */
+    /** Whether the table continues the main table's readings, like the second of two concatenated exports. */
     private static boolean continues(TableSurvey table, TableSurvey main) {
         if (!hasValues(table) || !table.head().hasTitles() || (mayListLimits(table) && !mayListLimits(main))) {
             return false;
@@ -107,7 +107,10 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         return !words.isEmpty() && !mainWords.isEmpty() && words.get(0).equals(mainWords.get(0));
     }
 
-    /** A logger's limits have titles such as "Delay time" too. But those are no dates, and they repeat, or each row has a label. */
+    /**
+     * Whether a short table may list a logger's alarm limits instead of readings. Such a table can have a title like "Delay time", but that
+     * column holds no dates, and either its values repeat or the rows begin with a label.
+     */
     private static boolean mayListLimits(TableSurvey table) {
         if (table.rows() > MOST_LIMITS || table.head().anchor() >= table.columns().size()) {
             return false;
@@ -132,7 +135,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         return !numbersRows;
     }
 
-    /** Whether it looks like readings, and not like a list of events or settings. */
+    /** Whether the sheet appears to contain readings, as opposed to a list of events or settings. */
     boolean hasReadings() {
         return timed && tables.stream().anyMatch(table -> table.head().hasTitles() && hasValues(table));
     }

@@ -13,9 +13,9 @@ import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 
-/** Finds series that stand side by side, each with times of its own. Read as one table, all would get the times of the first. */
+/** Splits a table of side-by-side series that each have a time column. Otherwise all would get the first series' times. */
 final class SideBySide {
-    /** The file is read again for each. */
+    /** The number of series is limited because the file is read again for each series. */
     private static final int MOST_SERIES = 64;
 
     private final TableSurvey table;
@@ -42,7 +42,7 @@ final class SideBySide {
         }
     }
 
-    /** A sheet for each series; none if the values of a row have one time. */
+    /** Returns one sheet per series, or an empty list if all values in a row share the same time. */
     static List<Sheet> split(SheetSurvey survey) throws IOException {
         TableSurvey table = survey.tables().get(0);
         SideBySide series = new SideBySide(table);
@@ -74,7 +74,7 @@ final class SideBySide {
         return isNamedAlike && hasSameZone && one.isDates() == other.isDates();
     }
 
-    /** Whether its title shares a word with the next one, as in "Fridge time, Fridge value". */
+    /** Whether the time column's title shares a word with the next column's title, as in "Fridge time, Fridge value". */
     private boolean namesItsValues(ColumnSurvey time) {
         List<String> next = Title.of(table.head().title(end(time))).words();
         return letters(time).stream().anyMatch(next::contains);
@@ -84,7 +84,7 @@ final class SideBySide {
         return column.title().words().stream().filter(word -> !Character.isDigit(word.charAt(0))).toList();
     }
 
-    /** Lines that are no rows count too: where the first series has ended, they hold the rest of the others. */
+    /** Whether the series have different times in any line. Also checks lines after the first series ends, as others may continue. */
     private boolean timesDiffer(Sheet sheet) throws IOException {
         AtomicBoolean differ = new AtomicBoolean();
         sheet.walk(true, new Sheet.Visitor() {
@@ -109,13 +109,13 @@ final class SideBySide {
         return IntStream.range(date.index(), end(date)).mapToObj(row::cell).collect(Collectors.joining());
     }
 
-    /** The column after those dates and their times of day. */
+    /** Returns the index of the column that follows this date column and its time-of-day column, if it has one. */
     private int end(ColumnSurvey date) {
         int next = date.index() + 1;
         return next < table.columns().size() && table.columns().get(next).isClocks() ? next + 1 : next;
     }
 
-    /** What stands before the first dates, such as the number of the row, may stand before the others too. */
+    /** Returns the index of a series' first column, including any repeated columns before its dates, such as a row number. */
     private int start(int series) {
         if (series == dates.size()) {
             return table.columns().size();

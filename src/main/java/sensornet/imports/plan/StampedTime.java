@@ -23,14 +23,14 @@ import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 import sensornet.sensor.source.Texts;
 
-/** The times that the rows of a table state. The zone is that of the cell, or else the {@link TableZone}. */
+/** Reads each row's time from its timestamp. The time zone comes from the cell, or else from {@link TableZone}. */
 final class StampedTime implements RowTime {
     private static final int MOST_CLOCKS = 100_000;
     private static final int STEPS = 53;
     private static final int MOST_ZONES = 1_000;
     private static final long DAY = 86_400 * Stamp.SECOND;
 
-    /** Saves asking the rules of the zone for each row. The offset is null for a day near a change of the clock. */
+    /** Caches one day's UTC offset to avoid a zone lookup for every row. The offset is null for a day near a DST transition. */
     private record SteadyDay(ZoneId zone, long day, ZoneOffset offset) {
         static SteadyDay of(ZoneId zone, long day) {
             Instant before = Instant.EPOCH.plus(day - 1, ChronoUnit.DAYS);
@@ -49,10 +49,10 @@ final class StampedTime implements RowTime {
     private final boolean descending;
     private final boolean lacksClock;
     private final boolean beginsAfterStep;
-    /** For cells without one; null if there is none. */
+    /** The time zone for timestamps that do not state their own, or null if it is unknown. */
     private final ZoneId zone;
     private final String zoneText;
-    /** Whether {@link #zone} also beats that of a cell. Unix time has none to overrule. */
+    /** Whether {@link #zone} also overrides the zone in a timestamp. False for Unix times, which have no zone to override. */
     private final boolean isForced;
     private boolean usesGiven;
     private SteadyDay steady = SteadyDay.of(ZoneOffset.UTC, 0);
@@ -79,7 +79,7 @@ final class StampedTime implements RowTime {
         beginsAfterStep = zone != null && leavesWithoutStep(times);
     }
 
-    /** Whether most steps go back in time. Those inside the hour that comes twice do not count, since the clock itself steps back there. */
+    /** Whether the times mostly descend. Steps within a DST transition are ignored, because the clock itself goes back there. */
     private boolean runsBackwards(long[] times) {
         int trend = 0;
         for (int i = 1; i < times.length; i++) {
@@ -94,7 +94,7 @@ final class StampedTime implements RowTime {
         return zone != null && zone.getRules().getTransition(local(time)) != null;
     }
 
-    /** Some times that are spread evenly between the first row and the last. */
+    /** Returns evenly spaced local times between the table's first and last rows. */
     private List<LocalDateTime> someTimes(TableSurvey table) {
         LongSummaryStatistics span = Stream.concat(table.sample().stream(), Stream.of(table.lastRow())).mapToLong(this::rough)
                 .filter(time -> time != NONE).summaryStatistics();
@@ -102,7 +102,7 @@ final class StampedTime implements RowTime {
         return span.getCount() == 0 ? List.of() : LongStream.rangeClosed(0, STEPS).mapToObj(i -> local(span.getMin() + i * step)).toList();
     }
 
-    /** Whether the table begins inside the hour that comes twice, and runs out of it. */
+    /** Whether the table begins in the repeated hour at the end of DST, and leaves that hour without the clock stepping back. */
     private boolean leavesWithoutStep(long[] times) {
         for (int i = 0; i < times.length; i++) {
             if (!isAtClockChange(times[i])) {
@@ -124,7 +124,7 @@ final class StampedTime implements RowTime {
         return onClock(columns.reader().apply(row));
     }
 
-    /** Nanoseconds since 1970, as if the clock showed UTC. */
+    /** Returns the local time in nanoseconds since 1970 as if it were UTC, or {@link #NONE} if there is no valid date. */
     private long onClock(Stamp stamp) {
         LocalDate date = stamp == null ? null : stamp.date(order.order());
         return date == null ? NONE : date.toEpochDay() * DAY + Math.max(0, stamp.nanoOfDay());

@@ -22,9 +22,9 @@ import sensornet.sensor.source.Quantity;
 
 /** Plans one table from its survey, and then converts its rows. Not thread-safe. */
 final class TableConverter {
-    /** Rows up to here may come from a clock that is a little fast. Later ones would hide live readings, see ImportedSpans. */
+    /** How far a row may be in the future, in nanoseconds, as clocks run fast. Later rows would hide live readings (ImportedSpans). */
     private static final long FAST = 60 * Stamp.SECOND;
-    /** A time between these two ahead of the present comes from a wrong zone. */
+    /** A time that is between this and {@link #FARTHEST_ZONE} nanoseconds in the future indicates a wrong time zone. */
     private static final long NEAREST_ZONE = 25 * 60 * Stamp.SECOND;
     private static final long FARTHEST_ZONE = 26 * 3600 * Stamp.SECOND;
     private static final long JANUARY = 31 * 86_400 * Stamp.SECOND;
@@ -32,7 +32,7 @@ final class TableConverter {
     private static final long YEAR_2000 = 946_684_800 * Stamp.SECOND;
     private static final long YEAR_2010 = 1_262_304_000 * Stamp.SECOND;
 
-    /** Why a row is no reading. */
+    /** The reason why a row is not imported. */
     private enum Skip {
         TOO_WIDE("more cells than the header"), NO_TIME("no valid time"), UNSET_CLOCK("a time in January 1970 (the clock was not set)"),
         RESET_CLOCK("a time in January 2000 (the clock was not set)"), FUTURE("a time in the future"), NO_VALUE("no value");
@@ -44,7 +44,7 @@ final class TableConverter {
         }
     }
 
-    /** Whose values these are: of the sensor that a rule gives them, or else of that channel of the row's sensor. */
+    /** The sensor that a column belongs to: {@code sensor} if {@code --map} names one, or else a channel of the row's sensor. */
     private record Owner(String sensor, String channel) {
         static Owner of(ValueColumn column) {
             return new Owner(column.sensor(), column.channel());
@@ -63,7 +63,7 @@ final class TableConverter {
     private final boolean isUnsetIn2000;
     private long readings;
 
-    /** @param sensor for rows that name none */
+    /** @param sensor the sensor id for rows that do not name a sensor */
     TableConverter(TableSurvey table, String sensor, ImportOptions options, Instant now) throws UnreadableFile {
         this.table = table;
         this.now = now.getEpochSecond() * Stamp.SECOND;
@@ -97,8 +97,8 @@ final class TableConverter {
     }
 
     /**
-     * Whether the line that was taken for the header may be a setting of the logger, such as "Alarm, temperature, enabled". It needs more
-     * known titles than words like "enabled".
+     * Whether the presumed header may really be a logger setting, such as "Alarm, temperature, enabled". Without a clear time or value
+     * title, a header needs more known quantities than words like "enabled".
      */
     private boolean isHeaderInDoubt() {
         if (table.head().line() == 0 || table.timeTitle().is(Vocabulary.WHEN)) {
@@ -114,8 +114,8 @@ final class TableConverter {
     }
 
     /**
-     * In any language, a setting is bare words: its key, and values that are written smaller than the key or come before the quantity
-     * that they are about. A header with one known title has that early, or with a unit.
+     * Whether the header has the shape of a setting, in any language. A setting has only words, without units or digits. Either lowercase
+     * values follow a capitalized key, or the quantity comes after the third cell, which is late for a header.
      */
     private boolean readsAsSetting() {
         List<String> titles = table.head().titles().stream().filter(title -> !title.isEmpty()).toList();
@@ -128,7 +128,7 @@ final class TableConverter {
         return namesQuantityLate || (hasSmallWord && Character.isUpperCase(titles.get(0).charAt(0)));
     }
 
-    /** Call it before the first row. */
+    /** Throws if planning left any question open. Must be called before the first row is converted. */
     void requireAnswers() throws OpenQuestions {
         findings.requireAnswers();
     }
@@ -137,7 +137,10 @@ final class TableConverter {
         return columns.stream().anyMatch(column -> rule.names(column, table));
     }
 
-    /** A clock chip without a battery starts in 2000. That shows when the rows leap from there to recent years. */
+    /**
+     * Whether all sampled times after January 2000 are in 2010 or later. If so, any rows in January 2000 come from a clock chip without a
+     * battery, which starts at that date.
+     */
     private boolean leapsFrom2000() {
         long[] later = table.sample().stream().mapToLong(time::rough).filter(nanos -> nanos > YEAR_2000 + JANUARY).toArray();
         return later.length > 0 && Arrays.stream(later).allMatch(nanos -> nanos > YEAR_2010);
@@ -175,7 +178,7 @@ final class TableConverter {
         }
     }
 
-    /** Null if a reading may have that time. */
+    /** Returns the reason to skip a row with this time, or null if the time is acceptable. */
     private Skip faultOfTime(long nanos) {
         if (nanos == RowTime.NONE) {
             return Skip.NO_TIME;
@@ -184,7 +187,7 @@ final class TableConverter {
             return Skip.FUTURE;
         }
         if (roles.isOwnFile()) {
-            return null; // a peer has recorded it before
+            return null; // A peer already accepted this time when it wrote the file.
         }
         if (isInJanuary(nanos, YEAR_1970)) {
             return Skip.UNSET_CLOCK;
@@ -192,7 +195,7 @@ final class TableConverter {
         return isUnsetIn2000 && isInJanuary(nanos, YEAR_2000) ? Skip.RESET_CLOCK : null;
     }
 
-    /** January may begin a day early, since the clock may have been read in any zone. */
+    /** Whether the time is in January of the year that begins at {@code year}, or up to 26 hours earlier to allow for any zone. */
     private static boolean isInJanuary(long nanos, long year) {
         return nanos > year - FARTHEST_ZONE && nanos < year + JANUARY;
     }
@@ -201,7 +204,7 @@ final class TableConverter {
         return columns.stream().map(column -> row.cell(column.column().index())).collect(Collectors.joining("|"));
     }
 
-    /** Whether rows of one sensor and day differ. Their time of day is then in a column that was not recognised. */
+    /** Whether a sensor has differing rows on the same day, which suggests an unrecognised column with the time of day. */
     private boolean hidesClock() throws UnreadableFile {
         Map<String, String> seen = new HashMap<>();
         for (TextRecord row : table.sample()) {
@@ -231,7 +234,7 @@ final class TableConverter {
                 .toList();
     }
 
-    /** After the last row. */
+    /** Returns the plan with {@code more} appended to its notes. The statistics cover only the rows converted so far. */
     TablePlan plan(String source, List<String> more) {
         List<TablePlan.Line> lines = new ArrayList<>(columns.stream().map(ValueColumn::line).toList());
         for (ColumnSurvey column : table.columns()) {

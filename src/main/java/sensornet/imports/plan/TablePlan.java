@@ -3,19 +3,19 @@ package sensornet.imports.plan;
 import java.util.List;
 
 /**
- * How one table of a file is read, for people.
+ * A description for the user of how one table of a file is imported.
  *
- * @param source the sheet, format and line of the header
+ * @param source the file's format, the sheet's name and the header's line number
  * @param time how the times are read
- * @param notes sentences about rows that are left out, options that are not used, and doubts
+ * @param notes sentences about skipped rows, unused options and assumptions
  */
 public record TablePlan(String source, long rows, String time, List<Line> columns, List<String> notes) {
     /**
-     * What a column becomes. The last three are empty unless it holds values.
+     * Describes how one column is imported. The last three components are empty unless the column holds values.
      *
-     * @param number from 1 on
-     * @param lowest as recorded
-     * @param leftOut how many cells, and some of them
+     * @param number the 1-based column number
+     * @param lowest the lowest imported value, after scaling and unit conversion
+     * @param leftOut the number of skipped cells, with a few examples
      */
     public record Line(int number, String title, String becomes, String lowest, String highest, String leftOut) {
     }

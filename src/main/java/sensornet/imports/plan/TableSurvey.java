@@ -12,7 +12,7 @@ import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.sensor.source.Texts;
 
-/** The first pass over a table: the shape of each column, and its first rows. */
+/** Collects statistics on each column and a sample of the first rows, during the first pass over a table. */
 final class TableSurvey {
     private static final int LONGEST_FOOTER = 300;
     private static final int SAMPLE_ROWS = 300;
@@ -23,7 +23,7 @@ final class TableSurvey {
     private final List<TextRecord> sample = new ArrayList<>();
     private final List<ColumnSurvey> columns = new ArrayList<>();
     private final boolean endsWithQuantity;
-    /** Null until the sample is complete. */
+    /** The table's label and unit columns. Null until the sample is complete. */
     private LabelColumns naming;
     private TextRecord firstTooWide;
     private TextRecord last;
@@ -37,8 +37,8 @@ final class TableSurvey {
     }
 
     /**
-     * Whether the row has more cells than the header, so that they may stand under the wrong titles, as decimal commas between commas do. A
-     * word behind the last measurement is harmless, and so are notes beside the table.
+     * Whether the row has more cells than the header, so that values may be under the wrong titles. Decimal commas in a comma-separated
+     * file cause this. A word after the last measurement does not count, nor do notes after an empty cell.
      */
     boolean isTooWide(TextRecord row) {
         String extra = head.hasTitles() ? row.cell(head.titles().size()) : "";
@@ -62,7 +62,7 @@ final class TableSurvey {
         }
     }
 
-    /** Call it after the last row. */
+    /** Completes the sample and surveys its rows, unless that is already done. Must be called after the last row. */
     void endSample() throws UnreadableFile {
         if (naming == null) {
             int width = head.hasTitles() ? head.titles().size() : sample.stream().mapToInt(TextRecord::width).max().orElse(0);
@@ -82,7 +82,10 @@ final class TableSurvey {
         }
     }
 
-    /** If that happens often, the rows that seem right are so only by chance. */
+    /**
+     * Throws if many rows are wider than the header, because the remaining rows then fit only by chance. Also asks the user if an untitled
+     * column may result from splitting at decimal commas.
+     */
     void requireRightWidth(ImportOptions options, Findings findings) throws UnreadableFile {
         int titled = IntStream.range(0, columns.size()).filter(i -> !head.title(i).isEmpty()).max().orElse(columns.size()) + 1;
         if (titled < columns.size() && columns.get(titled).isNumbers() && options.decimalComma().isEmpty()
@@ -102,7 +105,7 @@ final class TableSurvey {
         return sample.isEmpty() ? firstTooWide : sample.get(0);
     }
 
-    /** The plan before any column has a role, with what the user needs to mend it. */
+    /** Returns a preliminary plan without column roles. Its notes help the user to fix a wrong header or separator. */
     TablePlan outline(String source) {
         TextRecord first = firstRow();
         String cells = IntStream.range(0, Math.min(first.width(), MOST_SHOWN)).mapToObj(i -> (i + 1) + " " + Texts.shown(first.cell(i)))
@@ -113,7 +116,7 @@ final class TableSurvey {
                         "if titles or cells are wrong, give " + ImportOptions.HEADER + " LINE|none or " + ImportOptions.SEPARATOR));
     }
 
-    /** Only if it has {@link #rows}. */
+    /** Returns the last row that is not too wide, or null if there is none. */
     TextRecord lastRow() {
         return last;
     }
@@ -128,7 +131,7 @@ final class TableSurvey {
         return footer;
     }
 
-    /** Where else a zone may stand: the footer, and each column of zones as one line. */
+    /** Returns additional lines that may state a time zone: the footer, and "title: first cell" for each time zone column. */
     List<String> besideHead() {
         return Stream.concat(footer.stream(), columns().stream().filter(column -> column.title().is(Vocabulary.OF_ZONES))
                 .map(column -> column.title().text() + ": " + column.first())).toList();
@@ -138,7 +141,7 @@ final class TableSurvey {
         return head;
     }
 
-    /** The title above its times; empty if there is none. */
+    /** Returns the title of the time column, or an empty title if there is none. */
     Title timeTitle() {
         return Title.of(head.title(head.anchor()));
     }
@@ -147,7 +150,7 @@ final class TableSurvey {
         return rows;
     }
 
-    /** With those that are too wide. */
+    /** Returns the number of rows, including those that are wider than the header. */
     long allRows() {
         return rows + tooWide;
     }

@@ -13,24 +13,24 @@ import sensornet.base.text.ZoneNames;
 import sensornet.imports.plan.ZoneRemark.Weight;
 import sensornet.sensor.source.Texts;
 
-/** Chooses the zone of times that name none: by their title, else by the lines above the table, else by the option. */
+/**
+ * Chooses the time zone for timestamps without one. In order of precedence, it comes from {@code --force-time-zone}, the column title, the
+ * lines above the table, or {@code --time-zone}.
+ */
 final class TableZone {
     /** Weather services keep local standard time all year. */
     private static final Pattern STANDARD_TIME = Pattern.compile("(?i)(?<![a-z])(?:LST|local standard time)(?![a-z])");
     private static final Pattern NO_SUMMER_TIME = Pattern.compile("(?i)local standard time|(?:winter|standard) time all year"
             + "|(?:not|never) (?:adjusted|corrected) for (?:daylight|summer|dst)");
-    /** Such a line says where the station stands. It does not count if another line says that the times are in UTC. */
+    /** Matches a line with the time zone of the station's location. It is ignored if another line says that the times are in UTC. */
     private static final Pattern OF_PLACE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
     private static final String ABOVE = "a line above the table";
 
-    /**
-     * @param zone null while it is an open question
-     * @param reason for the plan
-     */
+    /** The chosen time zone, or null if the user has to be asked, with the reason to show in the import plan. */
     record Chosen(ZoneId zone, String reason) {
         static final Chosen OPEN = new Chosen(null, "");
 
-        /** For the plan. */
+        /** Describes the choice for the import plan. */
         String describe() {
             return zone == null ? "time zone not known yet" : "in " + name(zone) + ", " + reason;
         }
@@ -40,14 +40,14 @@ final class TableZone {
     private final List<LocalDateTime> times;
     private final Findings findings;
 
-    /** @param times some from the table's whole span, since two zones may agree in summer and differ in winter */
+    /** @param times sample times from the table's whole span, since two zones may agree in summer and differ in winter */
     TableZone(ImportOptions options, List<LocalDateTime> times, Findings findings) {
         this.options = options;
         this.times = times;
         this.findings = findings;
     }
 
-    /** @param elsewhere what the footer and other columns say, which may be of another time, and is only a reason to ask */
+    /** @param elsewhere text from the footer and zone columns; it may refer to other times, so it can only prompt a question */
     Chosen choose(String titles, List<String> lines, List<String> elsewhere) {
         if (options.forcedZone().isPresent()) {
             return new Chosen(options.forcedZone().get(), "by " + ImportOptions.FORCED_ZONE);
@@ -90,7 +90,7 @@ final class TableZone {
         if (given.isEmpty()) {
             return ask(two);
         }
-        // An option that is given out of habit must not beat the one zone that is stated.
+        // The user may give --time-zone out of habit, so ask before it overrides the only zone that the file states.
         if (!picksAnother && !agrees(first, given.get()) && remarks.stream().filter(each -> each.weight() == Weight.STATED).count() == 1) {
             doubt(first, given.get());
         }
@@ -136,7 +136,7 @@ final class TableZone {
                 "give the correct time zone with " + ImportOptions.FORCED_ZONE, both));
     }
 
-    /** A line that only mentions an offset may give the one of its season. */
+    /** Whether the remark fits the zone. A stated zone or UTC must fit all sample times. Others may be seasonal, so one suffices. */
     private boolean agrees(ZoneRemark remark, ZoneId zone) {
         return remark.weight() == Weight.STATED || remark.meanings().contains(ZoneOffset.UTC)
                 ? times.stream().allMatch(time -> remark.agrees(zone, time)) : times.stream().anyMatch(time -> remark.agrees(zone, time));
@@ -151,7 +151,10 @@ final class TableZone {
         return remarks.stream().map(each -> Texts.error(each.line())).distinct().limit(3).collect(Collectors.joining(" and "));
     }
 
-    /** The meaning of an abbreviation that fits the user's zone, or else its usual one. Without any, that zone. */
+    /**
+     * Resolves an ambiguous zone abbreviation to the meaning with the user's standard offset, or else to its usual meaning. Returns the
+     * user's zone if {@code meanings} is empty.
+     */
     static ZoneId among(List<ZoneId> meanings, ZoneId user) {
         return meanings.stream().filter(user.getRules().getStandardOffset(Instant.parse("2020-01-01T00:00:00Z"))::equals).findFirst()
                 .orElse(meanings.isEmpty() ? user : meanings.get(0));

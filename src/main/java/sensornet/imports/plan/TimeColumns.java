@@ -19,17 +19,17 @@ import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 
 /**
- * One way to read the time of a row.
+ * A set of columns from which a row's time can be read, such as a date column and a time-of-day column.
  *
- * @param columns the one with the date first
- * @param reader gives null if the row has no such time
+ * @param columns the columns that are read, beginning with the date
+ * @param reader returns a row's time, or null if these columns have none in that row
  */
 record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reader) {
     private static final Pattern HALF_DAY = Pattern.compile("(?i)[AP]M");
     private static final Pattern ZONE = Pattern.compile("(?:time)?zone|tz|tzcd|utcoffset");
     private static final long TWELVE_HOURS = 43_200 * Stamp.SECOND;
 
-    /** What speaks for one way to read the time, from the least to the most. Each outweighs all that stand before it together. */
+    /** The criteria for ranking candidate time columns, from weakest to strongest. Each outweighs all weaker ones combined. */
     private enum Merit {
         SAYS_ZONE, TITLED_AS_TIME, NOT_TITLED_AS_OTHER_TIME, HAS_TIME_OF_DAY, MOVES, IN_MOST_ROWS, MAPPED, MAPPED_AND_READABLE;
 
@@ -38,7 +38,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         }
     }
 
-    /** Chooses the time of the rows, and gives a role to every column that holds a time. Empty if there is none. */
+    /** Returns the best time columns, or empty if there are none. Also assigns roles to the chosen and the unused time columns. */
     static Optional<TimeColumns> choose(TableSurvey table, ColumnRoles roles, Instant now) {
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
         List<ColumnSurvey> usable = new ArrayList<>(mapped);
@@ -60,7 +60,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return best;
     }
 
-    /** A time with a zone beats a local one, whatever their titles say, if the rows show that both tell the same moments. */
+    /** If this candidate has no zone, returns another that has one and shows the same moments in the sample. Otherwise returns this. */
     private TimeColumns orExact(List<TimeColumns> ways, List<ColumnSurvey> usable, TableSurvey table) {
         Stream<TimeColumns> unix = usable.stream().filter(column -> NumericTime.epoch(column.first()) != null)
                 .map(column -> new TimeColumns(List.of(column), row -> NumericTime.epoch(row.cell(column.index()))));
@@ -74,7 +74,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
                 || table.sample().stream().map(reader).anyMatch(stamp -> stamp != null && !stamp.zone().isEmpty());
     }
 
-    /** Whether this exact time and a local one can be the same moment. Zones differ by quarters of an hour. */
+    /** Whether this candidate's time in the row can be the same moment as {@code local}. Zones differ by multiples of 15 minutes. */
     private boolean tellsSame(Stamp local, TextRecord row) {
         if (local == null) {
             return true;
@@ -95,7 +95,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
                 && Math.abs(one.date(order).toEpochDay() - other.date(order).toEpochDay()) <= 1;
     }
 
-    /** How the cells of a column are dates; null if they are none. */
+    /** Returns a date parser for the column's cells, or null if the column does not hold dates. */
     private static Function<String, Stamp> cells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         if (column.isDates()) {
             return new TimeCells()::parse;
@@ -104,14 +104,14 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return column.isNumbers() && !isElapsed ? numericCells(column, isMapped, table, now) : null;
     }
 
-    /** How numbers are dates: as 202501011200, as Unix time, or as a spreadsheet's number of a day. Null if they are none. */
+    /** Returns a parser for numeric dates (202501011200, Unix time or a spreadsheet's serial date), or null if none fits. */
     private static Function<String, Stamp> numericCells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         List<String> sample = table.sample().stream().map(row -> row.cell(column.index())).filter(cell -> !cell.isEmpty()).toList();
         boolean isNamed = isMapped || column.title().namesTime() || isTitled(column, "ts");
         if (!isNamed) {
             return mayBeUnixTime(column) && mostly(sample, NumericTime::epoch) ? NumericTime::epoch : null;
         }
-        // 2025010112 is an hour, or a second of the year 2034. It is taken for Unix time only if that lies in the past.
+        // 2025010112 is either 2025-01-01 12:00 or a Unix time in 2034. Unix time is preferred only if it is not in the future.
         boolean fitsUnixTime = column.first().length() == 10 && column.greatest() <= now.getEpochSecond();
         if (!fitsUnixTime && mostly(sample, NumericTime::compact)) {
             return NumericTime::compact;
@@ -122,7 +122,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return (isMapped || mayCountDays(column)) && mostly(sample, NumericTime::serial) ? NumericTime::serial : null;
     }
 
-    /** For a column whose title names no time: whether it stands first and moves like a clock, or has a usual abbreviation. */
+    /** Whether a column without a time title may be Unix time: it is the first and changes like a clock, or is titled "t" or "dt". */
     private static boolean mayBeUnixTime(ColumnSurvey column) {
         boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.counts();
         return (column.index() == 0 && movesLikeClock) || isTitled(column, "dt") || isTitled(column, "t");
@@ -141,7 +141,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return 2 * sample.stream().map(reader).filter(Objects::nonNull).count() > sample.size();
     }
 
-    /** Adds the columns that have the time of day, if the date lacks it, and the one that refines it. */
+    /** Adds the time-of-day columns if the date needs them, and any following column with AM/PM, milliseconds or a zone. */
     private static TimeColumns withClock(TimeColumns date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped, TableSurvey table) {
         TimeColumns way = date.hasTimeOfDay(table) ? date : date.findClock(columns, mapped).map(date::at).orElse(date);
         int last = way.lastColumn().index();
@@ -156,7 +156,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return columns.get(0).hasTimeOfDay() || table.sample().stream().map(reader).anyMatch(time -> time != null && time.nanoOfDay() > 0);
     }
 
-    /** The time of day that belongs to this date. Columns behind the date are tried before those in front of it. */
+    /** Finds the time-of-day columns for this date. Columns to the right of the date are tried first. */
     private Optional<TimeColumns> findClock(List<ColumnSurvey> usable, List<ColumnSurvey> mapped) {
         List<ColumnSurvey> others = usable.stream().filter(this::mayHaveClock)
                 .sorted(Comparator.comparing(each -> each.index() < columns.get(0).index())).toList();
@@ -173,7 +173,10 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return TimeParts.clock(lastColumn(), others, mapped);
     }
 
-    /** "Sunrise" is not the time of a row, but "Start time" is that of the "Start date" before it, and "min" may be the minute. */
+    /**
+     * Whether the column may hold this date's time of day. Titles of other times, such as "Sunrise", are excluded, except for a pair like
+     * "Start date, Start time", and for "min", which may be the minute.
+     */
     private boolean mayHaveClock(ColumnSurvey column) {
         if (columns.contains(column)) {
             return false;
@@ -183,7 +186,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return !column.title().has(Vocabulary.OTHER_TIME) || isTitled(column, "min") || followsItsOwnDate;
     }
 
-    /** This date at that time of day. */
+    /** Combines these date columns with the given time-of-day columns. */
     private TimeColumns at(TimeColumns clock) {
         return and(clock.columns, (row, stamp) -> {
             Stamp time = clock.reader.apply(row);
@@ -200,7 +203,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         if (TimeParts.isMillis(next)) {
             return and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay() + TimeParts.millis(row, next) * 1_000_000L, ""));
         }
-        // Beside a time that has its zone, the column tells where the station is.
+        // If the time already has a zone, a zone column only describes the station's location.
         if (next.title().is(ZONE) && !next.isWholeNumbers() && !hasZone(table)) {
             return and(List.of(next), (row, stamp) -> stamp.at(stamp.nanoOfDay(), row.cell(next.index())));
         }
@@ -216,7 +219,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         });
     }
 
-    /** The way with the highest rank is taken. One that cannot be read has no merit but that the user asked for it. */
+    /** Returns this candidate's score; the highest wins. A candidate without a readable date scores only if {@code --map} names it. */
     private int rank(List<ColumnSurvey> mapped, TableSurvey table) {
         boolean isMapped = columns.stream().anyMatch(mapped::contains);
         Stamp first = table.sample().stream().map(reader).filter(Objects::nonNull).findFirst().orElse(null);

@@ -52,7 +52,7 @@ final class TimeParts {
         return Pattern.compile("(?:utc|local|lst)?(?:" + words + ")(?:utc|local|lst)?");
     }
 
-    /** The date from a year, a month and a day, or from a year and a day of the year. Empty if there are no such columns. */
+    /** Finds columns for year, month and day, or for year and day of the year. Returns empty if there are none. */
     static Optional<TimeColumns> date(List<ColumnSurvey> columns) {
         ColumnSurvey year = find(columns, YEAR, -1);
         ColumnSurvey month = find(columns, MONTH, -1);
@@ -64,7 +64,7 @@ final class TimeParts {
             return Optional.of(new TimeColumns(List.of(year, month, day), row -> readDate(row, year, month, day)));
         }
         if (day.title().is(DAY) && day.greatest() <= 31 && day.index() != year.index() + 1) {
-            return Optional.empty(); // the month may stand between them, under a title that is not known
+            return Optional.empty(); // A month column with an unrecognised title may be between the year and the day.
         }
         return Optional.of(new TimeColumns(List.of(year, day), row -> readDayOfYear(row, year, day)));
     }
@@ -93,10 +93,10 @@ final class TimeParts {
     }
 
     /**
-     * The time of day from a column of hours, and those of minutes and seconds behind it. Empty if there are no hours.
+     * Finds the hour column, and any minute and second columns after it. Returns empty if there is no hour column.
      *
      * @param date the last column of the date
-     * @param mapped the columns that {@code --map} calls a time
+     * @param mapped the columns that {@code --map} maps to {@code time}
      */
     static Optional<TimeColumns> clock(ColumnSurvey date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped) {
         ColumnSurvey hour = Optional.ofNullable(find(columns, HOUR, -1))
@@ -112,7 +112,7 @@ final class TimeParts {
                 row -> readClock(row, form, hour, minute, second)));
     }
 
-    /** For a column whose title is no word for the hour. */
+    /** Whether a column may hold the hour although its title is not a known word for "hour". */
     private static boolean mayBeHours(ColumnSurvey column, ColumnSurvey date, List<ColumnSurvey> mapped) {
         if (!column.isWholeNumbers() || column.greatest() > 240_000) {
             return false;
@@ -121,7 +121,7 @@ final class TimeParts {
         return mapped.contains(column) || (followsDate && (column.namesTime() || isZone(column.title())));
     }
 
-    /** In the files of NREL, the column of hours has the zone as its title, such as MST. */
+    /** Whether the title is just a time zone, such as MST. NREL's weather files title their hour column that way. */
     private static boolean isZone(Title title) {
         return title.words().size() == 1 && !ZoneText.find(title.text()).isEmpty();
     }
@@ -146,19 +146,19 @@ final class TimeParts {
         return column.title().is(MILLIS) && column.greatest() < 1000;
     }
 
-    /** 0 if the cell has none. */
+    /** Returns the milliseconds in the row's cell, or 0 if the cell is empty or invalid. */
     static int millis(TextRecord row, ColumnSurvey column) {
         return Math.max(0, whole(row, column));
     }
 
-    /** The first column behind that index that has such a title, apart from what stands in brackets; null if there is none. */
+    /** Returns the first column after index {@code after} whose title matches, ignoring a bracketed suffix, or null if none does. */
     private static ColumnSurvey find(List<ColumnSurvey> columns, Pattern name, int after) {
         return columns.stream().filter(column -> column.index() > after)
                 .filter(column -> column.isNumbers() || (name == MONTH && TimeText.month(column.first()) > 0))
                 .filter(column -> Title.of(column.title().text().replaceFirst("(?<=.)[(\\[].*", "")).is(name)).findFirst().orElse(null);
     }
 
-    /** 0 without such a column; -1 if the cell is no small whole number. */
+    /** Returns the cell as an integer from 0 to 999,999, or -1 for any other content. Returns 0 if the column is null. */
     private static int whole(TextRecord row, ColumnSurvey column) {
         if (column == null) {
             return 0;

@@ -10,7 +10,7 @@ import sensornet.sensor.source.Texts;
 
 /** Checks that the values of a finished plan fit their unit. If most do not, a factor or the header was misread. */
 final class ValueChecks {
-    /** Nothing with such a name is hotter than a sauna. */
+    /** Matches the names of things that are never hotter than {@link #HOTTEST_MILD} °C, the temperature of a sauna. */
     private static final Pattern MILD = Pattern.compile("air|room|ambient|indoor|outdoor|outside|fridge|freezer|water|soil|greenhouse");
     private static final double HOTTEST_MILD = 120;
     private static final double COLDEST_AIR = -100;
@@ -35,7 +35,7 @@ final class ValueChecks {
         }
     }
 
-    /** The main quantity that the column is, or that no column is although this one has its title; null if there is none. */
+    /** Returns the column's main quantity, or else the quantity in its title if no column was chosen for that, or else null. */
     private static Quantity checkedAs(ValueColumn column, List<ValueColumn> columns) {
         if (column.main() != null) {
             return column.main();
@@ -50,7 +50,7 @@ final class ValueChecks {
         return isInPercent && humidity.values().least() > 105;
     }
 
-    /** Whether it says hectopascals, and has the air's pressure in tenths or hundredths of them. */
+    /** Whether the column's unit is hPa, but its values look like air pressure in tenths or hundredths of a hPa. */
     private static boolean looksLikeScaledAirPressure(ValueColumn pressure) {
         Measure measure = pressure.measure();
         boolean claimsAir = measure.unit().equals("hpa") && measure.saysOnly(Vocabulary.AT_STATION);
@@ -61,7 +61,10 @@ final class ValueChecks {
         return hectopascals > 850 && hectopascals < 1_100;
     }
 
-    /** A kiln and liquid nitrogen are real, so without a sign of ordinary air only what cannot be is a question. */
+    /**
+     * Checks for extreme temperatures. These may be real, as in a kiln or liquid nitrogen, so they normally get only a note. Asks the user
+     * if the values are impossible, or if the column seems to measure something ordinary such as room air.
+     */
     private static void temperature(ValueColumn column, boolean isOfAir, Findings findings) {
         double least = column.inMainUnit(column.values().least());
         double most = column.inMainUnit(column.values().most());

@@ -14,14 +14,14 @@ import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
 
-/** One quantity of a table: what it becomes, and what became of its cells. The plan fills it in step by step. */
+/** One quantity in a table column: how it is imported, and statistics on its cells. The planning steps fill it in one by one. */
 final class ValueColumn {
-    /** Wider than for live readings: a kiln is hotter, and a wet sensor shows a little more than 100 %. */
+    /** The valid ranges by {@link Quantity}. They are wider than for live readings, to allow for kilns and wet sensors above 100 %. */
     private static final double[] LEAST = {-273.15, 0, 10};
     private static final double[] MOST = {2000, 105, 2000};
     private static final int MOST_SHOWN = 3;
     private static final int MOST_CONVERTED = 2_000;
-    /** In tenths, 85 and -127 are ordinary temperatures. */
+    /** In a scaled column, smaller "no value" codes are ignored: in tenths of a degree, 85 and -127 are ordinary temperatures. */
     private static final double LEAST_SCALED_CODE = 900;
 
     private final ColumnSurvey column;
@@ -34,14 +34,14 @@ final class ValueColumn {
     private String channel = "";
     private boolean thousands;
     private BigDecimal factor = BigDecimal.ONE;
-    /** For the plan; empty if neither the file nor the user gave a factor. */
+    /** The description of the scale factor for the import plan. Empty if neither the file nor the user gave a factor. */
     private String scaling = "";
-    /** Null for a further quantity. */
+    /** The main quantity that the column is imported as, or null for an extra field. */
     private Quantity main;
     private String name = "";
     private String scale = "";
     private String conversion = "";
-    /** Null if values keep their digits. */
+    /** Converts a number to the stored unit. Null if no unit conversion is needed. */
     private UnaryOperator<String> converter;
     private Set<Double> codes = Set.of();
     private boolean isChecked;
@@ -52,8 +52,8 @@ final class ValueColumn {
     private long leftOut;
 
     /**
-     * @param unit that the cells or a remark have; empty if none does
-     * @param prefix of the title, which says nothing about the quantity
+     * @param unit the unit found in the cells or in a remark, or an empty string
+     * @param prefix text to strip from the start of the title, such as the sensor's name in an exported table
      */
     ValueColumn(ColumnSurvey column, ValueSurvey values, String unit, Optional<ColumnRule> rule, String prefix) {
         this.column = column;
@@ -74,12 +74,12 @@ final class ValueColumn {
         return values;
     }
 
-    /** With the unit of its cells. */
+    /** Returns the title or label, including any unit that was found in the cells or in a remark. */
     String title() {
         return title;
     }
 
-    /** What {@code --map} calls it. */
+    /** Returns the text that identifies this column in {@code --map}: its label if it has one, or else its 1-based number. */
     String handle() {
         return values.label().isEmpty() ? String.valueOf(column.index() + 1) : values.label();
     }
@@ -92,7 +92,7 @@ final class ValueColumn {
         measure = other;
     }
 
-    /** What follows the id of the row's sensor; empty unless {@link Channels} has separated it. */
+    /** Returns the channel name that is appended to the row's sensor id. Empty unless {@link Channels} has assigned one. */
     String channel() {
         return channel;
     }
@@ -105,7 +105,7 @@ final class ValueColumn {
         return rule;
     }
 
-    /** Empty unless it is a sensor of its own. */
+    /** Returns the id of the separate sensor that {@code --map} assigns to this column, or an empty string. */
     String sensor() {
         return rule.map(ColumnRule::sensor).orElse("");
     }
@@ -127,13 +127,13 @@ final class ValueColumn {
         return !scaling.isEmpty();
     }
 
-    /** What a number of the file becomes; NaN if it cannot be converted. */
+    /** Scales a value from the file and converts it to the stored unit. Returns NaN if it cannot be converted. */
     double inMainUnit(double value) {
         NumberText result = Double.isFinite(value) ? converted(Double.toString(value)) : null;
         return result == null ? Double.NaN : result.value();
     }
 
-    /** For a value in the unit of the record. */
+    /** Whether a value in the stored unit is within the main quantity's valid range. Always true for an extra field. */
     boolean isPossible(double value) {
         return main == null || (value >= LEAST[main.ordinal()] && value <= MOST[main.ordinal()]);
     }
@@ -142,7 +142,7 @@ final class ValueColumn {
         thousands = true;
     }
 
-    /** @param how for the plan */
+    /** Makes this column a main quantity. {@code how} describes the conversion for the import plan. */
     void becomeMain(Quantity quantity, String unit, UnaryOperator<String> convert, String how) {
         main = quantity;
         name = quantity.column;
@@ -160,12 +160,12 @@ final class ValueColumn {
         }
     }
 
-    /** Null for a further quantity. */
+    /** Returns the main quantity that the column is imported as, or null for an extra field. */
     Quantity main() {
         return main;
     }
 
-    /** Empty until it has become something. */
+    /** Returns the name under which the values are stored, such as {@code temperature_c}. Empty until planning assigns one. */
     String name() {
         return name;
     }
@@ -174,7 +174,7 @@ final class ValueColumn {
         return converter != null;
     }
 
-    /** @param check whether to find codes for "no value", and to leave out what cannot be */
+    /** Sets the "no value" codes to skip. If {@code check} is true, also detects such codes and skips impossible values. */
     void leaveOut(Iterable<Double> given, boolean check) {
         codes = check ? values.codes(name, scale, thousands) : new TreeSet<>();
         if (!factor.equals(BigDecimal.ONE)) {
@@ -184,7 +184,7 @@ final class ValueColumn {
         isChecked = check;
     }
 
-    /** The digits to record; null if the cell is left out. */
+    /** Converts a cell and updates the statistics. Returns the number to store as text, or null if the cell is skipped. */
     String take(NumberText cell, String text) {
         NumberText result = toRecord(cell);
         if (result == null || (isChecked && !isPossible(result.value()))) {
@@ -203,7 +203,7 @@ final class ValueColumn {
         return result.digits();
     }
 
-    /** The number in the unit of the record; null if it is a code for "no value", or cannot be converted. */
+    /** Returns the number in the stored unit, or null if it is a "no value" code or cannot be converted. */
     private NumberText toRecord(NumberText cell) {
         boolean isGrouped = thousands && cell.isOpen();
         NumberText number = isGrouped ? cell.asThousands() : cell;
@@ -211,12 +211,12 @@ final class ValueColumn {
             return null;
         }
         if (isChecked && isGrouped && NoValueCodes.is(number.digits(), name)) {
-            return null; // the survey took -9,999 for -9.999, and so did not find this code
+            return null; // The first pass read -9,999 as -9.999, and so missed this code.
         }
         return isConverted() || isScaled() ? converted(number.digits()) : number;
     }
 
-    /** Remembers the results, since a sensor has few different values and decimal arithmetic is slow. */
+    /** Scales and converts a number. Results are cached, because a sensor has few distinct values and decimal arithmetic is slow. */
     private NumberText converted(String digits) {
         if (converted.size() > MOST_CONVERTED) {
             converted.clear();
@@ -225,7 +225,7 @@ final class ValueColumn {
                 .map(converter == null ? UnaryOperator.identity() : converter).map(NumberText::parse).orElse(null));
     }
 
-    /** Null for an exponent that no measurement has. */
+    /** Multiplies the number by the scale factor, if there is one. Returns null if its exponent is too extreme to scale. */
     private String scaled(String digits) {
         if (!isScaled()) {
             return digits;

@@ -9,7 +9,7 @@ import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.Quantity;
 
-/** Makes quantities of the columns that are left when time and sensors are known. */
+/** Maps a table's remaining columns to quantities, once its time and sensor columns are known. */
 final class ValueColumns {
     private ValueColumns() {
     }
@@ -32,7 +32,7 @@ final class ValueColumns {
         return columns;
     }
 
-    /** One for each quantity in the columns that have no role yet. A column that holds no values gets the reason as its role. */
+    /** Returns an entry for each quantity in the columns that have no role yet. A column that is skipped gets the reason as its role. */
     private static List<ValueColumn> find(TableSurvey table, ColumnRoles roles, ImportOptions options) {
         List<ValueColumn> columns = new ArrayList<>();
         RemarkedUnits remarked = new RemarkedUnits(table.head().remarks());
@@ -59,7 +59,7 @@ final class ValueColumns {
         return columns;
     }
 
-    /** Empty for a column of values. */
+    /** Returns why the column is not imported, or an empty string if it holds values to import. */
     private static String whyUnused(ColumnSurvey column, TableSurvey table, boolean isWanted) {
         if (column.values().isEmpty()) {
             return column.filled() == 0 ? "empty" : "no numbers, not recorded";
@@ -82,7 +82,7 @@ final class ValueColumns {
         return isTime(column) ? "another time, not used" : "";
     }
 
-    /** Under the title of a quantity, the few numbers among many errors are still readings. */
+    /** A column titled as a quantity never counts as text, because a few numbers among many error messages are still readings. */
     private static boolean isMostlyText(ColumnSurvey column) {
         return !column.isNumbers() && !Measure.isKnown(column.title().text()) && !column.title().is(Vocabulary.ANY_VALUE);
     }
@@ -92,7 +92,7 @@ final class ValueColumns {
             return false;
         }
         String title = column.title().text();
-        // The first title of an EasyLog is the name of the logger, which may well be "Temp 3".
+        // An EasyLog file titles its row number column with the logger's name, which may look like a quantity: "Temp 3".
         boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.counts() && !Measure.hasUnit(title);
         boolean isUnitOrEmpty = title.matches("[^#]*[%\u00b0].*|");
         return leads || (column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title));

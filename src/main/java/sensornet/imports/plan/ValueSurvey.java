@@ -10,16 +10,16 @@ import sensornet.imports.cell.NumberText.Mark;
 import sensornet.internal.quantity.MissingValues;
 import sensornet.sensor.source.NoValueCodes;
 
-/** The numbers of one quantity in a table: of a column, or of those of its rows that have one label and unit. */
+/** Statistics on one quantity's numbers in a table. They cover a whole column, or its rows that share a label and unit. */
 final class ValueSurvey {
     private static final int MOST_SUSPECTS = 64;
 
     private final String label;
     private final String unit;
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
-    /** Values such as -9999 and 85, which may be codes for "no value", with their digits. */
+    /** Maps each value that may be a code for "no value", such as -9999 or 85, to its text form. */
     private final Map<Double, String> suspects = new HashMap<>();
-    /** These leave out the suspects. */
+    /** The smallest value. Like the statistics below, it excludes the {@link #suspects}. */
     private double least = Double.POSITIVE_INFINITY;
     private double most = Double.NEGATIVE_INFINITY;
     private double sum;
@@ -69,9 +69,9 @@ final class ValueSurvey {
     }
 
     /**
-     * The mean leaves out the suspects, unless there are no other values.
+     * Returns the mean without the {@link #suspects}. If there are no other values, averages the plausible suspects instead.
      *
-     * @param thousands whether a number such as 1,013 is a thousand times what it was counted as
+     * @param thousands whether an ambiguous number such as 1,013 means 1013, although it was summed as 1.013
      */
     double mean(boolean thousands) {
         if (count == 0) {
@@ -95,11 +95,11 @@ final class ValueSurvey {
     }
 
     /**
-     * The values that stand for "no value": those that are known as such unless the column passes through them, and suspects that are far
-     * from all other values.
+     * Returns the values that stand for "no value": known codes, unless real readings could reach them, and suspects that are far from all
+     * other values.
      *
-     * @param name of the quantity
-     * @param scale of a temperature; otherwise empty
+     * @param name the quantity's name
+     * @param scale the temperature scale, or empty for other quantities
      */
     Set<Double> codes(String name, String scale, boolean thousands) {
         Set<Double> codes = new HashSet<>();

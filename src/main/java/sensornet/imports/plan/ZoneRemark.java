@@ -12,20 +12,24 @@ import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Title;
 
 /**
- * A zone in a line above the table. Any line that has one counts, in any language: its other words decide only how much.
+ * A time zone found in a line of text outside the table. Any line that names a zone counts, in any language; its other words only determine
+ * the {@link Weight}.
  *
- * @param meanings several for an abbreviation such as CST; none if the line is about a zone that is not understood
+ * @param meanings the zones that the line may mean: several for an abbreviation such as CST, or none if the zone is not recognized
  */
 record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
-    /** What the import does about it, from the most to the least. */
+    /** How much a remark influences the import, from strongest to weakest. */
     enum Weight {
-        /** It uses the zone. */
+        /** The import uses the zone. */
         STATED,
-        /** It asks, unless the option agrees. */
+        /** The import asks the user, unless the zone given on the command line agrees. */
         MENTIONED,
-        /** The same, but summer time may come on top: "(UTC+01:00) Amsterdam" and "Eastern Standard Time" are how Windows names regions. */
+        /**
+         * Like {@link #MENTIONED}, but daylight saving time may also apply. Windows names regions by their standard time, as in
+         * "(UTC+01:00) Amsterdam" and "Eastern Standard Time".
+         */
         STANDARD,
-        /** It quotes the line, which is about something else, such as when the file was saved. */
+        /** The import at most quotes the line, which is about something else, such as when the file was saved. */
         ASIDE
     }
 
@@ -37,19 +41,22 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     private static final Pattern HEDGE = Pattern.compile("(?i)\\b(?:not?|convert\\w*|add|subtract|behind|ahead|plus|minus|except)\\b");
     private static final Pattern NUMBER = Pattern.compile("([-+]?\\d{1,5}(?:\\.\\d+)?) ?(?:h|hours?|min\\w*|s|sec\\w*)?");
     private static final Pattern WINDOWS = Pattern.compile("\\((?:UTC|GMT)[^)]*\\) *[A-Z][^/]*$|Standard Time");
-    /** One moment with its own zone. In brackets, a zone may as well hold for the whole file. */
+    /**
+     * Matches a single timestamp with its zone. A zone in parentheses may apply to the whole file, so it is included only after a word such
+     * as "exported".
+     */
     private static final Pattern MOMENT = Pattern.compile("(?<![-+\\d:])(?:\\d\\d?:\\d\\d|\\d{4}-\\d\\d-\\d\\d)[\\d:.T ]*(?:[AP]M )?"
             + "(?:(?:[A-Z][a-z]+ ){2,3}Time|[^\\s(]*)|(?i:export|creat|generat|download|print|saved)[^;]*\\d ?\\(.*");
     private static final Pattern UNIVERSAL = Pattern.compile("(?i)universal (?:coordinated )?time|greenwich mean|\\bzulu\\b|weltzeit"
             + "|temps universel|(?-i:(?<=[ei]n |\\d |\\()(?:UT|TU)\\b)");
     private static final Pattern AMERICAN = Pattern.compile("\\b(Eastern|Central|Mountain|Pacific)(?: [Tt]ime|$(?<=^\\w{7,8}))");
-    /** Abbreviations that are words too. */
+    /** Text that looks like a zone but usually is not, such as the words WEST and WET, or a signed number. */
     private static final Pattern ORDINARY = Pattern.compile("\\b(?:WEST|WET|EAT|IST|AST|WAT|ADT)\\b|_[a-z]{3,4}$|(?<!\\S)\\(?[-+]\\d");
     private static final Pattern NAME = Pattern.compile("(?:UTC|GMT|(?<![^\\s(])) ?[-+\u2212] ?\\d\\d?:\\d\\d"
             + "|(?:UTC|GMT) ?[-+\u2212] ?[\\d.]+|\\b[A-Z][a-zA-Z]+(?:/[A-Z][\\w+-]+){1,2}|(?<!from |to )\\b[A-Z]{3,4}\\b(?!.?(?i:offset))");
     private static final int MOST_HOURS = 14;
 
-    /** Several for a line that states several, such as a region and an offset. */
+    /** Returns the line's zone remarks. There are several if it states several zones, such as a region and an offset. */
     static List<ZoneRemark> in(String line) {
         Matcher setting = SETTING.matcher(line);
         if (setting.find()) {
@@ -64,9 +71,9 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     }
 
     /**
-     * For a line such as "Time zone: CET" or "Times are in CET".
+     * Returns the remarks for an explicit statement such as "Time zone: CET" or "Times are in CET".
      *
-     * @param text the part of the line that has the zones
+     * @param text the part of the line that names the zones
      */
     private static List<ZoneRemark> stated(String line, String text, List<ZoneId> zones) {
         if (namesRegionByStandardTime(text)) {
@@ -80,7 +87,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         return Stream.concat(Stream.of(new ZoneRemark(line, zones, Weight.STATED)), beside).toList();
     }
 
-    /** For any other line, which may have a zone without saying what it is for. */
+    /** Returns the remark, if any, for a line that may name a zone without saying what the zone applies to. */
     private static List<ZoneRemark> mentioned(String line) {
         String text = Title.of(line).namesTime() ? line : ORDINARY.matcher(line).replaceAll("");
         List<ZoneId> zones = zones(text);
@@ -98,7 +105,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         return WINDOWS.matcher(text).find() || AMERICAN.matcher(text).find();
     }
 
-    /** "UTC, not local time" is plain, and "local time, not UTC" is not. */
+    /** Whether the line negates or qualifies its zone. True for "local time, not UTC", but false for "UTC, not local time". */
     private static boolean isHedged(String line) {
         return HEDGE.matcher(line.replaceAll("(?i)\\bnot? (?:in )?(?:local|dst|daylight|summer)", "")).find();
     }
@@ -107,7 +114,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         return ZoneNames.find(AMERICAN.matcher(UNIVERSAL.matcher(text).replaceAll("UTC")).replaceAll("in $1 Standard Time"));
     }
 
-    /** Reads an offset in hours, minutes or seconds, or in the form +0530. Its size tells which, since these ranges hardly overlap. */
+    /** Parses an offset such as +0530, or one in hours, minutes or seconds. The unit is inferred from the magnitude. */
     private static List<ZoneId> offset(String digits) {
         double number = Double.parseDouble(digits);
         if (digits.matches("[-+](?:0\\d|1[0-4])\\d\\d")) {
@@ -124,12 +131,12 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
         return size <= MOST_HOURS * 60 ? 60 : 1;
     }
 
-    /** The same with no more weight than that. */
+    /** Returns this remark with its weight capped at {@code most}. */
     ZoneRemark atMost(Weight most) {
         return weight.compareTo(most) < 0 ? new ZoneRemark(line, meanings, most) : this;
     }
 
-    /** Whether a clock in that zone shows the same at that time. */
+    /** Whether {@code zone} has the UTC offset that this remark implies at {@code time}. */
     boolean agrees(ZoneId zone, LocalDateTime time) {
         Instant near = time.toInstant(ZoneOffset.UTC);
         return meanings.stream().map(own -> own.getRules().getOffset(time)).anyMatch(own -> own.equals(zone.getRules().getOffset(time))

@@ -22,14 +22,14 @@ import sensornet.submit.Submitted;
 import sensornet.submit.Submitter;
 
 /**
- * Answers the requests that {@code peer import} sends to a running peer. It keeps no state of an import, so each request may be
- * repeated. Answers are JSON, and say {@code "done":false} if the group did not answer in time. Any thread.
+ * Handles the requests that {@code peer import} sends to a running peer. It keeps no state per import, so any request can be retried.
+ * Responses are JSON, with {@code "done":false} if the group did not respond in time. Thread-safe.
  */
 public final class ImportDesk {
     public static final String CHECK = "/import/check";
     public static final String DECLARE = "/import/declare";
     public static final String ROWS = "/import/rows";
-    /** Bytes of a request. */
+    /** The maximum size of a request body. */
     static final int MOST_BYTES = 512 << 10;
     private static final int MOST_SUMMARY = 500;
     private static final int MOST_LISTED = 50_000;
@@ -48,12 +48,12 @@ public final class ImportDesk {
     private final Supplier<Map<String, String>> names;
     private final long keepForMs;
     private final Duration patience;
-    /** A batch takes some megabytes while it is compared. */
+    /** Admits one request at a time, because comparing a batch takes several megabytes of memory. */
     private final Semaphore turn = new Semaphore(1, true);
 
     /**
-     * @param names those that people gave to sensors, by id
-     * @param keepForMs 0 if nothing expires
+     * @param names supplies the user-assigned sensor names, by sensor id
+     * @param keepForMs the retention period, or 0 if nothing expires
      * @param patience how long a request waits for the group
      */
     public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, Supplier<Map<String, String>> names, long keepForMs,
@@ -68,9 +68,11 @@ public final class ImportDesk {
     }
 
     /**
-     * @param path {@link #CHECK} and {@link #ROWS} take payloads; {@link #DECLARE} takes a line for the logbook, a line of spans,
-     *         and perhaps one with the id of the import
-     * @throws IllegalArgumentException the body is not what the path takes
+     * Handles one request, and returns the JSON response.
+     *
+     * @param body reading payloads for {@link #CHECK} and {@link #ROWS}; for {@link #DECLARE}, a summary line for the logbook, a line of
+     *     spans, and optionally a line with the import's id
+     * @throws IllegalArgumentException if the path is unknown, or the body is not valid for it
      */
     public String answer(String path, String author, byte[] body) throws IOException {
         if (body.length > MOST_BYTES) {
@@ -101,7 +103,10 @@ public final class ImportDesk {
         }
     }
 
-    /** One digit for each row: the ordinal of its match. Without rows, the record's sensors and their names, unless they are too many. */
+    /**
+     * Compares the batch with the history. The response has one digit per row: the ordinal of its {@link KnownReadings.Match}. For an empty
+     * batch, it lists the history's sensors and their names, unless there are too many.
+     */
     private String check(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
         if (!submitter.awaitRecord(left)) {
             return NOT_DONE;

@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 import sensornet.payload.Ids;
 
 /**
- * The times between which a sensor has imported rows.
+ * A time range in which a sensor has imported rows.
  *
- * @param from milliseconds since 1970
- * @param to the same, inclusive
+ * @param from the inclusive start, in epoch milliseconds
+ * @param to the inclusive end, in epoch milliseconds
  */
 public record ImportSpan(String sensor, long from, long to) {
     private static final Pattern FORM = Pattern.compile("([^,]+),(-?\\d{1,15}),(-?\\d{1,15})");
 
-    /** Empty for text that {@link #text} did not write. */
+    /** Parses the output of {@link #text}. Returns empty if the text is not a valid span. */
     public static Optional<ImportSpan> parse(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() && Ids.isId(parts.group(1))
@@ -23,7 +23,7 @@ public record ImportSpan(String sensor, long from, long to) {
                 : Optional.empty();
     }
 
-    /** Without blanks, so that blanks can separate several. */
+    /** Returns {@code SENSOR,FROM,TO}. The text has no spaces, so spans can be joined with spaces. */
     public String text() {
         return sensor + ',' + from + ',' + to;
     }

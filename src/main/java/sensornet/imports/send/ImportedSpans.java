@@ -17,15 +17,15 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Which rows of the record were imported. A reading has no mark of its own, so each import declares its sensors and times in the logbook
- * before it submits a row. Any thread.
+ * Tracks which rows of the history were imported. Readings carry no such flag, so each import declares its sensors and time ranges in the
+ * logbook before it submits any row. Thread-safe.
  */
 public final class ImportedSpans implements ImportedRows {
     private static final String KIND = "import";
     private static final String SPANS = "spans";
 
     private final Logbook logbook;
-    /** For each sensor the ends of its spans by their starts. A span that lies inside another is removed. */
+    /** For each sensor, maps the start of each span to its end. A span that lies inside another is removed. */
     private volatile Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
     private final Object learning = new Object();
     private Set<String> undone = Set.of();
@@ -34,7 +34,7 @@ public final class ImportedSpans implements ImportedRows {
         this.logbook = logbook;
     }
 
-    /** Knows what the logbook has now, and what it gets later. */
+    /** Returns an instance that loads the logbook's spans, and listens for new ones. */
     public static ImportedSpans following(Logbook logbook) {
         ImportedSpans spans = new ImportedSpans(logbook);
         logbook.addListener(new Logbook.Listener() {
@@ -55,21 +55,21 @@ public final class ImportedSpans implements ImportedRows {
     }
 
     /**
-     * @param summary a sentence for {@code peer logbook}
-     * @throws sensornet.logbook.LogbookFullException nothing was declared
+     * @param summary a sentence for {@code peer logbook} to show
+     * @throws sensornet.logbook.LogbookFullException if the logbook is full, in which case nothing is declared
      */
     void declare(String id, String author, String summary, List<ImportSpan> spans, Consumer<Logbook.Outcome> done) {
         logbook.append(author, edits(id, summary, spans), done).forEach(this::learn);
     }
 
-    /** Many spans share an event, since the logbook keeps each in memory. */
+    /** Returns the edits that declare the spans. Each edit holds many spans, because every logbook event takes memory. */
     public static List<Edit> edits(String id, String summary, List<ImportSpan> spans) {
         List<Edit> edits = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < spans.size(); i++) {
             text.append(spans.get(i).text()).append(' ');
             if (i + 1 == spans.size() || text.length() + spans.get(i + 1).text().length() >= Edit.MAX_TEXT) {
-                // The key follows from id and spans, so a repeat replaces the event, and no other import does.
+                // The key is derived from the id and the spans, so a retry replaces this event but a different import does not.
                 String key = UUID.nameUUIDFromBytes((id + text).getBytes(StandardCharsets.UTF_8)).toString();
                 edits.add(Edit.put(KIND, key, Map.of("id", id, SPANS, text.toString().strip(), Edit.SUMMARY, summary)));
                 text.setLength(0);
@@ -78,7 +78,7 @@ public final class ImportedSpans implements ImportedRows {
         return edits;
     }
 
-    /** From now on, the spans of the imports with these ids do not count, except where another import has them too. */
+    /** Sets the ids of the undone imports. Their spans are ignored, except where another import covers the same times. */
     public void leaveOut(Set<String> ids) {
         synchronized (learning) {
             if (!ids.equals(undone)) {
@@ -102,7 +102,7 @@ public final class ImportedSpans implements ImportedRows {
         }
     }
 
-    /** No step makes {@link #contains} false for a time for which it was true. */
+    /** Inserts the span before removing the spans that it covers, so a concurrent {@link #contains} never sees a gap. */
     private static void add(ImportSpan span, Map<String, NavigableMap<Long, Long>> all) {
         NavigableMap<Long, Long> spans = all.computeIfAbsent(span.sensor(), sensor -> new ConcurrentSkipListMap<>());
         Map.Entry<Long, Long> before = spans.floorEntry(span.from());

@@ -10,12 +10,15 @@ import sensornet.feed.PastReadings;
 import sensornet.submit.KnownReadings.Match;
 import sensornet.submit.ReadingBatch;
 
-/** Rows of the record that lie among the new rows of an import and are not in its files: a sign that a file is of another sensor. */
+/**
+ * Counts existing rows that lie in the time range of an import's new rows but are not in its files. Such rows suggest that a file belongs
+ * to a different sensor.
+ */
 final class OtherRows {
     private OtherRows() {
     }
 
-    /** By sensor, for those that have any. */
+    /** Returns, by sensor id, how many existing rows lie among the batch's new rows but are not in the batch. Omits zero counts. */
     static Map<String, Long> count(ReadingBatch batch, List<Match> matches, PastReadings past) throws IOException {
         Map<String, LongSummaryStatistics> newTimes = new HashMap<>();
         for (int i = 0; i < batch.size(); i++) {

@@ -12,14 +12,14 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import sensornet.payload.Payload;
 
-/** Joins rows into requests. While the peer works on one, the next is put together. For one thread. */
+/** Batches rows into requests, and builds the next request while the peer processes the previous one. Not thread-safe. */
 final class RowBatcher implements AutoCloseable {
     /** Called on another thread, for one batch at a time and in order. */
     interface Sink {
         void accept(List<RowSpool.Entry> rows, String payloads) throws IOException;
     }
 
-    /** What a payload has beside its sensor and values, at most. */
+    /** The maximum length of a payload, excluding its sensor id and values. */
     private static final int FRAME = "DATA||0000-00-00T00:00:00.000000000Z|;".length();
 
     private final Predicate<String> isWanted;
@@ -30,13 +30,13 @@ final class RowBatcher implements AutoCloseable {
     private int bytes;
     private Future<?> underWay = CompletableFuture.completedFuture(null);
 
-    /** @param isWanted whether the peer has to see the rows of a sensor. A batch without any such comes without payloads. */
+    /** @param isWanted whether the peer needs a sensor's rows; if it needs none in a batch, the sink gets empty payloads */
     RowBatcher(Predicate<String> isWanted, Sink sink) {
         this.isWanted = isWanted;
         this.sink = sink;
     }
 
-    /** @throws IOException also that of the sink for an earlier batch */
+    /** @throws IOException if the sink failed on an earlier batch, or the thread is interrupted */
     void add(RowSpool.Entry row) throws IOException {
         rows.add(row);
         bytes += FRAME + row.sensor().length() + row.values().length();
@@ -45,7 +45,7 @@ final class RowBatcher implements AutoCloseable {
         }
     }
 
-    /** Returns when the sink has had every row. What it wrote is visible then. */
+    /** Waits until the sink has processed every row. The sink's writes are then visible to the calling thread. */
     void finish() throws IOException {
         if (!rows.isEmpty()) {
             hand();

@@ -20,15 +20,14 @@ import sensornet.imports.cell.Stamp;
 import sensornet.imports.file.ScratchFile;
 
 /**
- * Collects the rows of all files, on disk if they are many, and gives them back sorted by sensor and time (an external merge sort).
- * Sorted, repeats are neighbours, and the peer can compare a batch with one short stretch of one file, whatever order the rows had.
- * Not thread-safe.
+ * Collects the rows of all files and returns them sorted by sensor and time, spilling to disk if needed (an external merge sort). Sorting
+ * brings duplicates together, and lets the peer compare a batch with one short section of one CSV file. Not thread-safe.
  */
 public final class RowSpool implements Closeable {
     private static final long MEMORY = 16 << 20;
-    /** What a row takes in memory beside its values. */
+    /** The estimated memory use of a row in bytes, excluding its values. */
     private static final int OVERHEAD = 80;
-    /** Rows of one sensor and time that are compared with each other. The peer finds the repeats among further ones. */
+    /** The maximum number of rows with the same sensor and time that are compared here. The peer finds any remaining duplicates. */
     private static final int MOST_AT_ONE_TIME = 10_000;
     private static final Comparator<Entry> ORDER = (one, other) -> {
         int bySensor = one.sensor.compareTo(other.sensor);
@@ -38,8 +37,8 @@ public final class RowSpool implements Closeable {
     /**
      * One reading.
      *
-     * @param nanos since 1970
-     * @param values what follows the time in a payload
+     * @param nanos the time in epoch nanoseconds
+     * @param values the part of the payload after the time
      */
     public record Entry(String sensor, long nanos, String values) {
         public long millis() {
@@ -50,7 +49,7 @@ public final class RowSpool implements Closeable {
             return appendTo(new StringBuilder()).toString();
         }
 
-        /** The time is written as {@code Instant} writes it, without its slow formatter. */
+        /** Appends the payload. The time has the format of {@code Instant.toString}, but avoids that method's slow formatter. */
         StringBuilder appendTo(StringBuilder text) {
             LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(nanos, Stamp.SECOND), (int) Math.floorMod(nanos, Stamp.SECOND),
                     ZoneOffset.UTC);
@@ -58,7 +57,7 @@ public final class RowSpool implements Closeable {
             if (time.getNano() != 0) {
                 text.append(time);
             } else {
-                text.append(time.getYear()); // nanoseconds in a long reach only years of four digits
+                text.append(time.getYear()); // Epoch nanoseconds in a long always give a four-digit year.
                 appendPart(text, '-', time.getMonthValue());
                 appendPart(text, '-', time.getDayOfMonth());
                 appendPart(text, 'T', time.getHour());
@@ -72,7 +71,7 @@ public final class RowSpool implements Closeable {
             text.append(mark).append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
         }
 
-        /** Equal for values that are equal as numbers. */
+        /** Returns the values in a canonical form, in which 4 and 4.0 are equal. */
         private String content() {
             StringBuilder text = new StringBuilder();
             for (String field : values.split("\\|", -1)) {
@@ -84,11 +83,11 @@ public final class RowSpool implements Closeable {
         }
     }
 
-    /** Takes the rows in their order. */
+    /** Receives the rows, sorted by sensor and time. */
     public interface Reader {
         void row(Entry row) throws IOException;
 
-        /** A row that equals an earlier one. */
+        /** Called instead of {@link #row} for a duplicate of an earlier row. */
         default void repeat(Entry row) {
         }
     }
@@ -101,7 +100,7 @@ public final class RowSpool implements Closeable {
     private final List<Segment> segments = new ArrayList<>();
     private long heldBytes;
     private long size;
-    /** Null while all rows fit into memory. */
+    /** The file of spilled segments, or null while all rows fit in memory. */
     private ScratchFile file;
 
     public RowSpool() {
@@ -121,12 +120,12 @@ public final class RowSpool implements Closeable {
         }
     }
 
-    /** With repeats. */
+    /** Returns the number of rows added, including duplicates. */
     public long size() {
         return size;
     }
 
-    /** Sensor by sensor, since the rows of each mostly come in the order of time or against it, and then take one pass. */
+    /** Sorts each sensor's rows separately. They usually arrive in ascending or descending time order, which sorts in one pass. */
     private void sortHeld() {
         Map<String, List<Entry>> bySensor = held.stream().collect(Collectors.groupingBy(Entry::sensor));
         held.clear();
@@ -154,7 +153,7 @@ public final class RowSpool implements Closeable {
         heldBytes = 0;
     }
 
-    /** May be called again, and then gives the same. Rows of one sensor and time keep the order in which they were added. */
+    /** Passes all rows to the reader, and can be called repeatedly. Rows with the same sensor and time keep their insertion order. */
     public void read(Reader reader) throws IOException {
         sortHeld();
         PriorityQueue<Head> heads = new PriorityQueue<>(Head::compare);
@@ -180,7 +179,7 @@ public final class RowSpool implements Closeable {
         }
     }
 
-    /** Mostly the next row is in the same segment, which then need not go through the queue. */
+    /** Returns the head with the next row, or null at the end. That is usually the same head, which then bypasses the queue. */
     private static Head next(Head head, PriorityQueue<Head> others) throws IOException {
         if (!head.advance()) {
             return others.poll();
@@ -193,9 +192,9 @@ public final class RowSpool implements Closeable {
     }
 
     /**
-     * For a row with the sensor and the time of {@code first}, but other digits. It is still a repeat if only 4.0 stands for 4.
+     * Delivers a row with the same sensor and time as {@code first}, but different text. It may still be a duplicate, as 4.0 is of 4.
      *
-     * @param seen the contents of the rows of that time so far. It is filled only here, since most times have one row
+     * @param seen the canonical values seen at that time; filled only here, because most timestamps have a single row
      */
     private static void giveFurtherRow(Entry row, Entry first, Set<String> seen, Reader reader) throws IOException {
         if (seen.isEmpty()) {
@@ -215,7 +214,7 @@ public final class RowSpool implements Closeable {
         }
     }
 
-    /** The next row of a segment, or of the rows in memory, which rank last. */
+    /** A merge cursor over one spilled segment, or over the rows in memory, which come last in a tie. */
     private final class Head {
         private final int rank;
         private final DataInputStream in;

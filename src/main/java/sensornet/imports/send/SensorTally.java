@@ -13,7 +13,7 @@ public final class SensorTally {
     private long clashing;
     private long others;
 
-    /** Rows come in the order of time. */
+    /** Counts a row. Rows must be added in time order. */
     void add(RowSpool.Entry row, boolean isKnown, boolean clashesWithRecord) {
         first = Math.min(first, row.millis());
         last = row.millis();
@@ -32,7 +32,7 @@ public final class SensorTally {
         others += count;
     }
 
-    /** Rows of the record that lie among the fresh ones, and that the files do not have. */
+    /** Returns the number of existing rows that lie among the new rows but are not in the imported files. */
     public long others() {
         return others;
     }
@@ -41,7 +41,7 @@ public final class SensorTally {
         repeated += count;
     }
 
-    /** Only if there are new rows. */
+    /** Returns the time range of the new rows. Call it only if there are new rows. */
     ImportSpan span(String sensor) {
         return new ImportSpan(sensor, firstNew, lastNew);
     }
@@ -55,7 +55,7 @@ public final class SensorTally {
         return last;
     }
 
-    /** Rows that the record lacks. */
+    /** Returns the number of rows that are not in the history yet. */
     public long fresh() {
         return fresh;
     }
@@ -64,12 +64,12 @@ public final class SensorTally {
         return known;
     }
 
-    /** Rows that the files have more than once. They count neither as fresh nor as known. */
+    /** Returns the number of duplicate rows within the files. Duplicates count as neither new nor known. */
     public long repeated() {
         return repeated;
     }
 
-    /** Fresh rows at a time for which the files or the record have other values too. */
+    /** Returns the number of new rows that have the same time as an earlier imported row or an existing row, but other values. */
     public long clashing() {
         return clashing;
     }

@@ -19,7 +19,7 @@ import sensornet.submit.KnownReadings.Match;
 
 /** Sends the rows of {@code peer import} to a running peer: first {@link #compare}, then {@link #send}. Not thread-safe. */
 public final class Transfer {
-    /** The peer waits 25 s each time, and a group needs 20 s by default to give up a member that hangs. */
+    /** Attempts per request. The peer waits 25 s in each, and by default a group needs 20 s to remove a hung member. */
     private static final int ATTEMPTS = 3;
     private static final int SPANS_AT_ONCE = 1_000;
     private static final Match[] MATCHES = Match.values();
@@ -31,18 +31,18 @@ public final class Transfer {
     }
 
     /**
-     * How the sending ended.
+     * The result of {@link #send}.
      *
-     * @param reason why the first of the refused rows was refused
+     * @param reason why the first refused row was refused, or empty if none was
      */
     public record Sent(long recorded, long refused, String reason) {
     }
 
     private final RowSpool spool;
     private final SortedMap<String, SensorTally> sensors = new TreeMap<>();
-    /** By the place of a row among those that are no repeats. */
+    /** Marks the rows that are already in the history, by their index in sorted order, not counting duplicates. */
     private final BitSet known = new BitSet();
-    /** The ids of sensors by the names that people gave them, unless the name is also an id in the record. */
+    /** Maps user-assigned sensor names to ids. Omits names that are also a sensor id in the history. */
     private final Map<String, String> idsByName = new HashMap<>();
     private long keepForMs;
     private long expiring;
@@ -56,10 +56,10 @@ public final class Transfer {
     }
 
     /**
-     * Counts the rows of each sensor. Call it once.
+     * Compares the rows with the peer's history, and counts them for each sensor. Call it only once.
      *
-     * @param desk null if there is no peer; then all rows count as new
-     * @param progress gets the number of rows that are done
+     * @param desk the peer, or null if there is none, in which case all rows count as new
+     * @param progress receives the number of rows compared so far
      */
     public void compare(Desk desk, long now, LongConsumer progress) throws IOException {
         Map<String, Long> repeats = new HashMap<>();
@@ -117,24 +117,24 @@ public final class Transfer {
         return Collections.unmodifiableSortedMap(sensors);
     }
 
-    /** One line, if rows would begin a second sensor beside one that has their id as its name. */
+    /** Returns an error message if an imported sensor id is an existing sensor's name, since that would create a second sensor. */
     public Optional<String> nameTakenForId() {
         return sensors.keySet().stream().filter(idsByName::containsKey).findFirst().map(name -> name + " is the name of a sensor, but"
                 + " rows are recorded by id: give --sensor " + idsByName.get(name)
                 + ", or rename the existing sensor first if the rows belong to a new sensor");
     }
 
-    /** The group's {@code --keep-for}; 0 without. */
+    /** Returns the group's retention period ({@code --keep-for}), or 0 if it has none. */
     public long keepForMs() {
         return keepForMs;
     }
 
-    /** New rows that are older than that. */
+    /** Returns the number of new rows that are already older than the retention period. */
     public long expiring() {
         return expiring;
     }
 
-    /** Rows that the peer has taken so far. */
+    /** Returns the number of rows that the peer has accepted so far. */
     public long recorded() {
         return recorded;
     }

@@ -8,11 +8,11 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The counters that a peer gave out while it took rows of one import and of no other.
+ * The range of reading counters that a peer assigned while it accepted the rows of one import, and of no other import.
  *
- * @param origin the start of that peer
- * @param upTo inclusive. {@link #OPEN} until the range is closed; if the peer dies before, its counters end there anyway
- * @param position the end of the record before the first row
+ * @param origin the peer process that assigned the counters
+ * @param upTo the inclusive end, or {@link #OPEN} until the range is closed. A crash may leave it open, but also ends the origin
+ * @param position the end of the replicated log before the first row
  */
 @Internal
 public record CounterRange(String importId, String origin, long after, long upTo, String position) {

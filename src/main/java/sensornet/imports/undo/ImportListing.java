@@ -8,13 +8,13 @@ import sensornet.base.Internal;
 import sensornet.imports.send.ImportSpan;
 import sensornet.json.JsonWriter;
 
-/** One import in the answer of {@code GET /imports}. */
+/** One import in the response to {@code GET /imports}. */
 @Internal
 public record ImportListing(String id, Signature made, String summary, List<String> sensors, Instant from, Instant to, boolean canUndo,
         Optional<Signature> undone) {
     private static final int MOST_SENSORS = 200;
 
-    /** When and by whom. */
+    /** The time and author of an import or of its undo. */
     public record Signature(Instant at, String by) {
         static Signature read(Map<?, ?> json) {
             return new Signature(Instant.parse((String) json.get("at")), (String) json.get("by"));
@@ -35,7 +35,7 @@ public record ImportListing(String id, Signature made, String summary, List<Stri
         return new ImportListing(past.id(), made, past.summary(), sensors, from, to, canUndo, undone);
     }
 
-    /** Those of an answer. Throws runtime exceptions of several kinds for other JSON. */
+    /** Parses the response to {@code GET /imports}. Throws various runtime exceptions if the JSON has another structure. */
     public static List<ImportListing> read(Map<?, ?> answer) {
         return ((List<?>) answer.get("imports")).stream().map(each -> one((Map<?, ?>) each)).toList();
     }

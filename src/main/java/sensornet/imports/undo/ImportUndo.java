@@ -19,8 +19,9 @@ import sensornet.logbook.LogbookFullException;
 import sensornet.protocol.PeerProtocol;
 
 /**
- * Stands before the {@link ImportDesk}, and notes which rows belong to which import. The answer to a declaration has an id, which the
- * command puts on a line before its further requests. A command or peer of release 0.3.0 does without. Any thread.
+ * Wraps the {@link ImportDesk} to track which rows belong to which import, so that imports can be undone. The response to a declaration
+ * contains an id, which the command sends as the first line of its later requests. Commands and peers of release 0.3.0 use no id.
+ * Thread-safe.
  */
 @Internal
 public class ImportUndo {
@@ -28,7 +29,7 @@ public class ImportUndo {
     public static final String UNDO = "/import/undo";
     public static final String LIST = "/imports";
     private static final long PATIENCE_SECONDS = 25;
-    /** A command that was interrupted never says that it has finished. */
+    /** The idle time after which a counter range is closed, because an interrupted command never sends {@link #FINISH}. */
     private static final long IDLE_SECONDS = 30;
 
     private final ImportDesk desk;
@@ -36,12 +37,12 @@ public class ImportUndo {
     private final UndoneRows undone;
     private final OldImports old;
     private final ImportUpkeep upkeep;
-    /** Guards the two below, and keeps the rows of one import out of the range of another. */
+    /** Guards {@link #ranges} and {@link #batches}, and keeps one import's rows out of another import's counter range. */
     private final ReentrantLock turn = new ReentrantLock(true);
     private final OwnRanges ranges;
     private long batches;
 
-    /** Make it before the protocol starts. */
+    /** Must be constructed before the protocol starts. */
     public ImportUndo(ImportDesk desk, PeerProtocol protocol, Logbook logbook, UndoneRows undone) {
         this.desk = desk;
         this.logbook = logbook;
@@ -52,7 +53,7 @@ public class ImportUndo {
         logbook.addListener(upkeep);
     }
 
-    /** As {@link ImportDesk#answer}, and for {@link #FINISH}. */
+    /** Handles the requests of {@link ImportDesk#answer}, plus {@link #FINISH}. The first line may be an import id. */
     public String answer(String path, String author, byte[] request) throws IOException {
         String head = new String(request, 0, Math.min(request.length, PastImport.ID_LENGTH + 1), StandardCharsets.US_ASCII);
         String id = head.matches("\\p{XDigit}+\n") ? head.strip() : "";
@@ -71,7 +72,7 @@ public class ImportUndo {
         return desk.answer(ImportDesk.DECLARE, author, lines.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** With the id of an import that was undone, the new one would count as undone. */
+    /** Returns a random id. It avoids the ids of undone imports, which would make the new import count as undone. */
     private String newId() {
         return Stream.generate(() -> UUID.randomUUID().toString().substring(0, PastImport.ID_LENGTH))
                 .filter(id -> logbook.get(PastImport.UNDO, id).isEmpty()).findFirst().orElseThrow();
@@ -116,7 +117,7 @@ public class ImportUndo {
         return "{\"done\":true}";
     }
 
-    /** If the logbook is full, the range stays open, and the next import has to close it first. */
+    /** Closes the counter range unless a later batch has arrived. If the logbook is full, the next import has to close it. */
     private void closeIfIdle(long batch) {
         turn.lock();
         try {
@@ -128,7 +129,7 @@ public class ImportUndo {
         }
     }
 
-    /** The answer of {@link #LIST}, the newest first. */
+    /** Returns the JSON response for {@link #LIST}, with the newest import first. */
     public String list() {
         List<PastImport> all = old.listed();
         JsonWriter json = new JsonWriter().beginObject().name("imports").beginArray();
@@ -139,11 +140,11 @@ public class ImportUndo {
     }
 
     /**
-     * Returns what to tell the user.
+     * Undoes an import, and returns a message for the user.
      *
-     * @param id or {@code last}
-     * @throws IllegalArgumentException with one line
-     * @throws LogbookFullException nothing was undone
+     * @param id the import's id, or {@code last}
+     * @throws IllegalArgumentException with a one-line message, if the import is unknown or cannot be undone
+     * @throws LogbookFullException if the logbook is full, in which case nothing is undone
      */
     public String undo(String id, String author, Consumer<Logbook.Outcome> done) {
         OldImports.Undo undo = old.undo(id);

@@ -14,7 +14,7 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 
-/** Decides when this host tidies the logbook's old imports, and when it brings one back: see {@link OldImports}. Any thread. */
+/** Decides when this host folds (compacts) or restores old imports in the logbook; see {@link OldImports}. Thread-safe. */
 final class ImportUpkeep implements Logbook.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ImportUpkeep.class);
 
@@ -24,7 +24,7 @@ final class ImportUpkeep implements Logbook.Listener {
     private final Executor later;
     private final AtomicBoolean isPlanned = new AtomicBoolean();
 
-    /** @param later for work that may read the file, which a listener must not wait for */
+    /** @param later runs work that may read the logbook's file, because a listener must not block */
     ImportUpkeep(Logbook logbook, OldImports old, LongSupplier wallClock, Executor later) {
         this.logbook = logbook;
         this.old = old;
@@ -46,7 +46,7 @@ final class ImportUpkeep implements Logbook.Listener {
         }
     }
 
-    /** Call it before an import is declared, so that the import is still the last one to a host of release 0.4.0. */
+    /** Folds old imports if due. Call it before declaring an import, so that release 0.4.0 still sees that import as the last. */
     synchronized void fold() {
         append(() -> old.fold(wallClock.getAsLong()));
     }
@@ -55,9 +55,9 @@ final class ImportUpkeep implements Logbook.Listener {
         if (!isPlanned.getAndSet(true)) {
             later.execute(() -> {
                 isPlanned.set(false);
-                append(old::restoreUndone); // on every host, since the watcher may run an earlier release
+                append(old::restoreUndone); // Every host does this, since the watcher may run an earlier release.
                 if (logbook.roster().isWatcher()) {
-                    fold(); // what an earlier release has piled up
+                    fold(); // An earlier release may have accumulated unfolded imports.
                 }
             });
         }

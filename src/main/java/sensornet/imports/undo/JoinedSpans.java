@@ -9,17 +9,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.imports.send.ImportSpan;
 
-/** Makes few spans of many. Every time that one of them covers stays covered. */
+/** Merges many import spans into fewer spans, which still cover all the original times. */
 final class JoinedSpans {
     private JoinedSpans() {
     }
 
     /**
-     * A measured reading in a gap that is closed counts as imported from then on. So those gaps are closed that are shortest for their age,
-     * and never one in which readings are still to come.
+     * Merges spans by closing the gaps between them. Live readings in a closed gap then count as imported, so this closes the gaps that are
+     * shortest relative to their age, and never a gap that extends into the future.
      *
-     * @param gaps so many of the past stay open, for all sensors together
-     * @param now milliseconds since 1970
+     * @param gaps how many past gaps stay open, across all sensors
+     * @param now the current time in epoch milliseconds
      */
     static List<ImportSpan> of(List<ImportSpan> spans, int gaps, long now) {
         List<ImportSpan> apart = join(spans.stream()
@@ -44,7 +44,7 @@ final class JoinedSpans {
         return Stream.of(before, after).filter(rest -> rest.from() <= rest.to());
     }
 
-    /** Joins each span to the one before, if they overlap or it is one of {@code afterClosedGap}. */
+    /** Merges each span into the same sensor's previous span, if the two overlap or the span is in {@code afterClosedGap}. */
     private static List<ImportSpan> join(List<ImportSpan> sorted, Set<ImportSpan> afterClosedGap) {
         List<ImportSpan> joined = new ArrayList<>();
         for (ImportSpan span : sorted) {

@@ -12,16 +12,16 @@ import sensornet.internal.series.UndoneImports;
 import sensornet.store.JournalFollower;
 
 /**
- * Hides the rows of imports that were undone. The journal tells which peer took a row and with which counter, and so whether the row
- * is of such an import. A mask serves one pass over the rows and keeps nothing for later, so a merge has nothing to invalidate.
+ * Hides the rows of undone imports. It identifies them by looking up each row's origin and counter in the journal. A mask is used for a
+ * single pass over the rows, so there is no cache to invalidate after a merge.
  */
 final class JournalMask implements RowMask {
-    /** The rows of an import stand together, so those that follow are looked up at once. */
+    /** The number of journal entries read per lookup. Reading ahead pays off because an import's rows are close together. */
     private static final int WINDOW = 512;
-    /** A follower reads nothing when it has to change files. */
+    /** Read attempts per lookup. A {@link JournalFollower} reads nothing in a call that has to switch files. */
     private static final int ATTEMPTS = 3;
 
-    /** @param older the rows up to this sequence number were there before the import, as most true readings of its time are */
+    /** @param older the last sequence number known to precede the import; rows up to it (most live readings) need no lookup */
     record Hidden(UndoneImports.Rows rows, long older) {
     }
 
@@ -42,7 +42,7 @@ final class JournalMask implements RowMask {
         for (Hidden each : hidden) {
             if (sequence > each.older && each.rows.spans(millis)) {
                 Taken row = lookUp(sequence);
-                // A row that has left the journal is about to leave the file, and must not come back until then.
+                // A row that has expired from the journal will soon leave the CSV file too, and must not reappear meanwhile.
                 if (row == null || each.rows.took(row.origin, row.counter)) {
                     return true;
                 }

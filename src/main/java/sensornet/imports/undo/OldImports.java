@@ -22,25 +22,28 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Keeps old imports out of the logbook's memory. They are <i>folded</i>: their events are removed, and one declaration takes over their
- * spans, so that their rows stay imported, also for hosts of earlier releases. The file still has the events. An import that is undone
- * needs them in force, so it is never folded, or is <i>restored</i>. Any thread; hosts may do either at the same time.
+ * Limits the logbook memory that old imports use, by <i>folding</i> them: their events are removed, and one combined declaration takes over
+ * their spans. Their rows thus still count as imported, even on hosts with earlier releases. The removed events remain in the logbook's
+ * file.
+ *
+ * <p>An undone import needs its events in memory, so it is never folded, and is <i>restored</i> from the file if it already was.
+ * Thread-safe, and several hosts may fold or restore concurrently.
  */
 @Internal
 public final class OldImports {
     /** The id of the declaration that stands for all folded imports. */
     static final String FOLDED = "earlier";
-    /** A fold leaves so many declarations. An import has one for about 50 sensors, and usually one range. */
+    /** The number of recent declarations that a fold keeps. An import has about one per 50 sensors, and usually one counter range. */
     private static final int RECENT = 200;
     private static final int FOLD_AT_EVENTS = 4 * RECENT;
     private static final int OPEN_GAPS = 1_000;
-    /** More than release 0.4.0 had room for. */
+    /** The maximum number of events kept from one read of the file. It exceeds what release 0.4.0 had room for. */
     private static final int MOST_READ = 8_000;
-    /** The field of a restored event that has the clock, time and author of the first one. */
+    /** The field in which a restored event keeps the original event's logical clock, time and author. */
     private static final String ORIGINAL = "original";
     private static final Pattern ORIGINAL_FORM = Pattern.compile("(?s)(\\d{1,18}) (\\d{1,18}) (.*)");
 
-    /** An import that is to be undone, and the edits that do it; none if it is undone already. */
+    /** An import to undo, and the logbook edits that undo it. There are no edits if it is already undone. */
     record Undo(PastImport past, List<Edit> edits) {
     }
 
@@ -50,12 +53,12 @@ public final class OldImports {
         this.logbook = logbook;
     }
 
-    /** Whether an event only folds or restores, and so is no news to a person. */
+    /** Whether an event only folds or restores imports, and so is of no interest to users. */
     public static boolean isBookkeeping(String kind, Map<?, ?> fields) {
         return kind.equals(PastImport.KIND) && (fields.isEmpty() || FOLDED.equals(fields.get("id")) || fields.containsKey(ORIGINAL));
     }
 
-    /** The edits of a fold, if one is due. The new declaration comes first, since a crash may keep only the first edits. */
+    /** Returns the edits that fold old imports, if due. The new declaration comes first, since a crash may lose the later edits. */
     List<Edit> fold(long now) {
         List<LogbookEvent> inUse = eventsInUse();
         if (inUse.size() < FOLD_AT_EVENTS) {
@@ -66,7 +69,7 @@ public final class OldImports {
         return replace(old, JoinedSpans.of(PastImport.spansOf(old), OPEN_GAPS, now));
     }
 
-    /** Takes the times of an import that is undone out of the folded ones, except where another import has them too. */
+    /** Returns the edits that remove an undone import's times from the folded spans, except where another import covers them. */
     private List<Edit> unfold(PastImport past) {
         Set<String> others = undoneIds();
         others.addAll(List.of(FOLDED, past.id()));
@@ -77,7 +80,7 @@ public final class OldImports {
         }
         Predicate<ImportSpan> overlaps = span -> past.spans().stream().anyMatch(gone -> JoinedSpans.overlap(span, gone));
         List<LogbookEvent> sharing = readEvents(event -> !others.contains(PastImport.idOf(event))
-                && logbook.get(event.kind(), event.key()).isEmpty() // one in force stands for itself
+                && logbook.get(event.kind(), event.key()).isEmpty() // An event still in force declares its own spans.
                 && PastImport.spansOf(List.of(event)).stream().anyMatch(overlaps));
         Stream<ImportSpan> shared = PastImport.spansOf(sharing).stream().filter(overlaps);
         return replace(old, JoinedSpans.of(Stream.concat(rest.stream(), shared).toList(), Integer.MAX_VALUE, Long.MAX_VALUE));
@@ -94,7 +97,7 @@ public final class OldImports {
         return logbook.all(PastImport.KIND).stream().filter(event -> PastImport.idOf(event).equals(FOLDED));
     }
 
-    /** Of the imports that are neither folded nor undone. */
+    /** Returns the events of the imports that are neither folded nor undone. */
     private List<LogbookEvent> eventsInUse() {
         Set<String> others = undoneIds();
         others.add(FOLDED);
@@ -110,7 +113,10 @@ public final class OldImports {
                 .map(PastImport::idOf).collect(Collectors.toSet());
     }
 
-    /** As {@link PastImport#toUndo}. For an old import it reads the file, since a fold that was cut short may have left only a part. */
+    /**
+     * Prepares to undo the import that {@link PastImport#toUndo} selects. An old import is read from the logbook's file, because an
+     * interrupted fold may have left only some of its events in memory.
+     */
     Undo undo(String id) {
         boolean isInForce = id.equals("last") || recentIds(eventsInUse()).contains(id) || folded().findAny().isEmpty();
         List<LogbookEvent> events = isInForce ? PastImport.eventsInForce(logbook) : read(id::equalsIgnoreCase);
@@ -127,29 +133,29 @@ public final class OldImports {
         return new Undo(past, List.copyOf(edits));
     }
 
-    /** Restores the imports that one host has undone while another folded them. It reads the file only if there are any. */
+    /** Returns edits that restore imports which one host undid while another folded them. Reads the file only if there are any. */
     List<Edit> restoreUndone() {
         Set<String> lost = undoneIds();
         if (!lost.isEmpty()) {
             PastImport.all(logbook).stream().filter(past -> !past.ranges().isEmpty()).forEach(past -> lost.remove(past.id()));
         }
         List<LogbookEvent> events = lost.isEmpty() ? List.of() : read(lost::contains);
-        // If a damaged file has no more than what is in force, each restoration would cause the next.
+        // Do nothing if a damaged file yields only events that are already in force, or each restore would trigger another.
         return events.stream().allMatch(event -> logbook.get(event.kind(), event.key()).isPresent()) ? List.of()
                 : events.stream().map(OldImports::restoring).toList();
     }
 
-    /** Those in force and the newest of the folded ones, the oldest first. */
+    /** Returns the imports that are not folded and the most recent folded imports, oldest first. */
     List<PastImport> listed() {
         return folded().findAny().isEmpty() ? PastImport.all(logbook) : PastImport.of(read(id -> !id.equals(FOLDED)), logbook);
     }
 
-    /** The declarations and ranges with such an id, in force or not. */
+    /** Reads the declarations and counter ranges whose import id matches, including those that a fold has removed. */
     private List<LogbookEvent> read(Predicate<String> isWanted) {
         return readEvents(event -> isWanted.test(PastImport.idOf(event)));
     }
 
-    /** One reader at a time, since each may take some megabytes. */
+    /** Reads matching import events from the logbook's file. Synchronized because each call may use several megabytes. */
     private synchronized List<LogbookEvent> readEvents(Predicate<LogbookEvent> isWanted) {
         Map<String, LogbookEvent> byKey = Past.ask(logbook, past -> {
             Map<String, LogbookEvent> found = new LinkedHashMap<>();
@@ -174,7 +180,7 @@ public final class OldImports {
         return Edit.put(event.kind(), event.key(), fields);
     }
 
-    /** A restored import keeps its date, its author and its place in the list. */
+    /** Returns a restored event with its original time, author and sort order. Other events are returned unchanged. */
     static LogbookEvent original(LogbookEvent event) {
         Matcher first = ORIGINAL_FORM.matcher(event.field(ORIGINAL));
         return !first.matches() || first.group(3).length() > LogbookEvent.MAX_AUTHOR ? event

@@ -10,17 +10,20 @@ import sensornet.protocol.PeerProtocol;
 
 /** Writes this peer's {@link CounterRange}s, of which at most one is open. Not thread-safe; throws if the logbook is full. */
 final class OwnRanges {
-    /** The wait for all members to have a range. It reaches them later too, and a member that hangs holds up the rows anyway. */
+    /**
+     * How long to wait for all members to confirm a range. A timeout is harmless: the range still reaches them later, and a hung member
+     * blocks the rows anyway.
+     */
     private static final long CONFIRM_SECONDS = 3;
 
     private final PeerProtocol protocol;
     private final Logbook logbook;
-    /** The outbox keeps its first identity when the peer moves to another address. */
+    /** This peer's identity at startup, which the outbox keeps using even if the peer's address changes. */
     private final String origin;
     private CounterRange open;
     private long lastUsed;
 
-    /** Make it before the protocol starts. */
+    /** Must be constructed before the protocol starts. */
     OwnRanges(PeerProtocol protocol, Logbook logbook) {
         this.protocol = protocol;
         this.logbook = logbook;
@@ -33,7 +36,7 @@ final class OwnRanges {
         return open != null && open.importId().equals(importId);
     }
 
-    /** The range is written before the rows, so that they can be undone if this peer dies among them. */
+    /** Opens the import's range before any row is submitted, so that the rows can be undone even if this peer fails midway. */
     void beforeRows(String importId, String author) {
         if (isOpenFor(importId)) {
             return;

@@ -16,11 +16,11 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.sensor.source.Texts;
 
 /**
- * An import as the logbook has it.
+ * An import as recorded in the logbook.
  *
- * @param at milliseconds since 1970
- * @param ranges none if release 0.3.0 made it, or if it stopped before its first row
- * @param undone says by whom and when
+ * @param at when it was declared, in epoch milliseconds
+ * @param ranges empty if the import was made by release 0.3.0, or stopped before its first row
+ * @param undone the event that undid the import, if any
  */
 @Internal
 public record PastImport(String id, long at, String by, String summary, List<ImportSpan> spans, List<CounterRange> ranges,
@@ -29,17 +29,17 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
     static final String UNDO = "import.undo";
     static final int ID_LENGTH = 8;
 
-    /** The recent ones and all that were undone, the oldest first. {@link OldImports} has the others. */
+    /** Returns the recent imports and all undone imports, oldest first. {@link OldImports} reads the rest. */
     public static List<PastImport> all(Logbook logbook) {
         return of(eventsInForce(logbook), logbook);
     }
 
-    /** The declarations and the ranges. */
+    /** Returns the import declarations and counter ranges in the logbook's current state. */
     static List<LogbookEvent> eventsInForce(Logbook logbook) {
         return Stream.concat(logbook.all(KIND).stream(), logbook.all(CounterRange.KIND).stream()).toList();
     }
 
-    /** Those that these events declare, the oldest first. */
+    /** Returns the imports that these events declare, oldest first. */
     static List<PastImport> of(Collection<LogbookEvent> events, Logbook logbook) {
         Map<String, List<CounterRange>> ranges = events.stream().filter(event -> event.kind().equals(CounterRange.KIND))
                 .flatMap(event -> CounterRange.of(event).stream()).collect(Collectors.groupingBy(CounterRange::importId));
@@ -64,8 +64,8 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
     }
 
     /**
-     * @param id or {@code last}, which is the newest also when that is undone: a command that is repeated must not undo a second one
-     * @throws IllegalArgumentException with one line, if there is no such import or its rows are not known
+     * @param id an import's id, or {@code last} for the newest even if it is undone, so that a repeated command cannot undo two imports
+     * @throws IllegalArgumentException with a one-line message, if there is no such import or its rows are not known
      */
     static PastImport toUndo(List<PastImport> all, String id) {
         PastImport found = all.stream().filter(each -> id.equals("last") || each.id.equalsIgnoreCase(id))

@@ -15,17 +15,17 @@ import sensornet.journal.Positions;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** Knows from the logbook which sensors have rows of an import that was undone. Any thread. */
+/** Follows the logbook to track which sensors have rows from undone imports. Thread-safe. */
 @Internal
 public final class UndoneRows implements Logbook.Listener {
     private final Logbook logbook;
     private final Path directory;
     private final Supplier<JournalViews> views;
-    /** Null if the logbook has changed since it was made. */
+    /** The cached result of {@link #now}, or null if it must be rebuilt. */
     private UndoneImports undone;
     private volatile Runnable onChange = () -> { };
 
-    /** Add it to the logbook as a listener. */
+    /** The caller must register the new instance as a logbook listener. */
     public UndoneRows(Logbook logbook, Path directory, Supplier<JournalViews> views) {
         this.logbook = logbook;
         this.directory = directory;
@@ -39,12 +39,12 @@ public final class UndoneRows implements Logbook.Listener {
         }
     }
 
-    /** The task must not block. */
+    /** Sets the task to run when an import changes in the logbook. The task must not block. */
     public void onChange(Runnable task) {
         onChange = task;
     }
 
-    /** Whoever has just changed the logbook calls this, since the logbook tells its listeners only a moment later. */
+    /** Invalidates the cache. Call it right after changing the logbook, which notifies its listeners asynchronously. */
     void changed() {
         synchronized (this) {
             undone = null;
@@ -52,7 +52,7 @@ public final class UndoneRows implements Logbook.Listener {
         onChange.run();
     }
 
-    /** For one pass over the sensor's rows. */
+    /** Returns a mask that hides the sensor's undone rows. Use it for a single pass over the rows. */
     public RowMask of(String sensor) {
         List<UndoneImports.Rows> all = now().of(sensor);
         if (all.isEmpty()) {
@@ -63,7 +63,7 @@ public final class UndoneRows implements Logbook.Listener {
                 .toList());
     }
 
-    /** The same object while no import has changed. */
+    /** Returns the currently undone imports. The same instance is returned until an import changes. */
     public synchronized UndoneImports now() {
         if (undone == null) {
             Map<String, List<UndoneImports.Rows>> found = new HashMap<>();

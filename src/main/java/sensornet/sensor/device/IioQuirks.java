@@ -7,15 +7,20 @@ import java.util.regex.Pattern;
 import sensornet.sensor.source.Quantity;
 
 /**
- * Where IIO drivers do not give the units that the kernel documents. Some were corrected in later kernels, so the numbers that
- * the driver prints decide wherever they can.
+ * Corrects for IIO drivers that do not use the units documented by the kernel. Later kernels fixed some drivers, so a quirk is detected
+ * from the reported numbers wherever possible.
  *
  * @param chip the driver's name for the hardware
  */
 record IioQuirks(String chip) {
-    /** Their scale gives degrees, in all kernels or in older ones. Other drivers may have as small a scale for thousandths. */
+    /**
+     * These chips scale to degrees, not millidegrees, at least in older kernels. They are listed by name because other drivers can have an
+     * equally small scale that does mean millidegrees.
+     */
     private static final Pattern DEGREES = Pattern.compile("hts221|mpl3115|hp206c|hdc302.|lps(?:331ap|25h|001wp)");
-    /** Steps of these chips are at most 0.0625 of a degree or percent, and more than 1 thousandth. */
+    /**
+     * The threshold between the two units: affected chips have a scale of at most 0.0625 in degrees or percent, but above 1 in thousandths.
+     */
     private static final BigDecimal LARGEST_STEP = new BigDecimal("0.1");
     private static final BigDecimal MOST_KILOPASCALS = BigDecimal.valueOf(200);
     private static final BigDecimal ICP10100_OFFSET = BigDecimal.valueOf(-45_000);
@@ -25,12 +30,12 @@ record IioQuirks(String chip) {
     private static final Map<String, Further> FURTHER = Map.of(
             "sgp40 in_concentration", new Further("voc", "_index", 0),
             "sgp40 in_resistance", new Further("resistance", "_raw", 0), // ticks on a logarithmic scale
-            // These give fractions of one where the others give percent.
+            // These chips report concentrations as a fraction of 1, not in percent.
             "sgp30 in_concentration_co2", CO2_FRACTION, "sgp30 in_concentration_voc", VOC_FRACTION,
             "sgpc3 in_concentration_voc", VOC_FRACTION,
             "iaq-core in_concentration_co2", CO2_FRACTION, "iaq-core in_concentration_voc", VOC_FRACTION);
 
-    /** The name and unit of a further quantity; see {@link Device.Channel#shift()}. */
+    /** The name, unit suffix and decimal shift of an extra field; see {@link Device.Channel#shift()}. */
     record Further(String word, String unit, int shift) {
     }
 
@@ -39,9 +44,10 @@ record IioQuirks(String chip) {
     }
 
     /**
-     * Whether {@code (raw + offset) * scale} is in degrees or percent, and not in thousandths.
+     * Returns whether {@code (raw + offset) * scale} is in degrees or percent, rather than in thousandths.
      *
-     * @param scale null if it cannot be read. A wrong yes then gives values that no range admits; a wrong no would give plausible ones
+     * @param scale the scale, or null if it is unreadable. Null counts as small: if that guess is wrong, the range check rejects the
+     *     values, whereas the opposite mistake would produce plausible but wrong values
      */
     boolean isWhole(Quantity quantity, BigDecimal scale) {
         boolean isSmall = scale == null || scale.abs().compareTo(LARGEST_STEP) < 0;
@@ -53,7 +59,7 @@ record IioQuirks(String chip) {
         return isOffsetScaled ? raw.multiply(scale).add(offset) : raw.add(offset).multiply(scale);
     }
 
-    /** An {@code _input} in the documented unit. Older BME680 drivers print hPa, and degrees with a fraction. */
+    /** Converts an {@code _input} value to the documented unit. Older BME680 drivers report hPa and fractional degrees. */
     BigDecimal input(Quantity quantity, BigDecimal value) {
         if (!chip.startsWith("bme68")) {
             return value;

@@ -11,11 +11,11 @@ import org.slf4j.LoggerFactory;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.Reading;
 
-/** Reads a device under the id that the group has for it. That may turn out to be another one whenever the logbook grows. */
+/** Polls a device under the sensor id that the group has assigned to it. A new logbook entry can change that id at any time. */
 final class ProbePoll implements PolledSource.Poll {
     private static final Logger LOG = LoggerFactory.getLogger(ProbePoll.class);
 
-    /** Reads under one id, with the options and the calibration of that id. */
+    /** A poll bound to one sensor id, with that id's options and calibration. */
     record Named(String id, DevicePoll device, PolledSource.Poll guarded) {
     }
 
@@ -24,14 +24,14 @@ final class ProbePoll implements PolledSource.Poll {
     private volatile Named current;
     private final AtomicLong omittedBefore = new AtomicLong();
 
-    /** @param idOf also gets null, for a device that is not there */
+    /** @param idOf returns a device's sensor id; must accept null, which stands for an absent device */
     ProbePoll(Named first, BiFunction<String, Device, Named> naming, Function<Device, String> idOf) {
         this.current = first;
         this.naming = naming;
         this.idOf = idOf;
     }
 
-    /** Only a read shows which device is there. Values that were read under another id are dropped. */
+    /** Reads the device, which also identifies it. If it belongs to another id, discards the values and reads again under that id. */
     @Override
     public List<Reading> read(Instant now) throws IOException, InterruptedException {
         List<Reading> readings = current.guarded.read(now);

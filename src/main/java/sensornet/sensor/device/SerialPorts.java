@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists the serial ports that a device may be on. None is opened, since that restarts an Arduino. */
+/** Lists the serial ports that a device may be connected to. Never opens a port, because that would reset an Arduino. */
 final class SerialPorts {
     private SerialPorts() {
     }
 
-    /** Each port once, by the name that stays when it is plugged in elsewhere. */
+    /** Lists each port once, preferring its {@code serial/by-id} path, which stays the same in a different USB socket. */
     static List<HostSensors.Found> in(Path dev) {
         List<HostSensors.Found> found = new ArrayList<>();
         Set<String> seen = new HashSet<>();

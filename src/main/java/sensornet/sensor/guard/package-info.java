@@ -1,5 +1,5 @@
 /**
- * Protects the record from sensors that fail, hang or give wrong values: deadlines, retries, ranges, and a few log lines
- * about each problem.
+ * Protects the history from sensors that fail, hang or report wrong values. Provides timeouts, retries and range checks, and logs each
+ * problem in only a few lines.
  */
 package sensornet.sensor.guard;

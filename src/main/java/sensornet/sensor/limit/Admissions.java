@@ -14,29 +14,29 @@ import sensornet.base.RateLimitedLog;
 import sensornet.sensor.source.RecordedIds;
 
 /**
- * Counts the sensors of the record, and gives new ones a place while there is room. The directory is read only when a new id
- * comes, so an idle peer does nothing.
+ * Counts the recorded sensors, and admits new ids up to {@code --max-sensors}. The data directory is listed only when an unknown id
+ * arrives, so an idle peer does no work.
  *
- * <p>Each host decides alone, and learns of the others' new sensors only when their files appear. So a host may have only a
- * twentieth of the limit on its way at a time, and a thousandth before it has caught up. That bounds how far hosts that add
- * sensors in the same moment can overshoot together. Thread-safe.
+ * <p>Each host decides alone, and learns of other hosts' new sensors only when their files appear. A host therefore normally allows only
+ * 1/20 of the limit to be pending (admitted, but without a file), and 1/1000 until it has caught up with the group. This bounds the
+ * overshoot when several hosts add sensors at once. Thread-safe.
  */
 final class Admissions {
-    /** An admitted id that has no file after this long has expired meanwhile. */
+    /** If an admitted id has no file after this time, its readings are assumed to have expired and its slot is freed. */
     static final long PENDING_NANOS = 10_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
     private static final int WINDOW_DIVISOR = 20;
     private static final int JOINING_WINDOW_DIVISOR = 1000;
-    /** So many new sensors go on measuring without a group, however small the limit is. */
+    /** While the group is unreachable, at least this many new ids may be pending before a source blocks. */
     private static final int LEAST_STALLED_WINDOW = 100;
-    /** The pause after reading the directory is so many times as long as that took. */
+    /** The pause between directory listings, as a multiple of the time that the last listing took. */
     private static final int PAUSE_FACTOR = 10;
     private static final long LEAST_PAUSE_NANOS = 5_000_000;
 
     enum Verdict {
         ADMITTED, FULL,
-        /** Ask again when the group has recorded the ids that are on their way. */
+        /** The caller should retry once the pending ids are recorded or the peer has caught up. */
         WAIT
     }
 
@@ -50,7 +50,7 @@ final class Admissions {
     private final Map<String, Long> pending = new HashMap<>();
     /** Whether the peer had caught up when the directory was read. */
     private boolean isCurrent;
-    /** Whether a wait was in vain. Until the group works, only a flood of new ids waits again. */
+    /** Whether a wait for the group has timed out. Until the group responds, new ids wait only if very many are pending. */
     private boolean isStalled;
     private long nextListing;
     private final AtomicInteger generation = new AtomicInteger();
@@ -63,19 +63,19 @@ final class Admissions {
         this.nextListing = nanos.getAsLong();
     }
 
-    /** @param mayWait false if the answer has to come from what is known now */
+    /** Decides whether the id may be recorded. If {@code mayWait} is false, the result is never {@link Verdict#WAIT}. */
     synchronized Verdict admit(String id, boolean mayWait) {
         if (recorded.contains(id) || pending.containsKey(id)) {
             return Verdict.ADMITTED;
         }
         listIfDue();
-        if (record.has(id)) { // perhaps another host has just added it
+        if (record.has(id)) { // Another host may have added the id since the last listing.
             recorded.add(id);
             return Verdict.ADMITTED;
         }
         boolean isFull = recorded.size() + pending.size() >= max;
         int window = isCurrent ? Math.max(1, max / WINDOW_DIVISOR) : max / JOINING_WINDOW_DIVISOR;
-        // Full, but behind the group: the id may be one that the group has and this host has not fetched yet.
+        // If the limit is reached but this host is behind, wait: the group may have this id in rows that are not fetched yet.
         if (mayWait && !isStalled && (isFull ? !isCurrent : pending.size() >= window)) {
             return Verdict.WAIT;
         }
@@ -83,18 +83,18 @@ final class Admissions {
             return Verdict.FULL;
         }
         if (mayWait && !isCurrent && pending.size() >= Math.max(LEAST_STALLED_WINDOW, max / WINDOW_DIVISOR)) {
-            return Verdict.WAIT; // a long join must not double the record
+            return Verdict.WAIT; // Otherwise a host that is slow to join could double the group's number of sensors.
         }
         pending.put(id, nanos.getAsLong());
         return Verdict.ADMITTED;
     }
 
-    /** The group has not answered for long. Sensors must go on measuring into the outbox meanwhile. */
+    /** Notes that a wait for the group timed out, so that new sensors can keep writing to the outbox without waiting. */
     synchronized void stalled() {
         isStalled = true;
     }
 
-    /** Changes whenever an id loses its place, so that callers who cache admissions know when to forget them. */
+    /** Returns a counter that changes whenever an id loses its admission, so that callers can invalidate their caches. */
     int generation() {
         return generation.get();
     }
@@ -104,7 +104,7 @@ final class Admissions {
         if (start - nextListing < 0) {
             return;
         }
-        boolean current = caughtUp.getAsBoolean(); // before the listing, which then has all that this promises
+        boolean current = caughtUp.getAsBoolean(); // Check this first, so that "caught up" also holds for the listing below.
         Set<String> before = recorded;
         try {
             recorded = record.list();

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import sensornet.payload.Payload;
 import sensornet.sensor.source.ReadingSink;
 
-/** The admitted readings of one put. Nothing is copied while none has been left out. Not thread-safe. */
+/** Collects the admitted readings of one {@link ReadingSink#put} call. Avoids copying if all are admitted. Not thread-safe. */
 final class AdmittedBatch {
     private final byte[] payloads;
     private final ReadingSink outbox;
-    /** Null while the readings are the first {@link #length} bytes of the payloads. */
+    /** The compacted readings, or null as long as the admitted readings are the first {@link #length} bytes of the payloads. */
     private byte[] copy;
     private int length;
     private int count;
@@ -33,7 +33,7 @@ final class AdmittedBatch {
         length = at + to - from;
     }
 
-    /** Hands over what was added since the last time. */
+    /** Passes the readings added since the last flush to the outbox. */
     void flush() throws InterruptedException {
         if (count > 0) {
             int n = count;

@@ -4,11 +4,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Says whether this peer's files show the group's record. They do not before it has joined, nor until it has written what
- * the group had by then. Not thread-safe.
+ * Reports whether this peer's files have caught up with the group: the peer has joined, and has written everything that the replicated log
+ * held at the first check after joining. Not thread-safe.
  */
 public final class CaughtUp implements BooleanSupplier {
-    /** The end of the record for a peer that is in no working group. */
+    /** Stands in for the last sequence number while the peer is not in a working group. */
     public static final long NO_GROUP = -1;
 
     private final LongSupplier end;
@@ -16,8 +16,8 @@ public final class CaughtUp implements BooleanSupplier {
     private long target = Long.MAX_VALUE;
 
     /**
-     * @param end the last sequence number of the record, or {@link #NO_GROUP}
-     * @param written the last sequence number in the files
+     * @param end supplies the last sequence number of the replicated log, or {@link #NO_GROUP}
+     * @param written supplies the last sequence number in this peer's files
      */
     public CaughtUp(LongSupplier end, LongSupplier written) {
         this.end = end;
@@ -27,7 +27,7 @@ public final class CaughtUp implements BooleanSupplier {
     @Override
     public boolean getAsBoolean() {
         long last = end.getAsLong();
-        // The target stays where it was first seen: in a flood the files never reach the present end.
+        // Do not advance the target: under heavy load, the files would never reach the current end of the log.
         target = last == NO_GROUP ? Long.MAX_VALUE : Math.min(target, last);
         return written.getAsLong() >= target;
     }

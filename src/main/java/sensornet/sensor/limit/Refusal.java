@@ -1,20 +1,20 @@
 package sensornet.sensor.limit;
 
 /**
- * A reading that {@link SensorLimit} did not pass on.
+ * A reading that {@link SensorLimit} refused.
  *
- * @param index its place in the batch, from 0
+ * @param index the reading's zero-based position in its batch
  */
 public record Refusal(int index, String sensor, Reason reason) {
     /** Why a reading was refused. */
     public enum Reason {
-        /** The sensor is new, and the record has {@code --max-sensors} already. */
+        /** The sensor is new, and the group has already reached {@code --max-sensors}. */
         TOO_MANY_SENSORS,
-        /** The group has decided not to record this id. */
+        /** Recording of this id was stopped with {@code peer hide --stop-recording}. */
         RECORDING_STOPPED
     }
 
-    /** One line for whoever sent the reading. */
+    /** Returns a one-line explanation for the sender of the reading. */
     public String message() {
         return switch (reason) {
             case TOO_MANY_SENSORS -> "sensor " + sensor + " is new, and the record has as many sensors as --max-sensors allows";

@@ -22,12 +22,12 @@ import sensornet.sensor.source.ReadingSink;
 import sensornet.sensor.source.RecordedIds;
 
 /**
- * Stands in front of the outbox, and refuses readings of sensors beyond {@code --max-sensors} and of ids whose recording was
- * stopped. A reading that has been ordered can no longer be refused, and every sensor costs every host a file and some memory.
- * Sensors that the record has are never refused for their number. Thread-safe.
+ * Refuses the readings of new sensors beyond {@code --max-sensors}, and of ids whose recording was stopped. The limit exists because each
+ * sensor costs every host a file and some memory; it never affects sensors that are already recorded. The check comes before the outbox,
+ * because a reading cannot be refused once it has a sequence number. Thread-safe.
  */
 public final class SensorLimit {
-    /** How long a sensor's thread waits for the group to show how many sensors it has. */
+    /** How long a sensor's thread waits for an up-to-date count of the group's sensors before this host decides alone. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(SensorLimit.class);
@@ -37,7 +37,7 @@ public final class SensorLimit {
     private static final long BLOCKED_MILLIS = 250;
     private static final long WARNING_NANOS = Duration.ofDays(1).toNanos();
 
-    /** The stopped ids, and a cache of ids that have passed them. They are replaced together. */
+    /** The filter for stopped ids and a cache of admitted ids, kept together so that replacing the filter also clears the cache. */
     private record Rules(Predicate<String> stopped, int generation, AtomicReferenceArray<byte[]> passed) {
         Rules(Predicate<String> stopped, int generation) {
             this(stopped, generation, new AtomicReferenceArray<>(1 << CACHE_BITS));
@@ -58,7 +58,7 @@ public final class SensorLimit {
 
     /**
      * @param directory the peer's data directory
-     * @param caughtUp whether its files show the group's record, see {@link CaughtUp}; asked by one thread at a time
+     * @param caughtUp whether the peer's files are up to date with the group (see {@link CaughtUp}); called by one thread at a time
      */
     public SensorLimit(Path directory, int max, BooleanSupplier caughtUp) {
         this(directory, max, caughtUp, System::nanoTime);
@@ -70,22 +70,25 @@ public final class SensorLimit {
         this.nanos = nanos;
     }
 
-    /** From now on refuses the ids that match. Answers are cached, so call it again whenever they change. */
+    /** Sets which ids to refuse. The predicate's results are cached, so call this method again whenever they change. */
     public void stopRecording(Predicate<String> ids) {
         rules.set(new Rules(ids, count.generation()));
     }
 
-    /** A sink for sources that have nobody to tell about a refusal. Without a group, a flood of new ids blocks. */
+    /**
+     * Wraps the outbox in a sink that drops refused readings, for sources that cannot report refusals to a sender. The sink blocks if very
+     * many new ids arrive while the peer has no group.
+     */
     public ReadingSink before(ReadingSink outbox) {
         return (payloads, n) -> submit(payloads, outbox, PATIENCE, true);
     }
 
     /**
-     * Passes the admitted readings on, in their order. The outbox may be called once, several times or never.
+     * Passes the admitted readings on in order. The outbox may be called once, several times or never.
      *
-     * @param payloads valid ones, as for {@link ReadingSink#put}
-     * @param patience the longest wait for the group at each new id; after it, this host decides by what it knows
-     * @return the readings that were refused; usually none
+     * @param payloads valid payloads, as for {@link ReadingSink#put}
+     * @param patience the longest wait for the group per new id, after which this host decides from its local count
+     * @return the refused readings, usually none
      */
     public List<Refusal> submit(byte[] payloads, ReadingSink outbox, Duration patience) throws InterruptedException {
         return submit(payloads, outbox, patience, false);
@@ -119,7 +122,7 @@ public final class SensorLimit {
         return refused;
     }
 
-    /** Null if the sensor is admitted. */
+    /** Returns why the sensor is refused, or null if it is admitted. */
     private Refusal.Reason judge(String sensor, Rules now, AdmittedBatch batch, Duration patience, boolean mayBlock)
             throws InterruptedException {
         if (now.stopped.test(sensor)) {
@@ -128,7 +131,7 @@ public final class SensorLimit {
         }
         Admissions.Verdict verdict = count.admit(sensor, !patience.isZero());
         if (verdict == Admissions.Verdict.WAIT) {
-            batch.flush(); // it may hold the very ids whose files are awaited
+            batch.flush(); // The batch may hold the pending ids whose files the wait depends on.
             verdict = await(sensor, patience, mayBlock);
         }
         if (verdict == Admissions.Verdict.ADMITTED) {
@@ -157,12 +160,12 @@ public final class SensorLimit {
         return verdict;
     }
 
-    /** The refused readings since the start, by the names of their counters. */
+    /** Returns the numbers of readings refused since startup, keyed by counter name. */
     public Map<String, Long> counters() {
         return Map.of("readings_over_max_sensors", overLimit.get(), "readings_of_stopped_sensors", stopped.get());
     }
 
-    /** One line for {@code status} and the page; null if nothing was refused for the limit within a day. */
+    /** Returns a warning for {@code status} and the dashboard, or null if {@code --max-sensors} refused nothing in the last day. */
     public String warning() {
         LastRefusal refusal = last;
         if (refusal == null || nanos.getAsLong() - refusal.nanos > WARNING_NANOS) {

@@ -14,9 +14,9 @@ import sensornet.sensor.device.Sysfs;
 import sensornet.sensor.source.Texts;
 
 /**
- * What this host needs to hear Bluetooth thermometers. Each problem is one line with its remedy.
+ * Checks that this host can receive Bluetooth thermometers. Each problem is reported as one line that includes the fix.
  *
- * @param python a test has its own
+ * @param python the Python executable, which tests replace
  */
 @Internal
 public record BluetoothRadio(Path sysfs, String python) {
@@ -25,7 +25,7 @@ public record BluetoothRadio(Path sysfs, String python) {
     static final String NO_PYTHON = "Bluetooth needs Python 3: sudo apt install python3";
     private static final String ADDRESS = "\\p{XDigit}{2}(:\\p{XDigit}{2}){5}";
 
-    /** @param remark names the optional decoders that are missing, or is empty */
+    /** The result of {@link BluetoothRadio#check}. {@code remark} names any missing optional decoders, or is empty. */
     public record Check(List<String> problems, String remark) {
     }
 
@@ -33,7 +33,11 @@ public record BluetoothRadio(Path sysfs, String python) {
         this(sysfs, "python3");
     }
 
-    /** @throws IllegalArgumentException with one line. The text goes into a command, so it may hold nothing else */
+    /**
+     * Validates a comma-separated list of Bluetooth addresses. The list becomes part of a shell command, so nothing else is allowed.
+     *
+     * @throws IllegalArgumentException with a one-line message, if the list is invalid
+     */
     public static void checkAddresses(String list) {
         if (!list.isEmpty() && !list.matches(ADDRESS + "(," + ADDRESS + ")*+")) {
             throw new IllegalArgumentException(Texts.shown(list)
@@ -41,7 +45,7 @@ public record BluetoothRadio(Path sysfs, String python) {
         }
     }
 
-    /** Python runs the {@code __main__.py} of this directory, also inside a jar. */
+    /** Returns the listener script's directory. Python runs its {@code __main__.py}, even if the directory is inside a jar. */
     static String script() {
         URI jar = URI.create(BluetoothRadio.class.getProtectionDomain().getCodeSource().getLocation().toString());
         return Path.of(jar).resolve("sensornet/bluetooth").toString();
@@ -57,7 +61,7 @@ public record BluetoothRadio(Path sysfs, String python) {
         return !switches.isEmpty() && switches.stream().noneMatch(each -> Sysfs.textOrNone(each.resolve("state")).equals("1"));
     }
 
-    /** As {@code rfkill unblock bluetooth}, which not every host has. It needs root. */
+    /** Does the same as {@code rfkill unblock bluetooth}, since not every host has that tool. Requires root. */
     public void unblock() throws IOException {
         for (Path each : switches()) {
             Files.writeString(each.resolve("soft"), "0");
@@ -78,7 +82,7 @@ public record BluetoothRadio(Path sysfs, String python) {
         return isBlocked() ? Optional.of("the Bluetooth adapter is blocked: sudo rfkill unblock bluetooth") : Optional.empty();
     }
 
-    /** It starts Python, which takes some seconds on a Raspberry Pi. */
+    /** Checks the adapter and the script's dependencies. Starts Python, which takes a few seconds on a Raspberry Pi. */
     public Check check() {
         if (!IS_LINUX) {
             return new Check(hardwareProblem().stream().toList(), "");

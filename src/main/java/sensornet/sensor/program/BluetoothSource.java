@@ -19,7 +19,10 @@ import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LinePump;
 import sensornet.sensor.text.ProgramLines;
 
-/** The source {@code bluetooth}: follows our script, and starts it again when it ends. The script describes what it prints. */
+/**
+ * The source {@code bluetooth}: reads the output of the bundled Python script, and restarts the script when it exits. The script documents
+ * its output format.
+ */
 @Internal
 public final class BluetoothSource implements SensorSource {
     private static final Logger LOG = LoggerFactory.getLogger(BluetoothSource.class);
@@ -30,9 +33,9 @@ public final class BluetoothSource implements SensorSource {
     private final Spells spells;
     private final ProgramLines lines;
     private final SensorProgram runs;
-    /** The last line on stderr, if it can be the reason for the script's end. */
+    /** The script's last stderr line other than a status message, or null. Reported as the reason if the script exits. */
     private volatile String lastWords;
-    /** Empty while the script listens, also if it hears nothing. */
+    /** The reasons why the script last failed. Empty while the script is listening, even if it receives nothing. */
     private volatile List<String> problems = List.of();
 
     public BluetoothSource(SourceSetup setup) {
@@ -58,13 +61,13 @@ public final class BluetoothSource implements SensorSource {
         }
     }
 
-    /** A missing or blocked adapter is the cause of whatever the script says, unless that is a missing package. */
+    /** Returns the problems to report. An adapter problem replaces the script's error, unless that error names a missing package. */
     private List<String> explain(String ending) {
         return new BluetoothRadio(setup.sysfs()).hardwareProblem()
                 .map(cause -> ending.contains("apt install") ? List.of(cause, ending) : List.of(cause)).orElse(List.of(ending));
     }
 
-    /** Returns why the script has ended. */
+    /** Runs the script until it exits, and returns the reason for the exit. */
     private String listen(ReadingSink sink) throws InterruptedException {
         lastWords = null;
         try {

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * A port's bytes without the first line, whose start may have been sent before the port was open: of {@code -79.5}, only
- * {@code 9.5} may come. But a board that restarts when its port is opened prints its CSV header once, so a line of names that begins
- * after a silence is kept. Not thread-safe.
+ * Drops the first line from a serial port, because its start may have been sent before the port was opened: {@code -79.5} could arrive as
+ * {@code 9.5}. However, a board that resets when its port is opened prints its CSV header only once. The first line is therefore kept if it
+ * begins after a pause and contains no number. Not thread-safe.
  */
 final class FromSecondLine extends FilterInputStream {
     static final long SILENCE_NANOS = 300_000_000;
@@ -23,7 +23,7 @@ final class FromSecondLine extends FilterInputStream {
 
     private final LongSupplier nanos;
     private final long opened;
-    /** What is kept of the first line; null until that was read. */
+    /** The first line if it is a header, or else an empty stream. Null until the first line has been read. */
     private ByteArrayInputStream header;
 
     FromSecondLine(InputStream in, LongSupplier nanos) {

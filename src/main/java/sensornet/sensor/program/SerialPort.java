@@ -3,14 +3,14 @@ package sensornet.sensor.program;
 import java.util.List;
 import sensornet.sensor.source.Texts;
 
-/** The argument of {@code serial:DEVICE[@BAUD]}. The command line reads it before logging is set up, so it has no logger. */
+/** The argument of {@code serial:DEVICE[@BAUD]}. It is parsed before logging is set up, so this class must have no logger. */
 public record SerialPort(String device, int baud) {
     private static final int USUAL_BAUD = 9600;
-    /** What {@code stty} can set on Linux. */
+    /** The accepted baud rates, which {@code stty} can set on Linux. */
     private static final List<String> RATES = List.of("300", "600", "1200", "1800", "2400", "4800", "9600", "19200", "38400", "57600",
             "115200", "230400", "460800", "500000", "576000", "921600", "1000000", "1500000", "2000000", "3000000");
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message, if the device is missing or the baud rate is unsupported */
     public static SerialPort parse(String argument) {
         int at = argument.lastIndexOf('@');
         if (at <= argument.lastIndexOf('/')) {
@@ -27,9 +27,9 @@ public record SerialPort(String device, int baud) {
     }
 
     /**
-     * A shell command that prints what the port receives. The peer must not open the port itself: as the leader of a session, which
-     * it is under systemd, it would get the port as its terminal, and SIGHUP when the device is unplugged. The port is opened once,
-     * since each opening restarts an Arduino. Some devices end their lines with CR alone, hence {@code icrnl}.
+     * Returns a shell command that prints what the port receives. The peer must not open the port itself: under systemd it is a session
+     * leader, so the port would become its controlling terminal, and unplugging the device would send it SIGHUP. The command opens the port
+     * only once, because each open resets an Arduino. {@code icrnl} handles devices that end lines with a bare CR.
      */
     String command() {
         return "exec <'" + device.replace("'", "'\\''") + "' && stty " + baud

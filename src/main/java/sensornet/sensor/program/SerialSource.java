@@ -18,7 +18,7 @@ import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LinePump;
 import sensornet.sensor.text.ProgramLines;
 
-/** The source {@code serial:DEVICE[@BAUD]}: the lines of a port, which is opened again whenever its device comes back. */
+/** The source {@code serial:DEVICE[@BAUD]}: reads lines from a serial port, and reopens the port when its device reconnects. */
 public final class SerialSource implements SensorSource {
     private static final Logger LOG = LoggerFactory.getLogger(SerialSource.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
@@ -26,13 +26,13 @@ public final class SerialSource implements SensorSource {
 
     private final String sensor;
     private final SerialPort port;
-    /** How long the device may be silent; null for any time. */
+    /** How long the device may send nothing before the port is reopened, or null for no limit. */
     private final Duration silence;
     private final Spells spells;
     private final ProgramLines lines;
     private final SensorProgram runs;
     private Backoff backoff = new Backoff();
-    /** Of all openings before the last. */
+    /** The number of bad lines received before the port was last opened. */
     private long badLines;
     private LinePump running;
 
@@ -59,7 +59,7 @@ public final class SerialSource implements SensorSource {
                         : "is not there; it is opened when it appears. 'peer sensors' lists the ports");
             } else {
                 long began = System.nanoTime();
-                // A device that was unplugged leaves no port. One that stays and fails at once is not tried twice a second for ever.
+                // Back off if the port still exists but delivered no line. An unplugged device has no port, and is checked twice a second.
                 if (!read(sink) && device.exists()) {
                     pause = backoff.after(Duration.ofNanos(System.nanoTime() - began));
                 }
@@ -68,7 +68,7 @@ public final class SerialSource implements SensorSource {
         }
     }
 
-    /** Reads until the port fails; returns whether a line came. */
+    /** Reads until the port fails, and returns whether any line arrived. */
     private boolean read(ReadingSink sink) throws InterruptedException {
         Program program;
         try {
@@ -81,7 +81,7 @@ public final class SerialSource implements SensorSource {
             return false;
         }
         LOG.debug("Sensor {}: opening {} at {} baud", sensor, port.device(), port.baud());
-        // A line without its end was cut off by the unplugging, although cat may end with 0.
+        // Always discard an unterminated last line: unplugging has truncated it, even if cat exits with 0.
         LinePump pump = new LinePump("Sensor " + sensor, new FromSecondLine(program.stdout(), System::nanoTime), new PortLines(),
                 () -> false);
         count(pump);
@@ -102,7 +102,7 @@ public final class SerialSource implements SensorSource {
         return pump.lines() > 0;
     }
 
-    /** A bad line is quoted: unlike a file or a program, the port cannot be read a second time to see it. */
+    /** Quotes a bad line in its error message, because the user cannot reread a serial port to see the line. */
     private final class PortLines implements LinePump.Lines {
         @Override
         public boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
@@ -120,7 +120,7 @@ public final class SerialSource implements SensorSource {
         }
     }
 
-    /** The same trouble counts once, however long it lasts. */
+    /** Reports a problem with the port, unless it repeats the latest problem. */
     private void report(String trouble) {
         String message = port.device() + " " + trouble;
         if (!message.equals(spells.latest())) {

@@ -1,2 +1,7 @@
-/** Programs that measure: run at an interval ({@code exec}) or all the time ({@code follow}). */
+/**
+ * Sources that read a child process's output. The process runs at each interval ({@code exec}) or continuously ({@code follow},
+ * {@code serial}, {@code bluetooth}). Start with {@link sensornet.sensor.program.FollowSource}.
+ *
+ * <p>A continuous process is restarted when it exits, with exponential backoff if it keeps failing.
+ */
 package sensornet.sensor.program;

@@ -6,17 +6,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Lets a sensor continue the file that an earlier release gave it under another id.
+ * Lets a sensor keep the id, and therefore the CSV file, that an earlier release gave it.
  *
- * @param recorded whether the record has a sensor
- * @param first the source's id if it is the first of several and has no name of its own, otherwise null. Release 0.1.0 put
- *        {@code -1} behind it
- * @param columns the extra columns of a sensor's file; none if it has no file
- * @param measured the main quantities of which its newest rows have values
+ * @param recorded tests whether the history contains a sensor id
+ * @param first the source's id if it is the first of several and has no explicit name, or else null. Release 0.1.0 appended {@code -1} to
+ *     such an id
+ * @param columns returns the extra columns of a sensor's file, or an empty set if it has no file
+ * @param measured returns the main quantities that have values in a sensor's newest rows
  */
 public record FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns,
                         Function<String, Set<Quantity>> measured) {
-    /** For a source without a record. */
+    /** An instance with no recorded sensors, for a source that has no history. */
     public static final FormerIds NONE = new FormerIds(id -> false, null);
 
     public FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns) {
@@ -27,18 +27,22 @@ public record FormerIds(Predicate<String> recorded, String first, Function<Strin
         this(recorded, first, id -> Set.of());
     }
 
-    /** For the record in that data directory. */
+    /** Returns an instance that looks up sensors in the given data directory. */
     public static FormerIds in(Path directory) {
         RecordedIds files = new RecordedIds(directory);
         return new FormerIds(files::has, null, files::extraColumns, files::measured);
     }
 
-    /** The former id if only that has a file. A sensor that already has a file under its present id keeps it. */
+    /** Returns {@code former} if that id has a file and {@code id} does not. Otherwise returns {@code id}. */
     public String continued(String id, String former) {
         return !former.equals(id) && SensorIds.isValid(former) && recorded.test(former) && !recorded.test(id) ? former : id;
     }
 
-    /** @param id the source's own id, or that of one of its devices, which begins with it */
+    /**
+     * Returns the id to record under, keeping the {@code -1} of release 0.1.0 if only that form has a file.
+     *
+     * @param id the source's id, or the id of one of its devices, which begins with the source's id
+     */
     public String own(String id) {
         return first == null || !id.startsWith(first) ? id : continued(id, first + "-1" + id.substring(first.length()));
     }

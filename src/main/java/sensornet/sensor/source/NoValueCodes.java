@@ -2,12 +2,12 @@ package sensornet.sensor.source;
 
 import sensornet.internal.quantity.MissingValues;
 
-/** The numbers that loggers and libraries write where they have no value. */
+/** Recognizes the sentinel numbers that loggers and libraries write for a missing value. */
 public final class NoValueCodes {
     private NoValueCodes() {
     }
 
-    /** @param quantity the name of its column */
+    /** Returns whether the number stands for a missing value in the column named {@code quantity}. */
     public static boolean is(String number, String quantity) {
         return MissingValues.isKnownCode(number, quantity);
     }

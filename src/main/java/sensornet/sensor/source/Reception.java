@@ -5,19 +5,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import sensornet.internal.quantity.ColumnMeaning;
 
-/** Tells the quantities that describe how a message was received from those that the sensor measured. */
+/** Separates quantities that describe a message's reception, such as signal strength, from those that the sensor measured. */
 public final class Reception {
     private Reception() {
     }
 
-    /** Whether a further quantity of that name can differ between two copies of one message. */
+    /** Returns whether the extra field describes reception, and so can differ between two copies of the same message. */
     public static boolean describes(String quantity) {
         return ColumnMeaning.isReception(quantity);
     }
 
     /**
-     * The values by which copies of one message are equal, by the names of their columns. A reading with nothing but such
-     * quantities measures them, as a noise meter does, and keeps them all.
+     * Returns the reading's values by column name, without the reception fields, for detecting duplicate messages. If the reading has only
+     * reception fields, they are its measurements (as with a noise meter), and all are kept.
      */
     public static SortedMap<String, String> measured(Reading reading) {
         SortedMap<String, String> values = new TreeMap<>(reading.further());
@@ -29,7 +29,7 @@ public final class Reception {
         return measured(values);
     }
 
-    /** The same for all values of a reading, by the names of their columns. */
+    /** Like {@link #measured(Reading)}, for values that are already keyed by column name. */
     public static SortedMap<String, String> measured(Map<String, String> all) {
         SortedMap<String, String> values = new TreeMap<>(all);
         values.keySet().removeIf(Reception::describes);

@@ -14,27 +14,27 @@ import sensornet.csvfile.SensorFile;
 import sensornet.payload.QuantityNames;
 
 /**
- * The sensors of the group's record. Every peer has one CSV file for each, whichever host measures it, so the data directory
- * is the list. Any thread.
+ * Looks up the group's recorded sensors in the data directory. Every peer has one CSV file per sensor, whichever host reads that sensor.
+ * Thread-safe.
  */
 public record RecordedIds(Path directory) {
     private static final String SUFFIX = ".csv";
-    /** The store uses this name while the usual one is taken, as where file names ignore case. */
+    /** The suffix that the store uses while the normal file name is taken, as can happen on a case-insensitive file system. */
     private static final String BESIDE = SUFFIX + LiveFiles.BESIDE;
-    /** Some devices send each value in a message of its own. */
+    /** The number of recent rows to inspect. One row is not enough, because some devices send each quantity separately. */
     private static final int NEWEST = 200;
 
-    /** @param id a valid sensor id */
+    /** Returns whether the sensor has a CSV file. The id must be valid. */
     public boolean has(String id) {
         return directory.resolve(id + SUFFIX).toFile().exists() || directory.resolve(id + BESIDE).toFile().exists();
     }
 
-    /** None if the sensor has no file that can be read. */
+    /** Returns the names of the sensor's extra columns, or an empty set if it has no readable file. */
     Set<String> extraColumns(String id) {
         return read(id, file -> file.columns().stream().filter(QuantityNames::isName).collect(Collectors.toSet()));
     }
 
-    /** The main quantities of which its newest rows have values. */
+    /** Returns the main quantities that have values in the sensor's newest rows. */
     Set<Quantity> measured(String id) {
         return read(id, file -> file.newestRows(NEWEST, -1).stream().flatMap(row -> Stream.of(Quantity.values())
                 .filter(each -> !row.values().get(each.ordinal()).isEmpty())).collect(Collectors.toSet()));
@@ -51,11 +51,11 @@ public record RecordedIds(Path directory) {
         try (SensorFile file = new SensorFile(directory.resolve(id + SUFFIX))) {
             return question.ask(file);
         } catch (IOException e) {
-            return Set.of(); // it has just expired, or the store is about to report the disk
+            return Set.of(); // The file has just expired, or there is a disk error that the store will report.
         }
     }
 
-    /** All ids; reads the directory. */
+    /** Lists the directory and returns all recorded sensor ids. */
     public Set<String> list() throws IOException {
         Set<String> ids = new HashSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

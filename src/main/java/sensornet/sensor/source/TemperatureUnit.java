@@ -15,7 +15,7 @@ public enum TemperatureUnit {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** @throws IllegalArgumentException with the rest of a sentence that begins with the value */
+    /** @throws IllegalArgumentException if the word is unknown; the caller prefixes the message with the rejected value */
     static TemperatureUnit named(String word) {
         return Arrays.stream(values()).filter(unit -> unit.word().equals(word)).findFirst().orElseThrow(() ->
                 new IllegalArgumentException("must be one of "
@@ -23,9 +23,9 @@ public enum TemperatureUnit {
     }
 
     /**
-     * How many places the decimal point moves to the right to give degrees.
+     * Returns how many places to move the decimal point to the right to get degrees.
      *
-     * @param ofDriver the same by what is known of the driver
+     * @param ofDriver the shift known for the driver, which {@link #AUTO} uses
      */
     public int shift(int ofDriver) {
         return switch (this) {

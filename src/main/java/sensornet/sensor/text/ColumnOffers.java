@@ -18,35 +18,37 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 
 /**
- * Finds the fields of a line that could be its temperature, humidity or pressure, and says how strong the claim of each is.
- * {@link MainColumns} chooses among them. Not thread-safe.
+ * Finds and ranks the fields of a line that could be its temperature, humidity or pressure. {@link MainColumns} chooses among these
+ * candidates, called offers. Not thread-safe.
  */
 final class ColumnOffers {
-    /** Objects whose temperature is that of the electronics, or a limit. Tasmota calls the thermistor of a relay ANALOG. */
+    /** Matches JSON objects whose temperature is a limit or the device's internal one. Tasmota calls a relay's thermistor ANALOG. */
     private static final Pattern ELECTRONICS = Pattern.compile("(?i)(?:^|\\.)(?:switch|relay|cover|light|rgbw?|dimmer|sys|system|board"
             + "|device|internal|chip|mcu|battery|analog|min|max|range)[:_]?\\d*\\.");
-    /** Numbered probes after the first, and names that the manual gives as columns of their own. */
+    /** Matches names that stay extra fields: numbered probes after the first, and names documented as separate columns. */
     private static final Pattern ALWAYS_EXTRA = Pattern.compile("(?:.*_)?(?:temp|temperature|hum|humidity|pressure)_?(?:[2-9]|\\d\\d)"
             + "(?:_[a-z]+)?|.*_temp\\d+_[a-z_]{3,}|water_temperature_c|temperature_object_c|temp_soil_c|device_temperature|.*_id");
-    /** The weather in kelvin, from -43 to 57 °C. */
+    /** The range of outdoor temperatures in kelvin, equal to -43 to 57 °C. */
     private static final Range KELVINS = Range.of("230", "330");
     private static final Pattern OF_WEATHER = Pattern.compile("(?:^|_)(?:environment|outside|outdoor|sea|weather)");
-    /** A title such as {@code temp_timer} is a setting. Any other unknown word behind the quantity may be a place. */
+    /** Matches words that mark a setting, as in {@code temp_timer}. Any other unknown word after the quantity may be a place. */
     private static final Pattern SETTING = Pattern.compile("wait|time|timer|duration|control|ctrl|fan|relay|switch|state|on|off|sensors"
             + "|sensitivity");
-    /** Without "pv": beside a plain temperature, that is a solar panel. */
+    /** Matches words that mark the measured value, such as "current". Omits "pv", which beside a plain temperature means a solar panel. */
     static final Pattern PRESENT = Pattern.compile("(?!pv)(?:curr?|" + TitleWords.MEASURED + ")");
 
-    /** Why a field may be a main one, from the weakest reason to the strongest. */
+    /** Why a field qualifies for a main column, from the weakest reason to the strongest. */
     enum Reason { ELECTRONICS, TITLE, INNER_NAME, NAME }
 
     /** Decides between fields that have the same reason, from the weakest to the strongest. */
     enum Rank {
-        /** Of the electronics and of inner objects, where the first field counts. */
+        /** The rank of fields in nested objects and of internal temperatures. Among these, the first field wins. */
         NONE,
-        /** The titles: a {@code t} beside a humidity, {@code Box temp}, {@code Temperatur} and {@code current_temp}. */
+        /**
+         * The ranks of titles. Examples, in order: {@code t} beside a humidity, {@code Box temp}, {@code Temperatur}, {@code current_temp}.
+         */
         LETTER, PLACED, PLAIN, CURRENT,
-        /** The names: {@code air_pressure}, {@code temp_f}, {@code temp} and {@code temperature_c}. */
+        /** The ranks of known names. Examples, in order: {@code air_pressure}, {@code temp_f}, {@code temp}, {@code temperature_c}. */
         OF_AIR, OTHER_UNIT, OUR_UNIT, OUR_COLUMN
     }
 
@@ -67,13 +69,15 @@ final class ColumnOffers {
             return field.meaning().name();
         }
 
-        /** Thermostats send their set point as {@code temperature}, and what they measure as {@code current_temperature}. */
+        /**
+         * Returns whether this field is the other's set point, like a thermostat's {@code temperature} beside {@code current_temperature}.
+         */
         boolean isSetPointOf(Offer other) {
             boolean mayBePair = reason != Reason.TITLE && other.reason == Reason.TITLE && other.isFor(unit.quantity());
             return mayBePair && other.title().qualifiers().size() == 1 && other.title().says(PRESENT) && object().equals(other.object());
         }
 
-        /** Whether it is the same value in a second unit. */
+        /** Returns whether the other field is the same measurement in a different unit. */
         boolean isTwinOf(Offer other) {
             return !unit.equals(other.unit) && title().qualifiers().equals(other.title().qualifiers());
         }
@@ -111,7 +115,7 @@ final class ColumnOffers {
             return mayBe && unit.equals(Quantities.unit(field, unit, line)) && !field.text().matches(".*[CF]");
         }
 
-        /** The value of {@code map} that gives it the column. */
+        /** Returns the value of the {@code map} option that would assign this field to its main column. */
         String map() {
             return name() + ':' + unit.mapped();
         }
@@ -123,11 +127,11 @@ final class ColumnOffers {
     private final MappedColumns mapped;
     private final SetPoints setPoints;
 
-    /** The offers of one line in the order of its fields, and the set points that were taken out of them. */
+    /** A line's candidates for the main columns in field order, and the candidates that were rejected as set points. */
     record Offers(List<Offer> open, List<Offer> setPoints) {
     }
 
-    /** @param hasTemperature tells whether a sensor's temperature has been chosen since startup */
+    /** @param hasTemperature tests whether a sensor's temperature field has been chosen since startup */
     ColumnOffers(KeptColumns kept, Omissions omissions, Predicate<String> hasTemperature, MappedColumns mapped, SetPoints setPoints) {
         this.kept = kept;
         this.omissions = omissions;
@@ -141,7 +145,8 @@ final class ColumnOffers {
         boolean isRelay = false;
         for (NamedField each : fields) {
             isTyre |= each.text().equals("TPMS") && each.field().path().equals("type");
-            isRelay |= each.field().path().equals("overtemperature"); // Shelly's first generation has it beside its own
+            // First-generation Shelly relays send this flag beside their internal temperature.
+            isRelay |= each.field().path().equals("overtemperature");
         }
         List<Offer> offers = new ArrayList<>();
         for (NamedField each : fields) {
@@ -166,13 +171,16 @@ final class ColumnOffers {
         for (Offer doubted : offers.stream().filter(each -> mayBeKelvin(id, each, fields)).toList()) {
             omissions.sayOnce(doubted.name(), () -> doubted.field.asSent() + " may be in kelvin, and is an extra field; map="
                     + doubted.name() + ":temperature_k or :temperature_c says which it is");
-            // Weaker fields go too. They would have the column only until this one falls below the range of kelvins.
+            // Drop weaker candidates too, since they would lose the column as soon as this value fell below the kelvin range.
             offers.removeIf(each -> each.equals(doubted) || (each.isFor(Quantity.TEMPERATURE) && doubted.beats(each)));
         }
         return new Offers(offers, extra);
     }
 
-    /** Weather services and NMEA 2000 send kelvin and do not say so. An oven gets that hot too, but has been cooler before. */
+    /**
+     * Returns whether a temperature without a unit may be in kelvin, as weather services and NMEA 2000 send it. An oven reaches the same
+     * numbers in °C, but is ruled out because it has already reported lower temperatures.
+     */
     private boolean mayBeKelvin(String id, Offer offer, List<NamedField> fields) {
         if (!offer.isFor(Quantity.TEMPERATURE) || offer.unit.said() || !isWeatherInKelvin(offer.field.text())) {
             return false;
@@ -220,7 +228,7 @@ final class ColumnOffers {
         return unit.isOurs() ? Rank.OUR_UNIT : Rank.OTHER_UNIT;
     }
 
-    /** Whether the field is in an object of the electronics, or of their settings. */
+    /** Returns whether the field is inside a JSON object that describes the device's electronics or settings. */
     static boolean isOfElectronics(String path) {
         String object = path.substring(0, Math.max(0, path.lastIndexOf('.')));
         return ELECTRONICS.matcher(path).find() || JsonNames.NOT_MEASURED.matcher(object.toLowerCase(Locale.ROOT)).matches();
@@ -248,7 +256,10 @@ final class ColumnOffers {
         return new Offer(field, unit, Reason.TITLE, rankOfTitle(title));
     }
 
-    /** What a limit belongs to may come in another line, so the sensor's columns count too. */
+    /**
+     * Returns whether a title that looks like a limit, such as "Fridge upper", may be a probe. Checks the sensor's existing columns,
+     * because the measurement that a limit belongs to may arrive in another line.
+     */
     private boolean mayBeProbe(String id, NamedField field, TitleMeaning title) {
         Stream<String> columns = Stream.concat(kept.inFile(id).stream(), Stream.of(kept.titleSoFar(id, Quantity.TEMPERATURE)));
         return !field.text().matches("true|false") && !isOfElectronics(field.field().path())
@@ -266,8 +277,9 @@ final class ColumnOffers {
     }
 
     /**
-     * Release 0.4.0 gave a main column to titles that are understood only in part, such as {@code temp_sauna}. Such a field goes on
-     * there. It shows in a file that has values in the main column, and no column of the field's own name; or in the logbook.
+     * Returns whether the field already fills the main column and should keep it. Release 0.4.0 assigned main columns to partly understood
+     * titles, such as {@code temp_sauna}. The evidence is either a choice in the logbook, or a file with values in the main column and no
+     * column named after the field.
      */
     private boolean hasFilledColumn(String id, String name, TitleMeaning title, Quantity quantity) {
         if (kept.title(id, quantity).filter(stored -> stored.name().equals(name)).isPresent()) {

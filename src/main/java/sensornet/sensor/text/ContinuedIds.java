@@ -9,18 +9,17 @@ import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Lets a sensor keep the sensor id that an earlier release gave it, so that its readings go on in the same CSV file after an upgrade. A
- * sensor id is made from the fields of an input line, and releases differ in which fields they use. For example, release 0.3.0 left some
- * serial numbers out of the id. If the record has a sensor under the old id, this class can return the old id in place of the new one. Each
- * method gives the conditions for one kind of id. Not thread-safe.
+ * Lets a sensor keep the id that an earlier release gave it, so that its readings continue in the same CSV file after an upgrade. An id is
+ * built from the fields of an input line, and releases differ in which fields they use. If the history has a sensor under the old id, this
+ * class can return the old id in place of the new one. Each method handles one kind of id. Not thread-safe.
  */
 final class ContinuedIds {
     private static final int MOST = 2000;
 
     private final FormerIds former;
-    /** What was decided, so that the disk is asked once for each sensor. */
+    /** Caches the chosen ids, so that the disk is checked only once for each sensor. */
     private final Map<String, String> decided = BoundedMap.of(MOST);
-    /** The present id of the sensor that writes to a file. A second one must not share it. */
+    /** Maps each file's id to the current id of the sensor that claimed the file, so that two sensors never share a file. */
     private final Map<String, String> writers = BoundedMap.of(MOST);
 
     ContinuedIds(FormerIds former) {
@@ -28,23 +27,23 @@ final class ContinuedIds {
     }
 
     /**
-     * Release 0.1.0 joined {@code model}, {@code id} and {@code channel}, and added no checksum.
+     * Returns the id to use for a radio sensor. Release 0.1.0 joined {@code model}, {@code id} and {@code channel}, without a checksum.
      *
-     * @param name what the present id was made of
+     * @param name the text from which the current id was built
      */
     String ofRadio(String id, String name, Map<String, String> parts) {
         return decided.computeIfAbsent(id, key -> {
             String old = Stream.of("model", "id", "channel").map(parts::get).filter(Objects::nonNull).collect(Collectors.joining("-"));
-            // A model alone was the file of all its devices.
+            // Without an id field, all devices of a model shared one old file, so continue it only if the name is unchanged.
             String chosen = old.equals(name) || parts.containsKey("id") ? former.continued(id, SensorIds.safe(old)) : id;
             return claim(chosen, id);
         });
     }
 
     /**
-     * Release 0.2.0 took the tags of a series in the order in which they were written.
+     * Returns the id to use for an InfluxDB series. Release 0.2.0 used the tags in the order in which they were sent.
      *
-     * @param asWritten the id that this gives
+     * @param asWritten the id that results from that order
      */
     String ofSeries(String id, String asWritten) {
         if (!asWritten.equals(id) && !decided.containsKey(asWritten + ' ' + id)) {
@@ -55,13 +54,19 @@ final class ContinuedIds {
         return asWritten.equals(decided.get(asWritten + ' ' + id)) ? asWritten : decided.computeIfAbsent(id, key -> claim(id, id));
     }
 
-    /** Release 0.3.0 overlooked some names of serial numbers. The first device goes on in the file that it had. */
+    /**
+     * Returns the id to use for a device with a serial number, which release 0.3.0 left out of some ids. If only the id without the serial
+     * number has a file, the first device seen continues that file.
+     */
     String ofDevice(String id, String without) {
         return decided.computeIfAbsent(id, key -> !former.continued(id, without).equals(id)
                 && id.equals(writers.computeIfAbsent(without + " by serial", file -> id)) ? without : id);
     }
 
-    /** The files alone decide, so each host and each start gives the same answer. */
+    /**
+     * Returns the id without its place suffix if only that form has a file, or else {@code id}. The result depends only on the files, so it
+     * is the same on every host and after a restart.
+     */
     String ofPlace(String id, String without) {
         return decided.computeIfAbsent("at " + id, key -> former.continued(id, without));
     }

@@ -2,11 +2,14 @@ package sensornet.sensor.text;
 
 import java.util.regex.Pattern;
 
-/** Tells a position on the map from the name of a place. In doubt it is a place, since two freezers must not become one sensor. */
+/**
+ * Distinguishes geographic coordinates from place names. Ambiguous text counts as a place name, so that two freezers in different places
+ * never merge into one sensor.
+ */
 final class Coordinates {
     private static final String DEGREES = "(?:[-+]|[NSEW] ?)?\\d+\\.\\d{2,}\u00b0?(?: ?[NSEW])?";
     private static final String HEIGHT = "[-+]?\\d+(?:\\.\\d+)?";
-    /** As in {@code -33.87, 151.21} and {@code (48.13N 11.57E 520)}. */
+    /** Matches coordinates such as {@code -33.87, 151.21} and {@code (48.13N 11.57E 520)}. */
     private static final Pattern POSITION = Pattern.compile("[(\\[]?" + DEGREES + "[,; ]+" + DEGREES + "(?:[,; ]+" + HEIGHT + ")?[)\\]]?");
 
     private Coordinates() {

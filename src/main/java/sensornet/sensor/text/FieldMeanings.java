@@ -5,15 +5,15 @@ import java.util.Map;
 import sensornet.base.BoundedMap;
 
 /**
- * Looks up what the fields of a source mean. The name of a field usually decides that, but a line can show more: that {@code room} is a
- * measurement, or that a name is taken. Such a meaning belongs to one sensor, so that it cannot change the columns of another. Only the
- * lines whose sensor is not known yet share what they have shown. Not thread-safe.
+ * Looks up what a source's fields mean. A field's name usually decides, but a meaning can also be learned from a line: for example, that
+ * {@code room} is a measurement, or that a name is already in use. Learned meanings are kept per sensor, so that they cannot change another
+ * sensor's columns. Only meanings learned before a line's sensor is identified are shared. Not thread-safe.
  */
 final class FieldMeanings {
     private static final int MOST_NAMES = 2000;
     private static final int MOST_LEARNED = 9000;
 
-    /** The path alone is ambiguous, since {@code a.b} may be one key or a member of an inner object. */
+    /** The cache key of a field. The path alone is ambiguous, since {@code a.b} may be one key or a member of a nested object. */
     private record Name(String path, String leaf) {
     }
 
@@ -24,19 +24,19 @@ final class FieldMeanings {
     private final Map<String, Meaning> shared = BoundedMap.of(MOST_NAMES);
     private final Map<OfSensor, Meaning> bySensor = BoundedMap.of(MOST_LEARNED);
 
-    /** Returns what the name alone says. */
+    /** Returns a field's meaning from its name alone, ignoring learned meanings. */
     Meaning of(String path, String leaf) {
         boolean isLong = path.length() > NamedFields.LONG_NAME;
         return isLong ? Meaning.of(path, leaf) : byName.computeIfAbsent(new Name(path, leaf), name -> Meaning.of(path, leaf));
     }
 
-    /** @param sensor null if the line's sensor is not known yet */
+    /** Returns the field's learned meaning, or else that of its name. {@code sensor} is null if it is not identified yet. */
     Meaning of(String sensor, Field field) {
         Meaning learned = sensor == null ? shared.get(field.path()) : bySensor.get(new OfSensor(sensor, field.path()));
         return learned == null ? of(field.path(), field.name()) : learned;
     }
 
-    /** @param sensor null if the line's sensor is not known yet */
+    /** Remembers the field's meaning for one sensor, or as a shared meaning if {@code sensor} is null (not identified yet). */
     void learn(String sensor, Field field, Meaning meaning) {
         if (field.path().length() > NamedFields.LONG_NAME) {
             return;
@@ -48,7 +48,7 @@ final class FieldMeanings {
         }
     }
 
-    /** Gives a sensor without an explicit id the shared meanings by which its id and time were found. */
+    /** Copies the shared meanings, which were used to find the line's id and time, to a sensor that has no explicit id. */
     void inherit(String sensor, List<Field> line) {
         for (Field field : line) {
             Meaning meaning = shared.get(field.path());
@@ -58,7 +58,7 @@ final class FieldMeanings {
         }
     }
 
-    /** Returns whether any field means more than its name says. */
+    /** Returns whether any meaning has been learned from the content of a line. */
     boolean hasLearned() {
         return !shared.isEmpty() || !bySensor.isEmpty();
     }

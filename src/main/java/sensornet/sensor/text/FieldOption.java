@@ -13,7 +13,7 @@ import sensornet.sensor.source.SensorOption;
  */
 @Internal
 public record FieldOption(String sensor, String field, String column) {
-    /** Returns nothing for any other option, and for an invalid one. */
+    /** Parses a {@code map} or {@code drop} option. Returns empty for any other option or for invalid text. */
     public static Optional<FieldOption> parse(String text) {
         SensorOption option;
         try {
@@ -35,7 +35,7 @@ public record FieldOption(String sensor, String field, String column) {
         return field.equals(other.field) && (areMaps || column.equals(ListLabels.NAME) || other.column.equals(ListLabels.NAME));
     }
 
-    /** Returns whether the options give one column to different fields. */
+    /** Returns whether the two options map different fields to the same column. */
     public boolean competesWith(FieldOption other) {
         return !column.isEmpty() && column.equals(other.column) && !field.equals(other.field);
     }

@@ -6,9 +6,9 @@ import sensornet.base.BoundedMap;
 import sensornet.internal.quantity.TitleMeaning;
 
 /**
- * Tells what the name of a field in a device's message means: {@code Box temp}, for example, is a temperature. The name is read by
- * {@link TitleMeaning}, with the rules that {@code peer import} applies to a title, which is the heading of a column in a file. Those rules
- * are slow and devices repeat their field names, so the results are cached. Any thread may call this class.
+ * Interprets field names in a device's messages: {@code Box temp}, for example, is a temperature. Uses {@link TitleMeaning}, the same rules
+ * that {@code peer import} applies to column headings (titles). The rules are slow and devices repeat their field names, so results are
+ * cached. Thread-safe.
  */
 final class FieldTitles {
     private static final int MOST = 4000;
@@ -29,7 +29,7 @@ final class FieldTitles {
         return of(field.name().equalsIgnoreCase("value") ? field.path() : field.name());
     }
 
-    /** Whether it names a main quantity so clearly that it is no chance text: alone, or with its unit. */
+    /** Returns whether the field unmistakably names a main quantity: its name is just that quantity, or includes a unit. */
     static boolean isClear(Field field) {
         TitleMeaning title = of(field);
         if (!title.isUnderstood() || field.name().length() <= 2 || Character.isDigit(field.name().charAt(0))) {

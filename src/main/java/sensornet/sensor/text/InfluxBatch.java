@@ -9,7 +9,7 @@ import java.util.NoSuchElementException;
  * class replaces the value with {@code "..."}. The other fields of the point are kept.
  */
 final class InfluxBatch implements Iterator<String> {
-    /** A longer text is no number, state or id. */
+    /** The longest quoted value that is kept. A longer one cannot be a number, a state or an id. */
     private static final int LONGEST_TEXT = 256;
 
     private final String text;
@@ -47,7 +47,10 @@ final class InfluxBatch implements Iterator<String> {
         return point.toString();
     }
 
-    /** -1 if the next quote ends no field: a text that is left open must not swallow the points behind it. */
+    /**
+     * Returns the index of the closing quote, or -1 if the next quote does not end a field. This keeps an unterminated string from
+     * consuming the following points.
+     */
     private int closingQuote() {
         int end = at + 1;
         while (end < text.length() && text.charAt(end) != '"') {

@@ -5,23 +5,26 @@ import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 import sensornet.sensor.source.Texts;
 
-/** The times of InfluxDB: whole numbers of some unit since 1970, also negative ones. */
+/** Converts InfluxDB timestamps, which are signed integer counts of some time unit since 1970. */
 final class InfluxTime {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int NANO_DIGITS = 9;
     private static final int MILLI_DIGITS = 3;
-    /** By the number of digits, the unit that puts the time after 1973. A shorter number has the protocol's own, nanoseconds. */
+    /**
+     * The guessed unit (s, milli, micro, nano), indexed by a timestamp's number of digits and chosen to give a date from 1973 on. Fewer
+     * than nine digits mean nanoseconds, the protocol's default.
+     */
     private static final String UNITS = "nnnnnnnnnssmmmuuunnn";
 
     private InfluxTime() {
     }
 
     /**
-     * The time in ISO 8601, with as many digits as its unit has.
+     * Returns the timestamp in ISO 8601, with as many fractional digits as its unit has.
      *
-     * @param precision null if the sender has not said it
-     * @param millisOnly whether to leave out finer digits
-     * @throws IllegalArgumentException with one line
+     * @param precision the unit stated by the sender, or null to guess it from the number of digits
+     * @param millisOnly whether to truncate to milliseconds
+     * @throws IllegalArgumentException with a one-line message, if the timestamp is invalid or out of range
      */
     static String iso(String number, TimeUnit precision, boolean millisOnly) {
         try {
@@ -32,7 +35,7 @@ final class InfluxTime {
             long total = Math.multiplyExact(count, nanos);
             LocalDateTime whole = LocalDateTime.ofEpochSecond(Math.floorDiv(total, SECOND), 0, ZoneOffset.UTC);
             String fraction = shown == 0 ? "" : '.' + Long.toString(SECOND + Math.floorMod(total, SECOND)).substring(1, 1 + shown);
-            return whole + (whole.getSecond() == 0 ? ":00" : "") + fraction + 'Z'; // its text leaves out seconds that are 0
+            return whole + (whole.getSecond() == 0 ? ":00" : "") + fraction + 'Z'; // LocalDateTime.toString() omits zero seconds.
         } catch (NumberFormatException | ArithmeticException e) {
             throw new IllegalArgumentException("timestamp " + Texts.shown(number)
                     + " is outside the years 1677 to 2262: is its precision right?");

@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A JSON message without the envelope of MQTT or Telegraf. */
+/** A JSON message with any MQTT or Telegraf envelope removed. {@code isOfPeer} means that it is in Sensornet's own format. */
 record JsonMessage(Map<?, ?> members, boolean isOfPeer) {
     /**
-     * @param exempt tells from the fields of the whole message what must not be taken apart
-     * @param now in ISO 8601
-     * @throws IllegalArgumentException with one line
+     * Splits the message into one part for each device and time.
+     *
+     * @param exempt determines, from the whole message's fields, which objects and lists must not be split
+     * @param now supplies the current time in ISO 8601
+     * @throws IllegalArgumentException with a one-line explanation, if the message is invalid
      */
     List<JsonPart> parts(Function<List<Field>, JsonShapes.Exempt> exempt, Supplier<String> now) {
         List<Field> whole = JsonFields.of(members, isOfPeer);

@@ -10,16 +10,15 @@ import sensornet.base.BoundedMap;
 import sensornet.internal.quantity.TitleMeaning;
 
 /**
- * Tells from the keys of a JSON message what their values are: a time, the id of a device, a measurement, a setting, or a detail of the
- * message itself. For example, {@code temperature} holds a measurement, {@code setpoint} holds a setting, and {@code firmware} only
- * describes the sender. Any thread may call this class.
+ * Classifies the values of a JSON message by their keys: a time, a device id, a measurement, a setting, or message metadata. For example,
+ * {@code temperature} holds a measurement, {@code setpoint} holds a setting, and {@code firmware} only describes the sender. Thread-safe.
  */
 final class JsonNames {
-    /** The values under such a name are settings, limits or forecasts, and were not measured. */
+    /** Matches keys whose values are settings, limits or forecasts rather than measurements. */
     static final Pattern NOT_MEASURED = Pattern.compile(".*(?:forecast|schedule|config|setting|threshold|limit|alarms|alerts|rules|trigger"
             + "|setpoint|target|desired|calibration|offset).*|hourly|daily|alarm|alert");
 
-    /** Numbers that describe a message, its way or its sender's software, in {@link #plain} spelling. */
+    /** Matches keys, as normalized by {@link #plain}, that describe the message, its transport or the sender's software. */
     private static final Pattern OF_MESSAGE = Pattern.compile(".*(?:version|revision|firmware|nonce|interval|timestamp|format|channel|chan"
             + "|phy|heap|type|sn)|(?:gw|ble|wifi|msg|message|frame|rxinfo|txinfo).*|(?:fw|sw|hw)(?:ver|rev)?|ver|rev|build|f?cnt"
             + "|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
@@ -38,7 +37,7 @@ final class JsonNames {
         return name.length() > NamedFields.LONG_NAME ? Meaning.of(name, name) : KNOWN.computeIfAbsent(name, each -> Meaning.of(each, each));
     }
 
-    /** In lower case, and only letters and digits. */
+    /** Normalizes a key to lowercase letters and digits. */
     static String plain(Object key) {
         return Meaning.plain(meaning(key).name());
     }
@@ -56,12 +55,12 @@ final class JsonNames {
         return value != null && !(value instanceof Map) && !(value instanceof List);
     }
 
-    /** Whether a number of that name is no measurement. */
+    /** Returns whether the key holds metadata, such as a version or a sequence number, rather than a measurement. */
     static boolean isAboutMessage(String name) {
         return OF_MESSAGE.matcher(plain(name)).matches();
     }
 
-    /** Whether there is one anywhere in it, also in quotes or with a unit. */
+    /** Returns whether the JSON tree contains a number anywhere, including a quoted number or one with a unit. */
     static boolean hasNumber(Object tree) {
         if (tree instanceof Map<?, ?> object) {
             return object.values().stream().anyMatch(JsonNames::hasNumber);
@@ -90,7 +89,10 @@ final class JsonNames {
                 && !(JsonFields.timeIn(each.getValue()) instanceof Map));
     }
 
-    /** The answer decides how a message is split into sensors. So it must not widen with the titles, or ids would change. */
+    /**
+     * Returns whether the key names a temperature, humidity or pressure. The result decides how messages are split into sensors, so it must
+     * stay the same when {@link TitleMeaning} learns more titles. Otherwise sensor ids would change.
+     */
     static boolean isMainQuantity(String name) {
         if (meaning(name).unit() != null) {
             return true;
@@ -99,7 +101,7 @@ final class JsonNames {
         return title.isUnderstood() && !title.says(AMBIGUOUS);
     }
 
-    /** Whether there is a temperature, humidity or pressure anywhere in it. */
+    /** Returns whether the JSON tree contains a temperature, humidity or pressure at any depth. */
     static boolean hasMainQuantity(Object tree, boolean alsoInLists) {
         if (tree instanceof List<?> list) {
             return alsoInLists && list.stream().anyMatch(item -> hasMainQuantity(item, true));
@@ -108,7 +110,7 @@ final class JsonNames {
                 && isMainQuantity((String) member.getKey())) || hasMainQuantity(member.getValue(), alsoInLists));
     }
 
-    /** The device that an item of a list names; null if it names none. */
+    /** Returns the device that a list item names, or null if it names no device. */
     static JsonPart.Origin origin(Map<?, ?> item) {
         Map<String, String> parts = new TreeMap<>();
         item.forEach((key, value) -> {
@@ -125,7 +127,8 @@ final class JsonNames {
     }
 
     static boolean namesDevice(Object key, Object value) {
-        boolean isMeasured = value instanceof JsonFields.Digits number && number.text().contains("."); // as in "room":21.5
+        // For example, "room":21.5 is a measurement, not an id.
+        boolean isMeasured = value instanceof JsonFields.Digits number && number.text().contains(".");
         return isId(key) && isScalar(value) && !isMeasured && !JsonFields.text(value).isEmpty();
     }
 }

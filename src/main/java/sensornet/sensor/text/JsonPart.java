@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a message says of one device at one time.
+ * The fields of a JSON message that belong to one device at one time.
  *
- * @param origin null for the sender itself
- * @param vessel the context of Signal K; null for other messages
- * @param source the instrument that Signal K names, or empty; null for other messages
+ * @param origin the device, or null for the sender itself
+ * @param vessel the Signal K context, or null for other formats
+ * @param source the Signal K instrument (empty if unnamed), or null for other formats
  */
 record JsonPart(Origin origin, List<Field> fields, String vessel, String source) {
     JsonPart(Origin origin, List<Field> fields) {
@@ -16,11 +16,13 @@ record JsonPart(Origin origin, List<Field> fields, String vessel, String source)
     }
 
     /**
-     * @param isOwnName false if it means something only beside the sender's id, as the number of a channel does
-     * @param mayBeSender whether a device names itself in the same way as a gateway names it, as in SenML
+     * A device that a message names.
+     *
+     * @param isOwnName whether the name can stand alone; false if it needs the sender's id, as a channel number does
+     * @param mayBeSender whether the device may be the sender itself; in SenML, a device's own message looks like a gateway's
      */
     record Origin(String name, boolean isOwnName, boolean isAddress, boolean mayBeSender) {
-        /** Of Bluetooth, LoRaWAN, Zigbee and 1-wire. */
+        /** Matches Bluetooth, LoRaWAN, Zigbee and 1-Wire addresses. */
         private static final Pattern ADDRESS = Pattern.compile("\\p{XDigit}{2}(?:[:-]\\p{XDigit}{2}){5,7}"
                 + "|(?!\\d{13}$)(?:0x|\\p{XDigit}{2}[-.])?\\p{XDigit}{12,16}");
 

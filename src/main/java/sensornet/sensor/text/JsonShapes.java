@@ -19,20 +19,20 @@ import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
 
 /**
- * Takes one message apart by its shape: lists of names and values, lists of readings, and objects with a member for each device. A part
- * inherits the sender's id, time and unit from the objects around it.
+ * Splits one JSON message into parts, each for one device at one time. It recognises lists of names and values, lists of readings, and
+ * objects with a member for each device. A part inherits the sender's id, time and unit from the objects around it.
  */
 final class JsonShapes {
-    /** Which object or list the user or the sender's file wants left as it is, and what the labels and mapped fields in lists mean. */
+    /** The sender's options and CSV columns, which can keep a member unsplit and decide how labels and mapped fields are read. */
     record Exempt(BiPredicate<String, Boolean> covers, ListLabels labels, MappedItems mapped) {
     }
 
     private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
             + "|data|tags|nodes|probes|updates|observations");
     private static final Pattern OF_DEVICES = Pattern.compile("devices|tags|nodes|zbreceived");
-    /** Numbers under these names describe the message, and alone make no reading of its sender. */
+    /** Keys whose numbers describe the message itself. They alone do not justify a reading for the sender. */
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
-    /** Too vague for the time of a whole message, but in one of its readings it beats the sender's. */
+    /** Keys that give the time of one item, and override the sender's time. They are too vague for a whole message. */
     private static final Pattern ITEM_TIME = Pattern.compile("(?:observed|updated?|sampled|measured|captured)(?:at)?");
     private static final int MOST_INHERITED = 16;
     private static final int SHORTEST_ADDRESS = 12;
@@ -52,7 +52,7 @@ final class JsonShapes {
             return new Scope(below(inner), all);
         }
 
-        /** A device inside this one has both names, unless it has an address, which is the same everywhere. */
+        /** Prefixes a nested device's name with this scope's name. A hardware address is unique, so it gets no prefix. */
         private JsonPart.Origin below(JsonPart.Origin inner) {
             if (inner == null) {
                 return origin;
@@ -70,9 +70,9 @@ final class JsonShapes {
     private Exempt exempt;
     private boolean senderMeasures;
     private List<Field> ownValues = List.of();
-    /** How many lists and devices were taken out. */
+    /** Counts the listed values, items and empty device maps that have been extracted from the message. */
     private int taken;
-    /** As when a gateway tests its URL, or hears nothing. */
+    /** Whether the message has an empty map of devices, as when a gateway tests its URL or receives no device. */
     private boolean hasNoDevices;
 
     JsonShapes(Supplier<Exempt> exempt, Supplier<String> now) {
@@ -80,7 +80,7 @@ final class JsonShapes {
         this.now = now;
     }
 
-    /** Whether a list by itself is one message, and not a message in each item. */
+    /** Returns whether a top-level list is a single message, rather than one message per item. */
     static boolean isOneMessage(List<?> list) {
         List<Map<?, ?>> items = objects(list);
         return SenmlPack.is(items) || items.stream().anyMatch(item -> {
@@ -90,7 +90,7 @@ final class JsonShapes {
         });
     }
 
-    /** Null if the message has none of the shapes. */
+    /** Returns the parts of the message, or null if it has no shape that needs splitting. */
     List<JsonPart> split(Map<?, ?> message) {
         if (!mayHaveParts(message)) {
             return null;
@@ -109,7 +109,7 @@ final class JsonShapes {
         return !items.isEmpty() && items.stream().allMatch(item -> item.get("path") instanceof String);
     }
 
-    /** A delta: only its {@code values} are measured. A server also passes on what it hears of other vessels. */
+    /** Splits a Signal K delta, where only {@code values} holds measurements. A server may also forward other vessels' data. */
     private List<JsonPart> ofSignalK(Map<?, ?> delta, List<Map<?, ?>> updates) {
         String vessel = !(delta.get("context") instanceof String context) || context.equals(delta.get("self")) || isExempt("context", true)
                 ? SignalKIds.SELF : context;
@@ -126,7 +126,7 @@ final class JsonShapes {
         return all.isEmpty() ? List.of(new JsonPart(null, List.of())) : all;
     }
 
-    /** Empty if the update names none. */
+    /** Returns the name of the instrument that sent a Signal K update, or an empty string if the update names none. */
     private static String instrument(Map<?, ?> update) {
         if (update.get("$source") instanceof String named) {
             return named;
@@ -138,7 +138,7 @@ final class JsonShapes {
         return "";
     }
 
-    /** A quick look, which most messages fail: their inner objects have only values, no time, and names too short for an address. */
+    /** Quickly rules out most messages: those without a list or a nested object that could describe a device. */
     private static boolean mayHaveParts(Map<?, ?> message) {
         for (Map.Entry<?, ?> each : message.entrySet()) {
             Object value = each.getValue();
@@ -177,7 +177,7 @@ final class JsonShapes {
         parts.add(new JsonPart(scope.origin, JsonFields.of(all, false)));
     }
 
-    /** The object without what has become parts or listed values. */
+    /** Extracts the object's devices and lists into {@link #parts} and {@code listed}, and returns the remaining members. */
     private Map<Object, Object> rest(Map<?, ?> object, String path, Scope around, Map<Scope, Map<Object, Object>> listed) {
         Scope scope = around.with(null, object);
         Map<Object, Object> rest = new LinkedHashMap<>();
@@ -208,7 +208,7 @@ final class JsonShapes {
         return rest;
     }
 
-    /** The names of the members that are devices. The chips of one device are objects too, but have no address or time of their own. */
+    /** Returns the keys of members that are devices. A device's own chips are objects too, but have no address or time. */
     private Set<Object> devices(Map<?, ?> object, String path) {
         boolean areAll = OF_DEVICES.matcher(last(path)).matches();
         boolean haveOwnTimes = last(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
@@ -219,14 +219,14 @@ final class JsonShapes {
         return devices.stream().anyMatch(key -> isExempt(path + key, false)) ? Set.of() : devices;
     }
 
-    /** The names of the members that are devices with a list of readings each. */
+    /** Returns the keys that name a device and hold a list of its readings, such as {@code "fridge": [...]}. */
     private Set<Object> backlogs(Map<?, ?> object, String path, Scope scope) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
                 && mayNameDevice((String) key) && hasMainQuantity(objects(list), scope)).collect(Collectors.toSet());
         if (last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches()) {
             return names;
         }
-        // The only list that is readable without a map has always been the sender's, and keeps that id.
+        // If only one list is readable without a map= option, it belongs to the sender, so that existing sensors keep their ids.
         List<Object> unmapped = names.stream().filter(key -> JsonNames.hasMainQuantity(object.get(key), true)).toList();
         if (unmapped.size() == 1) {
             names.removeAll(unmapped);
@@ -235,7 +235,7 @@ final class JsonShapes {
         return names.size() > 1 ? names : Set.of();
     }
 
-    /** "fridge" may, but "temperature", "readings" and "forecast" say what a list holds. */
+    /** Returns true for a key such as "fridge", and false for "temperature", "readings" or "forecast", which describe content. */
     private static boolean mayNameDevice(String key) {
         return !JsonNames.isMainQuantity(key) && !OF_READINGS.matcher(JsonNames.plain(key)).matches()
                 && !JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches();
@@ -286,7 +286,7 @@ final class JsonShapes {
         return !values.isEmpty();
     }
 
-    /** Returns the same items if their labels name no probes. The owner's {@code map} overrules every guess about that. */
+    /** Turns the items' labels into device names if they name probes. The user's {@code map} option overrides the heuristics. */
     private List<Map<?, ?>> withLabelsAsNames(List<Map<?, ?>> items, String path, Scope scope) {
         String key = exempt.labels.mappedKey(items, path).orElse(null);
         if (key != null) {
@@ -300,7 +300,10 @@ final class JsonShapes {
         return !labelled.equals(items) && mayUseLabels(items, path, scope) ? labelled : items;
     }
 
-    /** Beside the sender's own values, a list with labels may hold presets. A list without times is only readable by its labels. */
+    /**
+     * Returns whether the labels may serve as probe names. The test is stricter if the sender has values of its own, since the list may
+     * then hold presets. A list without times can only be read through its labels.
+     */
     private boolean mayUseLabels(List<Map<?, ?>> items, String path, Scope scope) {
         if (senderMeasures) {
             boolean mayBeProbes = OF_READINGS.matcher(last(path)).matches() || last(path).matches("probe|sensor|channels?");
@@ -319,7 +322,10 @@ final class JsonShapes {
         return exempt.labels.areNames(items, path, scope::below);
     }
 
-    /** A backlog of mapped fields has always been one sensor. Only clear probes split it, and only if the map applies to them too. */
+    /**
+     * Returns whether the list may be split by label. For compatibility, a list that is readable only through {@code map} stays one sensor,
+     * unless its labels clearly name probes and the option applies to those probes too.
+     */
     private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
         return JsonNames.hasMainQuantity(items, true)
@@ -330,7 +336,7 @@ final class JsonShapes {
         return !items.isEmpty() && JsonNames.hasMainQuantity(exempt().mapped.of(items, scope::below), true);
     }
 
-    /** A listed value must not push the sender's own out of its column: it may be a limit. */
+    /** Returns whether the sender itself reports this quantity. If so, it keeps the column, as a listed value may be a limit. */
     private boolean isSaidBeside(String title) {
         Unit listed = JsonNames.meaning(title).unit();
         return listed != null && ownValues.stream().filter(each -> !ColumnOffers.isOfElectronics(each.path()))
@@ -338,7 +344,7 @@ final class JsonShapes {
                 .anyMatch(own -> own != null && own.quantity() == listed.quantity());
     }
 
-    /** Each item has to name its device or its time. Beside the sender's own values, a list without devices may be a forecast. */
+    /** Each item needs a device or a time. A time is not enough if the sender has its own values: the list may be a forecast. */
     private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
         List<Map<?, ?>> items = exempt.mapped.of(sent, scope::below);
         if (!OF_READINGS.matcher(last(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
@@ -348,18 +354,18 @@ final class JsonShapes {
         return items.stream().allMatch(item -> JsonNames.origin(item) != null || (!senderMeasures && hasKnownTime(item, isAlone)));
     }
 
-    /** Whether it says its time, has a list of values that may, or is the only item and so of this moment. */
+    /** Returns whether the item has a time, has a {@code values} list that may hold times, or is the only item and so is current. */
     private static boolean hasKnownTime(Map<?, ?> item, boolean isAlone) {
         return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hidesTime(item));
     }
 
-    /** Whether it has a time that cannot be read. It would be wrong to give such an item the time of its arrival. */
+    /** Returns whether the item has a time in an unsupported form. Using the arrival time for such an item would be wrong. */
     private static boolean hidesTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));
     }
 
-    /** A name that comes again gets a number, as far as a reading has room. */
+    /** Adds a member. A duplicate name gets a suffix such as {@code _2}, as long as a reading has room for that many fields. */
     private static void put(Map<Object, Object> members, String name, Object value) {
         String free = name;
         for (int n = 2; members.containsKey(free) && n <= Payload.MOST_FURTHER + 2; n++) {
@@ -373,7 +379,7 @@ final class JsonShapes {
                 && !ENVELOPE.matcher(JsonNames.plain(each.getKey())).matches() && isValue(each.getValue()));
     }
 
-    /** Whether it is a number, a state or a list, or an object that has one. */
+    /** Returns whether the member is a number, a state such as "on", a list, or an object that contains such a value. */
     private static boolean isValue(Object member) {
         if (member instanceof Map<?, ?> inner) {
             return hasValue(inner);

@@ -18,12 +18,12 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Looks up what is already settled about a sensor: whether the record has its id, which columns its CSV file has, and which choices about
+ * Looks up what is already settled about a sensor: whether the history has its id, which columns its CSV file has, and which choices about
  * its fields are in the logbook. New choices are stored through this class too. Alarm rules and spreadsheets depend on ids and columns, so
  * the parser keeps the existing ones, even where this release would name the fields of a new sensor differently.
  *
- * <p>A peer that has just started may not have received the group's record yet, and would take every sensor for a new one. So the first
- * lookup waits, for a limited time, until the peer has the record. Not thread-safe.
+ * <p>A peer that has just started may not have received the group's history yet, and would treat every sensor as new. So the first lookup
+ * waits, for a limited time, until the peer has caught up. Not thread-safe.
  */
 final class KeptColumns {
     private static final int MOST_SENSORS = 3000;
@@ -33,7 +33,7 @@ final class KeptColumns {
     private final SeenFields seen;
     private final Map<String, Set<String>> files = BoundedMap.of(MOST_SENSORS);
     private final Map<String, Set<Quantity>> measured = BoundedMap.of(MOST_SENSORS);
-    /** Also those that the logbook had no room for. */
+    /** The cached choices by sensor and subject, including choices that the logbook had no room for. */
     private final Map<String, Map<String, String>> choices = BoundedMap.of(3 * MOST_SENSORS);
 
     KeptColumns(FormerIds former, FirstChoices group) {
@@ -46,7 +46,7 @@ final class KeptColumns {
         return seen;
     }
 
-    /** The record, for questions about ids. */
+    /** Returns a lookup of the sensor ids in the history. The lookup first waits for the peer to catch up. */
     FormerIds record() {
         return new FormerIds(id -> awaited().recorded().test(id), former.first());
     }
@@ -56,17 +56,17 @@ final class KeptColumns {
         return former;
     }
 
-    /** As they were when they were first asked for. */
+    /** Returns the extra columns of the sensor's CSV file. The first result is cached, so columns added later are missing. */
     Set<String> inFile(String sensor) {
         return files.computeIfAbsent(sensor, id -> awaited().columns().apply(id));
     }
 
-    /** Whether the sensor filled that main column when this was first asked. */
+    /** Returns whether the sensor's newest rows have values of the quantity. The first lookup for each sensor is cached. */
     boolean hasMain(String sensor, Quantity quantity) {
         return measured.computeIfAbsent(sensor, id -> awaited().measured().apply(id)).contains(quantity);
     }
 
-    /** Empty if nothing was chosen. */
+    /** Returns the stored fields of the choice for this sensor and subject, or an empty map if nothing was chosen. */
     Map<String, String> choice(String sensor, String subject) {
         return choices.computeIfAbsent(sensor + ' ' + subject, key -> {
             group.awaitRecord();
@@ -78,17 +78,20 @@ final class KeptColumns {
         return ChosenTitle.of(choice(sensor, quantity.column));
     }
 
-    /** The name of that title as far as this host knows; or empty. It does not wait, since every line with a plain name asks. */
+    /**
+     * Returns the name of the field chosen for the quantity's main column, or an empty string if this host knows of none. It does not wait
+     * for the peer to catch up, because it is called for every line with a plain name such as "temperature".
+     */
     String titleSoFar(String sensor, Quantity quantity) {
         return choices.getOrDefault(sensor + ' ' + quantity.column, group.get(sensor, quantity.column)).getOrDefault("name", "");
     }
 
     /**
-     * Raises a trouble, since a value can be read in two ways. A sensor that has recorded the first goes on with it.
+     * Reports a finding that a value has two possible interpretations. A sensor that has recorded the first one keeps using it.
      *
-     * @param keeping the value of {@code map} that chooses the first reading
-     * @param changing the value of {@code map} that chooses the other reading
-     * @param candidates the columns that a rule can name to settle the doubt; none if the doubt is about a unit
+     * @param keeping the value of {@code map} that selects the first interpretation
+     * @param changing the value of {@code map} that selects the other interpretation
+     * @param candidates the columns that a rule can name to resolve the ambiguity; empty if the unit is ambiguous
      */
     void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing, List<String> candidates) {
         String option = "--sensor-option " + sensor + ":map=";
@@ -98,7 +101,7 @@ final class KeptColumns {
                         + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
     }
 
-    /** Raises a trouble, since the expected field is missing while an extra field that could replace it still arrives. */
+    /** Reports a finding that the expected field is missing, while an extra field that could replace it still arrives. */
     void doubtMissing(String sensor, String expected, ColumnOffers.Offer extra, String column) {
         Quantity quantity = extra.unit().quantity();
         group.doubt(quantity.column, Finding.trouble("reading_in_doubt", sensor,
@@ -108,7 +111,7 @@ final class KeptColumns {
                 .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
     }
 
-    /** Raises a trouble, since a plain name has begun to fill the main column in place of the measured field. */
+    /** Reports a finding that a plainly named field, possibly a set point, has replaced the measured field in the main column. */
     void doubtSubstitute(String sensor, String measured, ColumnOffers.Offer substitute) {
         Quantity quantity = substitute.unit().quantity();
         String map = measured + ':' + Unit.of(quantity, FieldTitles.of(measured).unit()).mapped();
@@ -120,7 +123,7 @@ final class KeptColumns {
                 .meaning(sensor + " may show a set point as its " + quantity.word));
     }
 
-    /** Raises a trouble, since a field has the name of a mapped column, and only arrives without the mapped field. */
+    /** Reports a finding that a field goes to a numbered column, because {@code map} reserves its name for an absent field. */
     void doubtNumbered(String sensor, NamedField field, String column, String numbered) {
         group.doubt(column, Finding.trouble("reading_in_doubt", sensor,
                 "it records " + field.asSent() + " as " + numbered + ", because map= assigns " + column
@@ -130,7 +133,7 @@ final class KeptColumns {
                 .meaning(sensor + " may be recording a value in a column that no rule monitors"));
     }
 
-    /** Raises a trouble, since the labels in a list may name probes that are not recorded separately. */
+    /** Reports a finding that the labels in a list may name probes that are not recorded separately. */
     void doubtLabel(String sensor, String key, String list) {
         String option = "--sensor-option " + sensor;
         group.doubt("labels in " + list, Finding.trouble("reading_in_doubt", sensor,
@@ -142,21 +145,25 @@ final class KeptColumns {
                 .meaning(sensor + " may have several probes that are not monitored separately"));
     }
 
-    /** @param matter the column that the doubt is about, with the prefix {@link SeenFields#SUBSTITUTES} if it is about a substitute */
+    /**
+     * Clears a {@code reading_in_doubt} finding.
+     *
+     * @param matter the affected column, prefixed with {@link SeenFields#SUBSTITUTES} for a finding from {@link #doubtSubstitute}
+     */
     void endDoubt(String sensor, String matter) {
         group.endDoubt(sensor, matter);
     }
 
-    /** @param fields none to forget the choice */
+    /** Stores a choice in the cache and the logbook. An empty {@code fields} map removes the choice. */
     void choose(String sensor, String subject, Map<String, String> fields, String summary) {
         boolean isKnown = fields.isEmpty() && choice(sensor, subject).isEmpty();
         choices.put(sensor + ' ' + subject, fields);
-        if (!isKnown && SensorIds.isValid(sensor)) { // a line with any other id is about to be refused
+        if (!isKnown && SensorIds.isValid(sensor)) { // A line with an invalid id is rejected later anyway.
             group.put(sensor, subject, fields, summary);
         }
     }
 
-    /** Stores the offered text unless that subject has one already, and returns the one that it has now. */
+    /** Stores {@code offered} unless a value is already stored for this sensor and subject, and returns the stored value. */
     String keepFirst(String sensor, String subject, String offered) {
         if (!choice(sensor, subject).containsKey("first")) {
             choose(sensor, subject, Map.of("first", offered), "its " + subject + " is " + offered);
@@ -169,12 +176,15 @@ final class KeptColumns {
                 || rules.dropped().contains(name);
     }
 
-    /** Whether the sensor's file or one of its options has that name. */
+    /** Returns whether the name is an extra column of the sensor's CSV file, or occurs in the sensor's options. */
     boolean has(String sensor, FieldRules rules, String name) {
         return isInOptions(rules, name) || inFile(sensor).contains(name);
     }
 
-    /** The same for the fields of an inner object. Long names are cut, so their start has to do. */
+    /**
+     * Returns whether a CSV column or a {@code map} option names a field of the nested object at {@code path}. Only a prefix is compared,
+     * because long column names are truncated.
+     */
     boolean hasBelow(String sensor, FieldRules rules, String path) {
         String name = FieldNames.of(path) + '_';
         String start = name.substring(0, Math.min(name.length(), QuantityNames.MAX_LENGTH - "_01234567".length()));

@@ -15,7 +15,7 @@ public final class LabelledFields {
     private LabelledFields() {
     }
 
-    /** The values by their names, perhaps with a unit behind them; empty if it is no such line. */
+    /** Returns the line's values by name, or an empty map if the line has another format. A value may end with its unit. */
     public static Map<String, String> of(String line) {
         List<Field> fields = line.isEmpty() || line.length() > LONGEST ? null : SketchLine.labelled(line);
         Map<String, String> values = new LinkedHashMap<>();

@@ -47,7 +47,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
                 .filter(key -> LABEL.matcher(JsonNames.plain(key)).matches() && JsonNames.origin(item) == null).findFirst();
     }
 
-    /** Returns the key that the owner has mapped to {@code name}. */
+    /** Returns the key that the user's {@code map} option maps to {@code name}, if the list has such a key. */
     Optional<String> mappedKey(List<Map<?, ?>> list, String path) {
         if (!wanted.names().containsValue(NAME)) {
             return Optional.empty();
@@ -58,7 +58,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         return found;
     }
 
-    /** Of two opposite options, {@code drop} wins unless {@code map} is the more specific one. */
+    /** Returns whether {@code drop} overrides {@code map} for the key. Only a sensor's own map beats a source-wide drop. */
     private boolean isOverruled(String key, String path) {
         boolean isMapMoreSpecific = isDropped(ofSource, key, path) && !isMapped(ofSource, key, path);
         return isDropped(wanted, key, path) && !isMapMoreSpecific;
@@ -77,9 +77,10 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
     }
 
     /**
-     * Returns whether each label has its own sensor already, under an id that release 0.10.0 built from the item's fields. That id stays.
+     * Returns whether the labels already have separate sensors, under ids that release 0.10.0 built from the items' fields. Such ids are
+     * kept.
      *
-     * @param below puts the names of the enclosing devices before a label, or returns only those for null
+     * @param below prefixes a device's name with the names of the enclosing devices; for null, it returns the enclosing device
      */
     boolean haveOtherIds(String key, List<Map<?, ?>> list, UnaryOperator<JsonPart.Origin> below) {
         List<String> former = list.stream()
@@ -97,13 +98,16 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         return ids.apply(new JsonPart(device, List.of()));
     }
 
-    /** Returns whether the list filled the sender's own file before anything was decided about its labels. It then continues there. */
+    /**
+     * Returns whether the sender has already recorded a temperature or humidity, with no stored choice about this list's labels. The list
+     * then continues in the sender's CSV file.
+     */
     boolean hasFilledSender(String path) {
         boolean hasMain = kept.hasMain(sender, Quantity.TEMPERATURE) || kept.hasMain(sender, Quantity.HUMIDITY);
         return hasMain && kept.choice(sender, subject(path)).isEmpty();
     }
 
-    /** Notes that a list stays one sensor whatever its labels say. If they differ, that sensor may mix several probes. */
+    /** Reports a finding if a list that is not split has different labels, since its one sensor may then mix several probes. */
     void noteUnused(List<Map<?, ?>> list, String path) {
         if (list.stream().filter(item -> labelKey(item).isPresent()).map(item -> asName(item).get(NAME)).distinct().count() > 1) {
             openKey(list, path).ifPresent(key -> doubt(key, path));
@@ -111,9 +115,10 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
     }
 
     /**
-     * Returns whether the labels name probes. The first list decides, since a short one cannot show that its label is a status.
+     * Returns whether the labels name probes. The decision for the first list is stored, because a later list may be too short to show that
+     * its label is a status.
      *
-     * @param below puts the names of the enclosing devices before a label
+     * @param below prefixes a label with the names of the enclosing devices
      */
     boolean areNames(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
         Optional<String> key = openKey(list, path);
@@ -144,7 +149,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
                 .filter(item -> item.label != null).distinct().toList();
     }
 
-    /** Returns the key of the list's labels, unless the owner has dropped it. */
+    /** Returns the key that holds the list's labels, or empty if there is none or a {@code drop} option names it. */
     private Optional<String> openKey(List<Map<?, ?>> list, String path) {
         List<String> keys = list.stream().flatMap(item -> labelKey(item).stream()).distinct().toList();
         return keys.stream().anyMatch(key -> isDropped(wanted, key, path)) ? Optional.empty() : keys.stream().findFirst();
@@ -162,7 +167,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
         return spellings(key, path).stream().anyMatch(rules.dropped()::contains);
     }
 
-    /** An option may name the key with or without its list. */
+    /** Returns the two ways in which an option can name the key: without and with the list's path. */
     private static List<String> spellings(String key, String path) {
         return List.of(FieldNames.of(key), FieldNames.of(path + '.' + key));
     }

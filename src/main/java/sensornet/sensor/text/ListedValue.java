@@ -19,33 +19,33 @@ import sensornet.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
 
 /**
- * An item of a list that says what its value is: {@code {"value_type":"temperature","value":"12.75"}}.
+ * A JSON list item that holds both a name and a value, such as {@code {"value_type":"temperature","value":"12.75"}}.
  *
- * @param origin null for the sender
- * @param context the members that say its time, or name the sender
- * @param title with the unit
+ * @param origin the device that measured the value, or null for the sender itself
+ * @param context the JSON members that give the value's time or name the sender
+ * @param title the value's name, including any unit
  */
 record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String title, Object value) {
     private static final List<String> VALUES = List.of("value", "val", "v", "reading", "measurementvalue", "state");
-    /** Those that can also name a device come last. */
+    /** The keys that can hold the value's name, in order of preference. Keys that can also name a device come last. */
     private static final List<String> NAMES = Stream.concat(SingleValue.NAMES.stream(),
             Stream.of("sensortype", "path", "key", "code", "label", "n", "name", "sensor", "measurementid")).toList();
     private static final Pattern DATA_TYPE = Pattern.compile("(?i)|u?int(?:eger)?\\d*|float\\d*|double|number|bool(?:ean)?|string|gauge"
             + "|analog|digital|sensor|.*telemetry");
     private static final Pattern OTHER_VALUE = Pattern.compile("(?:data|sensor|current|actual|measured|raw)(?:value)?|measurement|result");
-    /** Beside {@code v}, these may be the value too. */
+    /** Keys that may hold the real value in an item that also has {@code v}, which may mean volts. */
     private static final Pattern RIVAL = Pattern.compile(OTHER_VALUE + "|(?:last|latest|newest|recent|now|present|curr?|current|actual"
             + "|measured)(?:value|val|reading|measurement|sample)?");
-    /** An item with such a text is a limit. */
+    /** Comparison operators, which show that an item is a limit and not a measurement. */
     private static final Pattern COMPARISON = Pattern.compile("(?i)above|below|[<>]=?|[gl]te?");
-    /** SenseCAP's decoders may give only these numbers. */
+    /** The quantity for each SenseCAP measurement id. SenseCAP's decoders may send only the id. */
     private static final Map<String, String> NUMBERED = Map.of("4097", "temperature", "4098", "humidity", "4099", "illuminance_lux",
             "4100", "co2_ppm", "4101", "pressure", "4102", "soil temperature", "4103", "soil_moisture_pct");
     private static final Pattern SIGNAL_K = Pattern.compile("(?:environment|navigation|electrical|propulsion|tanks|steering|sensors)\\..+");
     private static final Conversion RATIO = new Conversion(BigDecimal.ZERO, new BigDecimal("1e2"), BigDecimal.ONE);
 
     /**
-     * Null if the item is something else.
+     * Parses a list item, or returns null if the item is not a measurement with a name and a value.
      *
      * @param idsNameDevices false if an {@code id} only numbers the items
      */
@@ -77,7 +77,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                 unit, item.get(valueKey));
     }
 
-    /** The members of this value's item that may be the value instead of a {@code v}, which also stands for volts. */
+    /** If this value came from the key {@code v}, which may mean volts, returns the other members that could be the real value. */
     List<ListedValue> rivalsIn(Map<?, ?> item) {
         List<String> keys = item.keySet().stream().map(JsonNames::plain).toList();
         boolean isOfV = VALUES.stream().filter(keys::contains).findFirst().equals(Optional.of("v"));
@@ -94,13 +94,13 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         return rivals;
     }
 
-    /** @param keys those of the item, by their plain spelling */
+    /** @param keys the item's keys, indexed by their {@link JsonNames#plain} spelling */
     private static boolean isLimit(Map<?, ?> item, Map<String, Object> keys) {
         return Stream.of("condition", "operator", "comparison").map(keys::get)
                 .anyMatch(key -> key != null && item.get(key) instanceof String text && COMPARISON.matcher(text).matches());
     }
 
-    /** Empty if no member says one. */
+    /** Returns the unit that the item specifies, or an empty string if it has none. */
     private static String unitIn(Map<?, ?> item) {
         return item.entrySet().stream().filter(each -> each.getValue() instanceof String
                 && (each.getKey().equals("u") || JsonNames.meaning(each.getKey()).saysUnit())).map(each -> (String) each.getValue())
@@ -113,7 +113,10 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                 && (OTHER_VALUE.matcher(JsonNames.plain(each.getKey())).matches() || FieldTitles.of((String) each.getKey()).isMeasured()));
     }
 
-    /** If one item has "temperature" under an unknown key, that key names the value in every item. It gets a known name here. */
+    /**
+     * Returns the items with an unknown name key replaced by a known one. If no item can be parsed, but one has a text such as
+     * "temperature" under some key, that key is assumed to name the value in every item.
+     */
     static List<Map<?, ?>> withNames(List<Map<?, ?>> items) {
         if (items.stream().anyMatch(item -> of(item, false) != null)) {
             return items;
@@ -128,7 +131,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         }).toList();
     }
 
-    /** @param unit empty for none, and {@code /} for a ratio */
+    /** Creates a value whose title includes the unit, which may be empty. A ratio (unit {@code /}) is converted to percent. */
     static ListedValue of(JsonPart.Origin origin, Map<Object, Object> context, String name, String unit, Object value) {
         if (unit.equals("/")) {
             String percent = Numbers.isNumber(JsonFields.text(value)) ? RATIO.apply(JsonFields.text(value)) : null;
@@ -140,12 +143,15 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                 : known.filter(each -> each.conversion().isPresent()).map(UnitOfMeasure::symbol).orElse(ending);
         boolean isSaid = unit.isEmpty() || FieldNames.of(name).endsWith('_' + ending);
         String title = isSaid ? name : name + " (" + shown + ")";
-        // In an unknown unit it must not be taken for °C, and a listed "location" must not rename its sensor.
+        // Use an extra field, so that an unknown unit is not mistaken for °C, and an item named "location" does not rename its sensor.
         boolean isExtra = (!isSaid && known.isEmpty() && !UnitsInText.isUnit(unit)) || JsonNames.isId(title);
         return new ListedValue(origin, context, isExtra ? Meaning.FURTHER + title : title, value);
     }
 
-    /** Signal K is in SI units. As with a weather station, the outside air is the sender's own, and each other place is a sensor. */
+    /**
+     * Converts a Signal K value, which is in SI units. As with a weather station, outside values belong to the sender, and every other
+     * location becomes a separate sensor.
+     */
     private static ListedValue ofSignalK(String path, Object value) {
         String place = path.substring(0, path.lastIndexOf('.')).replaceFirst("^environment\\.", "");
         String name = path.substring(path.lastIndexOf('.') + 1);
@@ -161,7 +167,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         return of(origin, Map.of(), unit.equals("/") || isOfAir ? name : Meaning.FURTHER + name, unit, value);
     }
 
-    /** {@code /} for a ratio, and empty if the name does not tell. */
+    /** Returns the unit that a Signal K name implies: {@code /} for a ratio, or an empty string if the unit is unknown. */
     private static String signalKUnit(String name) {
         if (name.endsWith("humidity")) {
             return "/";
@@ -175,7 +181,10 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         return name.endsWith("voltage") ? "V" : "";
     }
 
-    /** Empty unless it is a list of names and values. Numbers in its other items, such as a battery's, count too. */
+    /**
+     * Returns all values in the list, or an empty list if no item is a name-value pair. Values in the list's other items, such as a battery
+     * level, are included.
+     */
     static List<ListedValue> allOf(List<Map<?, ?>> items) {
         List<ListedValue> plain = items.stream().map(item -> of(item, false)).filter(Objects::nonNull).toList();
         boolean repeats = plain.stream().map(each -> Arrays.asList(each.origin(), each.context(), each.title())).distinct().count()

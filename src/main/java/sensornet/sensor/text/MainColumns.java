@@ -37,12 +37,12 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  */
 final class MainColumns {
     private static final int MOST_REMEMBERED = 9000;
-    /** By quantity: what a value must be in if only its title speaks for it. The pressure is that of air. */
+    /** The plausible values for a field that qualifies only by its title, by quantity ordinal. Pressure means air pressure. */
     private static final List<Range> LIKELY = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
     /** Stands for a column that no field may take by its title alone. */
     private static final Chosen NO_TITLE = new Chosen("", Reason.TITLE);
 
-    /** The field that has a main column. */
+    /** The field that fills a main column, and why it qualified. */
     private record Chosen(String name, Reason reason) {
         boolean isTitle() {
             return reason == Reason.TITLE && !name.isEmpty();
@@ -60,10 +60,13 @@ final class MainColumns {
     private final RivalColumns rivalColumns;
     private final Function<String, List<List<NamedField>>> otherLines;
     private final Map<Slot, Chosen> chosen = BoundedMap.of(MOST_REMEMBERED);
-    /** The last value of each column, or the title that leaves it open. A field with the same claim may come in a line of its own. */
+    /**
+     * The last field that gave each column a number, or the ambiguous field that keeps the column empty. It is remembered because a
+     * competing field may arrive in a separate line.
+     */
     private final Map<Slot, Offer> last = BoundedMap.of(MOST_REMEMBERED);
 
-    /** @param otherLines for a sensor, its fields in each line of the present request */
+    /** @param otherLines returns a sensor's fields in each line of the current request */
     MainColumns(KeptColumns kept, Omissions omissions, MappedColumns mapped, Function<String, List<List<NamedField>>> otherLines) {
         this.otherLines = otherLines;
         this.kept = kept;
@@ -74,7 +77,7 @@ final class MainColumns {
                 setPoints);
     }
 
-    /** The chosen fields, with the unit that the name of each says. */
+    /** Returns the fields of the line that fill main columns, each with the unit in which to read it. */
     Map<NamedField, Unit> choose(String id, List<NamedField> fields, FieldRules wanted) {
         Map<NamedField, Unit> main = new IdentityHashMap<>(Quantity.values().length);
         ColumnOffers.Offers all = candidates.of(id, fields, wanted);
@@ -104,7 +107,7 @@ final class MainColumns {
         return main;
     }
 
-    /** Gives the column to the best field that may take it, and remembers that. Null if it stays empty in this line. */
+    /** Chooses and remembers the best eligible field for the column. Returns null if the column stays empty in this line. */
     private Offer fill(Slot slot, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
         Chosen before = holder(slot, offers, wanted);
         Offer best = null;
@@ -120,7 +123,8 @@ final class MainColumns {
         if (best.reason() == Reason.TITLE) {
             return fillByTitle(slot, best, isNew, offers, fields, wanted);
         }
-        boolean mayEndTitle = before == null ? !wanted.names().isEmpty() : before.isTitle(); // after a start, a new map may do so
+        // After a restart, a new map= can override the stored title.
+        boolean mayEndTitle = before == null ? !wanted.names().isEmpty() : before.isTitle();
         if (mayEndTitle) {
             settleTitle(slot, best, wanted);
         }
@@ -132,7 +136,10 @@ final class MainColumns {
         return best;
     }
 
-    /** Updates the stored title, since a mapped field or a plain name fills the column. A measured field may still return. */
+    /**
+     * Updates the stored title when a mapped or plainly named field fills the column. A measured field such as {@code current_temperature}
+     * stays stored unless {@code map} overrides it, because it may come back.
+     */
     private void settleTitle(Slot slot, Offer best, FieldRules wanted) {
         if (best.isMapped(wanted) && title(slot).filter(stored -> stored.name().equals(best.field().sentName())).isPresent()) {
             confirm(slot, best);
@@ -141,7 +148,10 @@ final class MainColumns {
         }
     }
 
-    /** The user has given the column to the title that had it. That ends its rivals, but rules under its own name must go on. */
+    /**
+     * Handles a {@code map} option that confirms the stored title. Its rivals are removed, but the title stays stored, so that rules that
+     * use the field's own name keep working.
+     */
     private void confirm(Slot slot, Offer best) {
         ChosenTitle stored = title(slot).orElseThrow();
         UnitOfMeasure unit = best.unit().said() ? best.unit().measure() : stored.unit();
@@ -151,7 +161,7 @@ final class MainColumns {
         }
     }
 
-    /** The field that had the column so far, by this host's memory or else by the logbook; or null. */
+    /** Returns the field that has filled the column so far, from memory or else from the logbook, or null if none is known. */
     private Chosen holder(Slot slot, List<Offer> offers, FieldRules wanted) {
         String measured = measured(slot, wanted);
         if (offers.stream().anyMatch(each -> each.name().equals(measured))) {
@@ -169,7 +179,7 @@ final class MainColumns {
         return setPoints.measuredField(slot.sensor, slot.quantity, wanted);
     }
 
-    /** After a plain name, no title gets the column. A probe in an inner object keeps its claim for lines without that name. */
+    /** Bars titles from the column once a plain name has filled it. A nested probe may still fill it in lines without that name. */
     private void closeToTitles(Slot slot, Chosen before) {
         if (before == null || (before.reason != Reason.INNER_NAME && !before.name.isEmpty())) {
             chosen.put(slot, NO_TITLE);
@@ -184,7 +194,7 @@ final class MainColumns {
         }
     }
 
-    /** The one of several probes that had the column before this start; or null. It keeps it also when it is dead. */
+    /** Returns the nested probe that the logbook assigns to the column, or null. The probe keeps the column even if it fails. */
     private Chosen probe(Slot slot, List<Offer> offers, FieldRules wanted) {
         long inner = offers.stream().filter(each -> each.isFor(slot.quantity) && each.reason() == Reason.INNER_NAME).count();
         String name = inner > 1 || (inner == 1 && NumberedProbes.known(kept, slot.sensor).size() > 1)
@@ -193,9 +203,9 @@ final class MainColumns {
     }
 
     /**
-     * A field with a plain name has taken the column of a title.
+     * Updates the logbook after a plainly named field has taken the column from a field chosen by title.
      *
-     * @param keepsRules whether rules go on watching the titles, as rivals
+     * @param keepsRules whether rules keep monitoring the titled fields, as {@linkplain RivalColumns rivals}
      */
     private void displace(Slot slot, boolean keepsRules) {
         String column = slot.quantity.column;
@@ -212,7 +222,7 @@ final class MainColumns {
             chosen.put(slot, NO_TITLE);
             return null;
         }
-        // A pressure in bar or psi may be that of a pipe, which only passes through the pressure of air. So each value is checked.
+        // A value in bar or psi may be a pipe's pressure that is only briefly in the atmospheric range, so every value is checked.
         boolean mayBeOfPipe = slot.quantity == Quantity.PRESSURE && !best.unit().isOurs();
         if (mayBeOfPipe && !isLikely(best, fields)) {
             return null;
@@ -235,7 +245,10 @@ final class MainColumns {
         kept.choose(slot.sensor, title.column(), title.fields(), best.name() + " is recorded as " + title.column());
     }
 
-    /** Whether the name is read in another scale than the stored one. If it has no letter for either, that one came beside the value. */
+    /**
+     * Returns whether the field's name is interpreted with a different temperature scale than the stored one. If the name mentions neither
+     * scale, there is no conflict: the stored scale was sent along with the value.
+     */
     private static boolean hasOtherGuess(ChosenTitle stored, Offer offer) {
         if (!offer.isFor(Quantity.TEMPERATURE) || stored.unit() == offer.unit().measure()) {
             return false;
@@ -243,7 +256,11 @@ final class MainColumns {
         return offer.unit().said() || TitleWords.of(offer.field().field().path()).contains(stored.unit().ending());
     }
 
-    /** @param today the unit that a new sensor would get, by the name or by a field beside it */
+    /**
+     * Resolves a conflict with the stored unit. An explicitly stated unit replaces it, while a guess only causes a finding.
+     *
+     * @param today the unit that a new sensor would get, from the field's name or from a separate unit field
+     */
     private Offer keepUnit(Slot slot, ChosenTitle stored, Offer best, Unit today) {
         boolean isStated = !today.equals(best.unit()) || TitleMeaning.spellsScale(best.field().field().name());
         if (isStated) {
@@ -266,13 +283,13 @@ final class MainColumns {
         }
     }
 
-    /** Whether the column stays empty until the owner says how that title is to be read. */
+    /** Returns whether the column stays empty until the user resolves an ambiguity: the field may be a limit, or may be in °F. */
     private boolean isOpen(Slot slot, Offer offer, List<NamedField> fields) {
         return offer.isFor(slot.quantity) && (offer.mayBeLimit() || offer.mayBeFahrenheit(fields))
                 && !kept.hasMain(slot.sensor, slot.quantity);
     }
 
-    /** Asks the owner where another field or unit may be the right one. A further humidity or pressure is just another one. */
+    /** Reports a finding if another field or unit may be the right one. A second humidity or pressure alone is not a conflict. */
     private void doubt(Slot slot, Offer holder, List<Offer> offers, List<NamedField> fields) {
         boolean isRecorded = !isOpen(slot, holder, fields);
         for (Offer each : offers) {
@@ -288,7 +305,10 @@ final class MainColumns {
         }
     }
 
-    /** Whether one of the two may be a limit, or the file has the other as an extra field that rules do not watch as a rival. */
+    /**
+     * Returns whether the choice between two fields is ambiguous. It is if exactly one of them may be a limit. If neither may be, it is
+     * ambiguous if {@code other} has an extra column that rules do not monitor as a rival.
+     */
     private boolean isUnsettled(Slot slot, Offer holder, Offer other) {
         List<String> rivals = title(slot).map(ChosenTitle::rivals).orElse(List.of());
         boolean isPassedOver = kept.inFile(slot.sensor).contains(other.name()) && !rivals.contains(other.name());
@@ -313,7 +333,7 @@ final class MainColumns {
         }
         boolean hasLostColumn = main != null && !hasTitle && measured(slot, wanted).isEmpty();
         if (hasLostColumn && title(slot).filter(old -> !KeptColumns.isInOptions(wanted, old.name())).isPresent()) {
-            displace(slot, true); // the plain name was the first after a start, when nothing had asked the logbook
+            displace(slot, true); // The plain name arrived first after a restart, before the stored title had been loaded.
         }
         title(slot).filter(ChosenTitle::hasPlace).ifPresent(title -> rivalColumns.note(id, title, offers, fields, wanted));
     }
@@ -333,13 +353,13 @@ final class MainColumns {
         if (offer.reason() == Reason.TITLE) {
             return false;
         }
-        // Earlier releases chose anew at each start, so that every probe may have a column. One of them has to go on.
+        // Older releases chose again at each startup, so every probe may have an extra column. One must still fill the main column.
         List<Offer> rivals = offers.stream().filter(each -> each.isFor(slot.quantity)).toList();
         return rivals.stream().allMatch(hasColumn)
                 && rivals.stream().anyMatch(each -> !each.field().field().object().equals(offer.field().field().object()));
     }
 
-    /** Whether another field has as good a claim, so that neither gets the column. The same value in a second unit is no such field. */
+    /** Returns whether another field ranks as high, so that neither gets the column. The same value in another unit is ignored. */
     private boolean hasEqual(Slot slot, Offer best, List<Offer> offers, FieldRules wanted) {
         Stream<Offer> elsewhere = otherLines.apply(slot.sensor).stream()
                 .flatMap(line -> candidates.of(slot.sensor, line, wanted).open().stream())
@@ -349,7 +369,7 @@ final class MainColumns {
                 .anyMatch(each -> !each.isTwinOf(best) && !each.isSetPointOf(best));
     }
 
-    /** Whether the sensor's file has the field in a column of its own, beside a main column that another field fills. */
+    /** Returns whether the field already has an extra column in the sensor's file, while another field fills the main column. */
     private boolean hasLost(Slot slot, Offer offer) {
         return kept.inFile(slot.sensor).contains(offer.name()) && kept.hasMain(slot.sensor, slot.quantity);
     }
@@ -357,7 +377,7 @@ final class MainColumns {
     private static boolean isLikely(Offer best, List<NamedField> fields) {
         String text = best.field().text();
         if (!Numbers.isNumber(text)) {
-            return StateWords.parse(text, "").isEmpty(); // a probe that fails now is still the one
+            return StateWords.parse(text, "").isEmpty(); // A probe that reports an error still qualifies, but an on/off state does not.
         }
         Unit unit = Quantities.unit(best.field(), best.unit(), fields);
         String value = unit == null || Math.abs(Double.parseDouble(text)) > 1e9 ? null : unit.convert(text);

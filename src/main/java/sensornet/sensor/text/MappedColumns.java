@@ -20,10 +20,13 @@ final class MappedColumns {
     private static final int MOST_NAMES = 2000;
 
     private final KeptColumns kept;
-    /** The logbook entry at the time when a sensor last sent the same mapped fields. Another host may change it. */
+    /**
+     * The logbook entry that {@link #note} last saw, by sensor and mapped fields. It lets that method skip its update until the entry
+     * changes, for example on another host.
+     */
     private final Map<String, Map<String, String>> noted = BoundedMap.of(MOST_NAMES);
     private final Map<String, String> columns = BoundedMap.of(MOST_NAMES);
-    /** Counts the consecutive lines in which a field was numbered while the mapped field was missing, by sensor and column. */
+    /** Counts the lines since the mapped field last arrived in which another field got a numbered name, by sensor and column. */
     private final Map<String, Integer> numberedLines = BoundedMap.of(MOST_NAMES);
 
     MappedColumns(KeptColumns kept) {
@@ -52,7 +55,7 @@ final class MappedColumns {
         }
     }
 
-    /** Returns whether the column is reserved for another field than this one. */
+    /** Returns whether a {@code map} option reserves the column for a different field. */
     boolean excludes(String id, NamedField field, String column, List<NamedField> line, FieldRules wanted) {
         for (String name : wanted.names().keySet()) {
             boolean isForAnother = target(name, wanted).equals(column) && !target(field.sentName(), wanted).equals(column);
@@ -64,8 +67,9 @@ final class MappedColumns {
     }
 
     /**
-     * Notes that a field is recorded under a numbered name, since its own is reserved. If it never came with the mapped field, it may be
-     * from a replacement device. A main column needs no doubt, because it raises a silence alarm.
+     * Notes that a field is recorded under a numbered name, because its own name is reserved. If it has never arrived together with the
+     * mapped field, the device may have been replaced, so a finding is reported after a few lines. An empty main column needs no finding,
+     * because it raises a silence alarm.
      */
     void noteNumbered(String id, NamedField field, String numbered, List<NamedField> line, FieldRules wanted) {
         String column = field.meaning().name();
@@ -79,14 +83,14 @@ final class MappedColumns {
         }
     }
 
-    /** The sensor's titles and its file show what it sent before the option existed. */
+    /** Returns whether the sensor has sent the mapped field. Its stored titles and CSV file cover the time before the option. */
     boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
         return kept.seen().get(id, SeenFields.MAPPED + listOf(name, wanted)).contains(name)
                 || Stream.of(Quantity.values()).anyMatch(quantity -> kept.titleSoFar(id, quantity).equals(name))
                 || (kept.inFile(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
     }
 
-    /** Returns whether the field gets that column by renaming, conversion or numbering. No device sends such a name. */
+    /** Returns whether the column may result from renaming, converting or numbering this field, rather than from a sent name. */
     private static boolean isDerivedFrom(NamedField field, String column) {
         String name = field.meaning().name();
         return ChosenTitle.COLUMNS.contains(name) ? column.equals(name + "_2") : List.of(name, name + "_c", name + "_hpa").contains(column);
@@ -102,7 +106,10 @@ final class MappedColumns {
         return ChosenTitle.COLUMNS.contains(column) ? column : SeenFields.EXTRA;
     }
 
-    /** With a name such as {@code ambient_temp} or {@code temp1}, the user may mean an extra column beside the main one. */
+    /**
+     * Returns the column that a {@code map} target stands for, such as {@code temperature_c} for {@code temp}. Names such as
+     * {@code ambient_temp} and {@code temp1} are returned unchanged, because the user may mean an extra column.
+     */
     static String columnOf(String name) {
         Unit unit = Unit.of(name);
         return unit == null || Unit.saysWhere(name) || name.contains("1") ? name : unit.quantity().column;

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 import sensornet.sensor.source.FieldNames;
 
 /**
- * Shows the items of a list with the values and times that {@code map} options give them. The result only decides whether the list holds
- * readings. The fields themselves keep their names until their sensor is known.
+ * Previews the items of a JSON list with the {@code map} options applied. The preview only decides whether the list holds readings. The
+ * real fields keep their names until their sensor is known.
  *
- * @param maps gives the maps that apply to a device in the message, or to the sender for null
+ * @param maps returns the mappings for a device in the message, or for the sender if the argument is null
  */
 record MappedItems(Function<JsonPart.Origin, Map<String, String>> maps) {
     static final MappedItems NONE = new MappedItems(device -> Map.of());
@@ -20,7 +20,7 @@ record MappedItems(Function<JsonPart.Origin, Map<String, String>> maps) {
         return items.stream().<Map<?, ?>>map(item -> of(item, below)).toList();
     }
 
-    /** @param below puts the names of the enclosing devices before that of the item */
+    /** @param below prefixes the item's device name with the names of the enclosing devices */
     Map<?, ?> of(Map<?, ?> item, UnaryOperator<JsonPart.Origin> below) {
         if (this == NONE || (JsonNames.hasTime(item) && JsonNames.hasMainQuantity(item, false))) {
             return item;

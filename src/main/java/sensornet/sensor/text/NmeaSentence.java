@@ -17,12 +17,12 @@ final class NmeaSentence {
     private static final Pattern NUMBER = Pattern.compile("[-+]?(?:\\d{1,12}(?:\\.\\d{0,12})?|\\.\\d{1,12})");
     private static final int TALKER = 2;
     private static final int XDR_CELLS = 4;
-    /** Transducers of the air. Those of engines, tanks and the sea keep their names. */
+    /** Names of transducers that measure the air, and so fill the main columns. Engines, tanks and the sea get extra columns. */
     private static final Pattern AIR = Pattern.compile("(?i)(?:env|outside|out|air|atmos|ambient|barometer|baro|temperature|temp"
             + "|pressure|press?|humidity|hum|rh|[thp0_ ])*+");
-    /** How far the point moves to give hPa: from bars, pascals, and the hPa of Vaisala. */
+    /** The power of ten that converts each pressure unit to hPa: B is bar, P is pascal, and H is Vaisala's code for hPa. */
     private static final Map<String, Integer> PRESSURES = Map.of("B", 3, "P", -2, "H", 0);
-    /** The ends of names, by the type and unit of a transducer. */
+    /** The column name suffix for each pair of transducer type and unit letters. */
     private static final Map<String, String> UNITS = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
             "VP", "_pct", "EP", "_pct", "VM", "_m3", "HP", "_pct");
 
@@ -34,7 +34,7 @@ final class NmeaSentence {
     }
 
     /**
-     * The line's fields, none for a sentence of another kind, or null if the line is no sentence.
+     * Returns the line's fields, an empty list for an unsupported sentence type, or null if the line is not an NMEA sentence.
      *
      * @throws IllegalArgumentException if the checksum is missing or wrong
      */
@@ -50,7 +50,7 @@ final class NmeaSentence {
             throw new IllegalArgumentException("an NMEA sentence with a wrong checksum: " + Texts.shown(line));
         }
         NmeaSentence sentence = new NmeaSentence(List.of(whole.group(1).split(",", -1)));
-        switch (line.charAt(1) == 'P' ? "" : sentence.cell(0).substring(TALKER)) { // P begins a maker's own sentence
+        switch (line.charAt(1) == 'P' ? "" : sentence.cell(0).substring(TALKER)) { // P marks a proprietary sentence.
             case "MDA" -> sentence.weather();
             case "MTW" -> sentence.add("water_temperature_c", sentence.celsius(1));
             case "XDR" -> sentence.transducers();
@@ -60,7 +60,7 @@ final class NmeaSentence {
     }
 
     private void weather() {
-        // Instruments give the pressure twice, and some round the bars to 10 hPa.
+        // MDA gives the pressure in both inHg and bar. Prefer inHg if the instrument rounds the value in bar to 10 hPa.
         String bars = cell(3);
         boolean isFine = bars.indexOf('.') >= 0 && bars.length() - bars.indexOf('.') > 3;
         if (isFine || cell(1).isEmpty()) {
@@ -79,7 +79,7 @@ final class NmeaSentence {
         add("wind_speed_m_s", shifted(19, 0));
     }
 
-    /** Any number of: type, value, unit, name. */
+    /** Reads an XDR sentence, which has four cells for each transducer: type, value, unit and name. */
     private void transducers() {
         for (int i = 1; i + 1 < cells.size(); i += XDR_CELLS) {
             String type = cell(i);
@@ -98,7 +98,10 @@ final class NmeaSentence {
         }
     }
 
-    /** Instruments count each type of transducer from 0, and one letter is the unit of several types. */
+    /**
+     * Creates the extra field for a transducer. A numbered name is prefixed with the type, because instruments number each type from 0, and
+     * several types share a unit letter.
+     */
     private static Field transducer(String type, String unit, String name, String value) {
         Field field = Field.of(Meaning.FURTHER + (name.isEmpty() ? "xdr_" + type : name) + UNITS.getOrDefault(type + unit, '_' + unit),
                 value);
@@ -113,13 +116,16 @@ final class NmeaSentence {
         return index < cells.size() ? cells.get(index).strip() : "";
     }
 
-    /** The number without leading zeros and with its point moved to the right; the cell itself if it is no number. */
+    /** Returns the cell's number times 10^places, without leading zeros. A cell that is not a number is returned unchanged. */
     private String shifted(int index, int places) {
         String cell = cell(index);
         return NUMBER.matcher(cell).matches() ? new BigDecimal(cell).movePointRight(places).toPlainString() : cell;
     }
 
-    /** The unit is in the next cell. With an unknown one the result is no number, and so is left out and reported. */
+    /**
+     * Converts a cell to °C, using the unit in the next cell. An unknown unit gives a non-numeric text, so that the value is later skipped
+     * and reported.
+     */
     private String celsius(int index) {
         String number = shifted(index, 0);
         Unit unit = Unit.of(Quantity.TEMPERATURE, cell(index + 1).toLowerCase(Locale.ROOT));

@@ -10,16 +10,17 @@ import sensornet.base.BoundedMap;
 import sensornet.sensor.source.FieldNames;
 
 /**
- * Tasmota numbers its probes anew at each start, as in {@code "DS18B20-2":{"Id":"0000A1000022",...}}. So such an object keeps the name
- * under which the group first saw its serial number. Not thread-safe.
+ * Gives Tasmota's probes stable names. Tasmota renumbers them at each boot, in objects such as
+ * {@code "DS18B20-2":{"Id":"0000A1000022",...}}. This class keeps the name under which the group first saw each serial number. Not
+ * thread-safe.
  */
 final class NumberedProbes {
-    /** The choice has a field for each probe: the name of its object, under "p" and its serial number. */
+    /** The subject of the logbook choice that maps "p" plus each probe's serial number to the probe's stable name. */
     private static final String SUBJECT = "probes";
     private static final Pattern SERIAL = Pattern.compile("\\p{XDigit}[\\p{XDigit}:-]{5,22}");
     private static final Pattern NUMBERED = Pattern.compile("(?=.{1,60}$).*\\d.*");
     private static final int MOST_PROBES = 30;
-    /** For one sensor and start. Two devices that share a sensor would replace each other's probe for ever. */
+    /** Limits logbook writes per sensor until a restart. Two devices with one sensor id would keep replacing each other's probe. */
     private static final int MOST_WRITES = 2 * MOST_PROBES;
 
     private final KeptColumns kept;
@@ -31,14 +32,14 @@ final class NumberedProbes {
         this.omissions = omissions;
     }
 
-    /** Those that the group knows of that sensor. */
+    /** Returns the stored names of the sensor's probes, keyed by "p" plus the serial number. */
     static Map<String, String> known(KeptColumns kept, String sensor) {
         Map<String, String> known = new HashMap<>(kept.choice(sensor, SUBJECT));
         known.keySet().removeIf(key -> !key.startsWith("p"));
         return known;
     }
 
-    /** The same list if it has no such probes. */
+    /** Returns the fields with each probe's object renamed to its stable name, or the same list if nothing changes. */
     List<Field> inPlace(String sensor, List<Field> fields) {
         Map<String, String> serials = new LinkedHashMap<>();
         for (Field each : fields) {
@@ -47,7 +48,7 @@ final class NumberedProbes {
             }
         }
         if (serials.isEmpty() || serials.values().stream().distinct().count() < serials.size()) {
-            return fields; // an id that two objects share is that of their device, and not of a probe
+            return fields; // An id that two objects share identifies their device, not a probe.
         }
         if (known(kept, sensor).isEmpty() && lacksOne(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;
@@ -61,7 +62,7 @@ final class NumberedProbes {
         return fields.stream().map(each -> serials.containsKey(each.object()) ? moved(each, serials.get(each.object())) : each).toList();
     }
 
-    /** Whether it is an id of hex digits in an inner object whose name has a number. */
+    /** Returns whether the field is a hexadecimal id in a nested object whose name contains a digit. */
     private static boolean isSerialOfProbe(Field field) {
         boolean isInnerText = field.quoted() && !field.path().equals(field.name());
         return isInnerText && JsonNames.isId(field.name()) && SERIAL.matcher(field.text()).matches()
@@ -72,17 +73,20 @@ final class NumberedProbes {
         return new Field(object + '.' + field.name(), field.name(), field.text(), field.quoted());
     }
 
-    /** Whether the file of an earlier release has a probe that is not among these. Their numbers may have moved, and prove nothing. */
+    /**
+     * Returns whether the CSV file, written by an older release, has a probe that this message lacks. The other probes may then have been
+     * renumbered, so their names must not be stored yet.
+     */
     private boolean lacksOne(String sensor, List<String> sent) {
         Pattern ofAProbe = Pattern.compile("(" + sent.get(0).replaceFirst("_\\d+$", "") + "_\\d+)_.*");
         return kept.inFile(sensor).stream().map(ofAProbe::matcher).anyMatch(column -> column.matches() && !sent.contains(column.group(1)));
     }
 
     /**
-     * The name that the group has for the probe. A new one gets a name here.
+     * Returns the probe's stored name, or assigns one if the probe is new.
      *
-     * @param sent the name of its object in this message
-     * @param present the keys of all probes in this message
+     * @param sent the name of the probe's object in this message
+     * @param present the logbook keys of all probes in this message
      */
     private String assignName(String sensor, String sent, String serial, List<String> present) {
         Map<String, String> known = known(kept, sensor);
@@ -90,7 +94,7 @@ final class NumberedProbes {
             return known.get('p' + serial);
         }
         if (present.size() == 1 && known.size() == 1) {
-            known.values().remove(sent); // the only probe was replaced, and stays watched
+            known.values().remove(sent); // The only probe was replaced. The new probe inherits its name, so it is monitored too.
         }
         boolean mayReplaceOne = !present.containsAll(known.keySet()) && present.stream().anyMatch(known::containsKey);
         String name = mayReplaceOne || known.containsValue(sent) ? FieldNames.of("probe_" + serial) : sent;

@@ -13,8 +13,9 @@ import sensornet.sensor.text.ColumnOffers.Rank;
 import sensornet.sensor.text.ColumnOffers.Reason;
 
 /**
- * If a device sends "Box temp" and "Bed temp" in lines of their own, the first has the column before the second is known. So the second
- * is noted as its rival in the logbook, and a rule about the sensor's temperature monitors both.
+ * Tracks <em>rivals</em>: fields that could equally be the sensor's temperature. If a device sends "Box temp" and "Bed temp" in separate
+ * lines, the first gets the main column before the second is known. The second is then stored in the logbook as a rival, and a rule about
+ * the sensor's temperature monitors both.
  */
 record RivalColumns(KeptColumns kept, Omissions omissions) {
     private static final int MOST_RIVALS = 32;
@@ -35,7 +36,7 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
         }
     }
 
-    /** The extra column under which rules are to watch the field; null if they are not. */
+    /** Returns the extra column that rules should monitor for this field, or null if the field is not to be added as a rival. */
     private String columnAsRival(String id, Offer offer, List<NamedField> fields, FieldRules wanted) {
         if (!offer.isFor(Quantity.TEMPERATURE) || offer.reason() != Reason.TITLE || offer.rank() == Rank.LETTER) {
             return null;
@@ -47,7 +48,7 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
         if (!ColumnMeaning.of(column).isTemperature() || isSettledByOption(column, wanted)) {
             return null;
         }
-        // One that has its column already was not watched by an earlier release, and an upgrade must not change that.
+        // Older releases did not monitor extra columns as rivals, and an upgrade must not start monitoring an existing column.
         boolean isOld = kept.inFile(id).contains(column) || kept.has(id, wanted, offer.name());
         return isOld ? null : column;
     }

@@ -9,17 +9,17 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
 /**
- * Settles a listed item with two numbers that could be its value: {@code {"type":"temperature","v":2.9,"current":-18.5}}. Both become
- * extra fields, here {@code v_temperature} and {@code current_temperature}. A sensor that has recorded {@code v} so far goes on with it.
+ * Handles a list item with two numbers that could be its value: {@code {"type":"temperature","v":2.9,"current":-18.5}}. Both become extra
+ * fields, here {@code v_temperature} and {@code current_temperature}. A sensor that already records {@code v} keeps doing so.
  */
 final class RivalValues {
-    /** Begins the name of a field that may be the value instead of the field before it. Names of columns leave the blank out. */
+    /** The name prefix of a field that may be the real value instead of the preceding field. Column names omit the space. */
     static final String MARK = Meaning.FURTHER + ' ';
 
     private RivalValues() {
     }
 
-    /** Returns the same list if no field gets another name. */
+    /** Returns the fields with ambiguous {@code v} values renamed to extra fields, or the same list if none is renamed. */
     static List<Field> settled(String id, List<Field> sent, KeptColumns kept, FieldRules wanted) {
         List<Field> fields = sent;
         for (int i = 0; i + 1 < sent.size(); i++) {
@@ -45,7 +45,7 @@ final class RivalValues {
         return fields;
     }
 
-    /** Where the sensor has recorded that value so far, as {@code map} spells it; null if nowhere. */
+    /** Returns the column in which the sensor already records this value, as a {@code map} target, or null if there is none. */
     private static String formerColumn(String id, Field value, KeptColumns kept, FieldRules wanted) {
         String name = FieldNames.of(value.path());
         if (kept.has(id, wanted, name)) {

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Texts;
 
-/** Resolves the records of SenML (RFC 8428), in which a base name, time, unit or value holds for all that follow. */
+/** Resolves the records of a SenML pack (RFC 8428), in which a base name, time, unit or value applies to all later records. */
 final class SenmlPack {
     private static final Set<String> LABELS = Set.of("bn", "bt", "bu", "bv", "bs", "bver", "n", "u", "v", "vs", "vb", "vd", "s", "t", "ut");
-    /** Smaller times count from now. */
+    /** The smallest absolute time, in Unix seconds. SenML treats smaller times as relative to now. */
     private static final BigDecimal ABSOLUTE = BigDecimal.valueOf(1 << 28);
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(?:\\.\\d{1,20})?(?:[eE][-+]?\\d\\d?)?");
-    /** For a record whose name is only that of its device. */
+    /** The quantity that each unit implies, for records whose name only identifies the device. */
     private static final Map<String, String> BY_UNIT = Map.of("Cel", "temperature", "K", "temperature", "%RH", "humidity",
             "Pa", "pressure", "hPa", "pressure", "%EL", "battery");
     private static final int LONGEST_NAME = 300;
@@ -31,7 +31,10 @@ final class SenmlPack {
                         && records.stream().allMatch(each -> LABELS.containsAll(each.keySet()))));
     }
 
-    /** The drafts of SenML, and LwM2M with them, have the base values beside a list {@code e}. Other messages stay as they are. */
+    /**
+     * Converts the format of SenML drafts and LwM2M, which has base values next to a list {@code e}, into one list of records. Other
+     * messages are returned unchanged.
+     */
     static Map<?, ?> withoutEnvelope(Map<?, ?> message) {
         if (!(message.get("e") instanceof List<?> records) || (!message.containsKey("bn") && !message.containsKey("bt"))) {
             return message;
@@ -41,7 +44,7 @@ final class SenmlPack {
         return Map.of("values", List.of(base, records));
     }
 
-    /** @throws IllegalArgumentException with one line */
+    /** @throws IllegalArgumentException with a one-line message, if a record's name, unit or number is invalid */
     static List<ListedValue> values(List<Map<?, ?>> records, Instant now) {
         List<ListedValue> values = new ArrayList<>();
         Map<Object, Object> resolved = new HashMap<>();
@@ -57,11 +60,11 @@ final class SenmlPack {
         return values;
     }
 
-    /** The record's value, sum, truth value or text, whichever it has first; null if it has none. */
+    /** Returns the record's numeric value, sum, boolean or string, in that order of preference, or null if it has none. */
     private static Object measured(Map<?, ?> record, Map<Object, Object> resolved) {
         if (record.containsKey("v")) {
             String text = JsonFields.text(record.get("v"));
-            return Numbers.isNumber(text) ? sum(resolved, "v") : text; // one failed probe must not cost the pack
+            return Numbers.isNumber(text) ? sum(resolved, "v") : text; // One failed probe must not invalidate the whole pack.
         }
         if (record.get("s") != null) {
             return sum(resolved, "s");

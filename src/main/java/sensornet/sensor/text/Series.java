@@ -9,7 +9,7 @@ import java.util.Map;
  * @param tags in the order in which they were written
  */
 record Series(String measurement, List<Map.Entry<String, String>> tags) {
-    /** The same for any order of the tags. */
+    /** Returns the series with its tags sorted by key, so that their original order does not matter. */
     Series sorted() {
         return tags.size() < 2 ? this : new Series(measurement, tags.stream().sorted(Map.Entry.comparingByKey()).toList());
     }

@@ -12,12 +12,12 @@ import sensornet.sensor.text.ColumnOffers.Offer;
 import sensornet.sensor.text.ColumnOffers.Reason;
 
 /**
- * Keeps a thermostat's set point out of the main column. A plain name such as {@code temperature} is a set point once it has appeared
- * beside the measured field, such as {@code current_temperature}, or once that field returns after it. Until then it may come from a
- * replacement device, and fills the column. Not thread-safe.
+ * Keeps a thermostat's set point out of the main column. A field with a plain name such as {@code temperature} counts as a set point once
+ * the <em>measured field</em>, such as {@code current_temperature}, arrives in the same line or comes back later. Until then, the plain
+ * field may come from a replacement device, so it fills the column as a <em>substitute</em>. Not thread-safe.
  */
 final class SetPoints {
-    /** A thermostat sends a few set points in a row while somebody adjusts it. */
+    /** The number of consecutive lines that suggests a replaced device. A thermostat being adjusted sends only a few set points. */
     static final int LINES_BEFORE_DOUBT = 5;
     private static final int MOST_COUNTED = 3000;
 
@@ -38,19 +38,19 @@ final class SetPoints {
         this.hadValue = hadValue;
     }
 
-    /** Returns whether a column name ends like that of a measured field. It may begin with the names of the enclosing objects. */
+    /** Returns whether the name's last qualifier is a word such as "current". Earlier qualifiers may name enclosing objects. */
     private static boolean isMeasured(String name) {
         List<String> words = FieldTitles.of(name).qualifiers();
         return !words.isEmpty() && ColumnOffers.PRESENT.matcher(words.get(words.size() - 1)).matches();
     }
 
-    /** Returns the measured field that has the main column, or "". It keeps its claim while a plain name substitutes for it. */
+    /** Returns the measured field assigned to the main column, even while a substitute fills that column, or "" if there is none. */
     String measuredField(String id, Quantity quantity, FieldRules wanted) {
         String stored = kept.titleSoFar(id, quantity);
         return !stored.isEmpty() && isMeasured(stored) && !KeptColumns.isInOptions(wanted, stored) ? stored : "";
     }
 
-    /** Returns the offers of a line that must stay extra fields, and remembers what the line shows about them. */
+    /** Returns the offers that count as set points and must stay extra fields. Also stores the set points that this line reveals. */
     List<Offer> find(String id, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
         List<Offer> found = new ArrayList<>();
         for (Offer offer : offers) {
@@ -75,12 +75,12 @@ final class SetPoints {
         if (hasSentMeasured && (offer.reason() == Reason.ELECTRONICS || !wanted.takes(column))) {
             return true;
         }
-        // Earlier releases kept no list, so only the sensor's file or its options show that the field was an extra one.
+        // Older releases did not store set points, so only the sensor's file or options show that this was an extra field.
         boolean wasExtra = kept.inFile(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
         return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
     }
 
-    /** Returns the measured or mapped field to which the offer may have to give way, or "" if there is none. */
+    /** Returns the measured or mapped field that may take precedence over the offer, or "" if there is none. */
     private String expectedField(String id, Offer offer, FieldRules wanted) {
         Quantity quantity = offer.unit().quantity();
         String measured = measuredField(id, quantity, wanted);
@@ -100,8 +100,9 @@ final class SetPoints {
     }
 
     /**
-     * Returns whether the set point has had the column. If only one of the two has an extra column, the other has had it, as after an
-     * import. The newest rows say less, since a thermostat that is off sends no set point.
+     * Returns whether the set point has already filled the main column. If only one of the two fields has an extra column, as after an
+     * import, the other field filled the main column. The newest rows are weaker evidence, because a thermostat that is off sends no set
+     * point.
      */
     private boolean hasRecorded(String id, Offer plain, Offer measured) {
         if (hadValue.test(id, plain.unit().quantity())) {
@@ -132,7 +133,10 @@ final class SetPoints {
         }
     }
 
-    /** A new substitute may be a set point that clears an alarm. The doubt is stored, so that a restart does not end it. */
+    /**
+     * Reports a finding during the first lines of a new substitute, which may be a set point that wrongly clears an alarm. This state is
+     * stored in the logbook, so that it survives a restart.
+     */
     private void noteSubstitute(String id, String measured, Offer offer) {
         Quantity quantity = offer.unit().quantity();
         String substitutes = SeenFields.SUBSTITUTES + quantity.column;
@@ -155,7 +159,7 @@ final class SetPoints {
         kept.endDoubt(id, SeenFields.SUBSTITUTES + quantity.column);
     }
 
-    /** Notes that a set point has left its main column empty. If that goes on, another device may have taken the sensor's id. */
+    /** Counts a line that has only a set point. Reports a finding if this continues, as another device may be using the id. */
     void noteAlone(String id, Offer setPoint, List<NamedField> line, FieldRules wanted) {
         Quantity quantity = setPoint.unit().quantity();
         String expected = expectedField(id, setPoint, wanted);

@@ -5,20 +5,25 @@ import java.util.List;
 import java.util.Map;
 import sensornet.base.BoundedMap;
 
-/** Finds the sensor for values in a message of Signal K, the format of boats, by their vessel and instrument. Not thread-safe. */
+/** Chooses the sensor id for values in Signal K, a marine data format, from their vessel and instrument. Not thread-safe. */
 final class SignalKIds {
     static final String SELF = "vessels.self";
 
-    /** A server gives its own vessel such a name unless it has an MMSI. What it hears by AIS always has an MMSI. */
+    /** The prefix of a server's own vessel if it has no MMSI (a ship's radio id). Vessels received by AIS always have an MMSI. */
     private static final String BY_UUID = "vessels.urn:mrn:signalk:uuid:";
     private static final int MOST_PATHS = 3000;
     private static final int MOST_SOURCES = 16;
 
-    /** Of one path: the sources that may have replaced one another, in the order in which they came, and those that have not. */
+    /**
+     * The sources that have sent one Signal K path.
+     *
+     * @param inTurn the sources that may have replaced one another, in order of arrival
+     * @param beside the sources that are known to be additional instruments
+     */
     private record Sources(List<String> inTurn, List<String> beside) {
         /**
-         * An instrument gets another source when its bus is numbered anew. So a source is a second instrument only once an earlier one
-         * has spoken after it.
+         * Notes a value from the source. An instrument's source name changes when its bus is renumbered, so a new source only counts as a
+         * second instrument once an earlier source sends again.
          */
         void noteTurn(String source) {
             int place = inTurn.indexOf(source);
@@ -68,7 +73,10 @@ final class SignalKIds {
         return isBeside ? own : id;
     }
 
-    /** AIS tells no temperatures, so a vessel that goes on with a thermometer of the record is the one that had it. */
+    /**
+     * Returns whether this may be the server's own vessel. AIS carries no temperatures, so a vessel that sends a main quantity for an
+     * existing sensor is assumed to be the vessel that sent its earlier readings.
+     */
     private boolean mayBeOwnVessel(String vessel, String id, List<NamedField> fields) {
         if (vessel.equals(SELF) || vessel.startsWith(BY_UUID)) {
             return true;
@@ -77,7 +85,7 @@ final class SignalKIds {
                 && kept.record().recorded().test(id);
     }
 
-    /** Once a source is a second instrument, its file says so after a restart too. */
+    /** Returns whether the sensor's CSV file has this quantity. This is how a second instrument is recognised after a restart. */
     private boolean hasColumn(String sensor, Meaning path) {
         return path.unit() == null ? kept.inFile(sensor).contains(path.name()) : kept.hasMain(sensor, path.unit().quantity());
     }

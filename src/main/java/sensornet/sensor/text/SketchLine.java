@@ -12,18 +12,18 @@ import sensornet.internal.quantity.ValueKind;
 import sensornet.sensor.source.FieldNames;
 
 /**
- * Reads what a first Arduino sketch prints: {@code Humidity: 52.30%  Temperature: 19.40°C}, {@code temp:22.75,hum:41.5},
- * {@code T1=-79.5 T2=-80.1}, or bare numbers. The whole line has to fit, since boards also print their boot log and their address.
+ * Parses the output of a simple Arduino sketch: {@code Humidity: 52.30%  Temperature: 19.40°C}, {@code temp:22.75,hum:41.5},
+ * {@code T1=-79.5 T2=-80.1}, or bare numbers. The whole line must match, because boards also print their boot log and their address.
  */
 final class SketchLine {
-    /** The name of a bare number, for {@code map}. Further ones in its line are {@code value2} and so on. */
+    /** The field name that {@code map} uses for a line's first bare number. The following ones are {@code value2} and so on. */
     static final String VALUE = "value";
 
     private static final String NUMBER = "[-+\u2212]?(?:\\d++(?:\\.\\d++|,\\d{1,2}+(?![\\d.]))?|\\.\\d++)(?:[eE][-+]?\\d++)?";
     private static final String DEGREES = "(?:[\u00b0\u00ba*'\ufffd]|\u00c2\u00b0|(?i:deg(?:rees?)?))";
     private static final String CELSIUS = "(?:" + DEGREES + " ?)?(?i:celsius|c)|\u2103";
     private static final String FAHRENHEIT = "(?:" + DEGREES + " ?)?(?i:fahrenheit|f)|\u2109";
-    /** Before another name only these count as units: any other word there is the start of that name. */
+    /** The units recognised between a number and the next name. Any other word there is read as the start of that name. */
     private static final String UNIT = "(?:" + CELSIUS + "|" + FAHRENHEIT + "|" + DEGREES + "|% ?(?i:rh)|%|K|[mk]?[VAW]|k?Wh|k?Hz|m/s|km/h"
             + "|[\u00b5\u03bcu]g/m[3\u00b3]|[m\u00b5\u03bcu]S/cm|(?i:[hk]?pa|mbar|mb|bar|psi|inhg|mmhg|pp[mb]|lu?x|dbm?|rpm|k?ohms?|mph)"
             + "|[cmk]?m|k?g|m?s)(?![\\p{L}\\d/]| *[:=])";
@@ -42,18 +42,18 @@ final class SketchLine {
     private static final Pattern IS_CELSIUS = Pattern.compile(CELSIUS);
     private static final Pattern IS_FAHRENHEIT = Pattern.compile(FAHRENHEIT);
     private static final Pattern IS_DEGREES = Pattern.compile(DEGREES);
-    /** The words that examples put around a quantity; the longest are those of the DallasTemperature library for its first probe. */
+    /** Matches wordy labels from example sketches, such as "The temperature is". The "device 1" wording is DallasTemperature's. */
     private static final Pattern SENTENCE = Pattern.compile("(?i)(?:the )?(?:current )?(temperature|temp|humidity|pressure)"
             + "(?: for the device 1 \\(index 0\\))?(?: is)?");
     private static final Pattern TEMPERATURE = Pattern.compile("(" + NUMBER + ") ?(" + DEGREES + " ?[CF]|[\u2103\u2109])");
-    /** A letter says too little alone, and enough with its unit. */
+    /** The quantity for a one-letter label and its unit. The letter alone would be ambiguous. */
     private static final Map<String, String> LETTERS = Map.of("t \u00b0c", "temperature", "t \u00b0f", "temperature", "h %", "humidity",
             "p hpa", "pressure");
 
     private SketchLine() {
     }
 
-    /** The fields of a line of names and values, or null if it is none. */
+    /** Returns the fields of a line of names and values, or null if the line has another format. */
     static List<Field> labelled(String line) {
         if (line.indexOf(':') < 0 && line.indexOf('=') < 0) {
             return null;
@@ -69,7 +69,7 @@ final class SketchLine {
         if (hasMainQuantity(fields)) {
             return fields;
         }
-        // Without a temperature or the like beside it, "mode:DIO" is chatter, and "sensor = 512" is a value and not an id.
+        // Without a main quantity in the line, "mode:DIO" is just log output, and "sensor = 512" is a value rather than an id.
         boolean isChatter = fields.stream().allMatch(Field::quoted)
                 || fields.stream().anyMatch(field -> field.quoted() && meaning(field).kind() == Meaning.Kind.QUANTITY);
         return isChatter ? null : fields.stream().map(SketchLine::numberAsValue).toList();
@@ -81,7 +81,7 @@ final class SketchLine {
         return looksLikeId ? Field.of(Meaning.FURTHER + field.name(), field.text()) : field;
     }
 
-    /** The fields of a line of nothing but numbers, or of one number with its unit; null if it is neither. */
+    /** Returns the fields of a line that has only numbers, or one number with a unit. Returns null for any other line. */
     static List<Field> bare(String line) {
         Matcher one = WITH_UNIT.matcher(line);
         if (one.matches()) {
@@ -97,7 +97,7 @@ final class SketchLine {
         return fields.isEmpty() ? null : fields;
     }
 
-    /** The field of a line such as {@code 21.5 °C}, whose unit says what it is; null for any other. */
+    /** Returns the temperature field of a line such as {@code 21.5 °C}, or null for any other line. */
     static List<Field> temperature(String line) {
         Matcher one = TEMPERATURE.matcher(line);
         return one.matches() ? List.of(field("temperature", one.group(1), one.group(2))) : null;
@@ -108,7 +108,7 @@ final class SketchLine {
                 : meaning(field).unit() != null || FieldTitles.isClear(field));
     }
 
-    /** {@code Door: open}, but not {@code WiFi: on}. */
+    /** Returns whether the field is a sensor's state, such as {@code Door: open}, as opposed to {@code WiFi: on}. */
     private static boolean isState(Field field) {
         String column = FieldNames.of(field.name());
         return ColumnMeaning.of(column).kind() == ValueKind.STATE && StateWords.parse(field.text(), column).isPresent();
@@ -136,12 +136,12 @@ final class SketchLine {
             return Field.of(name, number);
         }
         if (meaning(both).unit() != null || WrittenUnit.moved(both, true) != both) {
-            return both; // the unit is converted, or moves into the name, after map= has had its say
+            return both; // The unit is converted or moved into the name later, after map= has been applied.
         }
         return Field.of(FieldNames.of(name).endsWith('_' + FieldNames.of(unit)) ? name : name + " (" + unit + ")", number);
     }
 
-    /** Sketches write the degree sign in many ways. Degrees of no scale say nothing. */
+    /** Normalises the many spellings of °C and °F. Degrees without a scale become "", and other units are unchanged. */
     private static String plain(String unit) {
         if (IS_CELSIUS.matcher(unit).matches()) {
             return "\u00b0C";

@@ -18,7 +18,7 @@ import sensornet.sensor.source.Texts;
 final class TableChecks {
     static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
 
-    /** Rows without a header have five cells. The header may lack the title of a row number. */
+    /** The minimum size of a suspected header. A table without a header has five columns, and a row number may have no title. */
     private static final int LEAST_TITLES = 4;
     private static final Pattern TITLE = Pattern.compile("#?|(?!\\d+[-./:]\\d|(?i:nan|null)$).*\\p{L}.*|%");
     private static final Pattern UNIT = Pattern.compile(".*(?:[\u00b0\u00ba][CF]|[(\\[]%|[\u2103\u2109]).*");
@@ -37,9 +37,9 @@ final class TableChecks {
     }
 
     /**
-     * Whether cells that were not taken for a header may be one all the same.
+     * Returns whether a line that was not recognised as a header may still be one.
      *
-     * @param afterRows there a line of words is more likely a bad row, and has to name a unit
+     * @param afterRows whether rows came before. A line of words is then more likely a bad row, so it only counts if it names a unit
      */
     static boolean mayBeHeader(List<String> cells, boolean afterRows) {
         boolean areTitles = cells.stream().allMatch(cell -> TITLE.matcher(cell).matches() && !Numbers.isNumber(cell)
@@ -72,7 +72,7 @@ final class TableChecks {
      * @param hadTime whether an earlier row of the table had a time
      */
     static void checkUntimed(List<NamedField> row, FieldRules wanted, boolean hadTime) {
-        // With the columns of a peer, an empty time has always meant now.
+        // In Sensornet's own CSV format, an empty timestamp means the current time.
         boolean isOurs = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
         if (hadTime || (!isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME))) {
             throw new IllegalArgumentException("a row without a time, in a table with times, is no reading" + IMPORT);

@@ -25,16 +25,16 @@ import sensornet.sensor.source.SourceSetup;
  * applies only to the text that contains the header, and not to the next text. Not thread-safe.
  */
 public final class TextReadings {
-    /** After so many bad lines, the rest of a text is not read. */
+    /** The number of bad lines after which the rest of a text is skipped. */
     public static final int MOST_BAD_LINES = 20;
-    /** The same for InfluxDB's protocol, where the good lines are kept. */
+    /** The limit on bad lines for InfluxDB's line protocol. It is higher because the valid lines of such a text are recorded. */
     private static final int MOST_BAD_POINTS = 10_000;
 
-    /** @param number from 1 */
+    /** A rejected line, with its 1-based line number. */
     public record BadLine(int number, String reason) {
     }
 
-    /** A line without a number, a repeat and a value out of range give neither a reading nor a bad line; the log has them. */
+    /** The outcome of parsing a text. Lines without a number, duplicates and out-of-range values are in neither list. */
     public record Result(List<Reading> readings, List<BadLine> bad) {
         public Result {
             readings = List.copyOf(readings);
@@ -44,9 +44,9 @@ public final class TextReadings {
 
     private final StdinParser parser;
     private final Gate gate;
-    /** Null: readings are returned. */
+    /** Receives each reading as it is parsed. If null, the readings are returned in the {@link Result}. */
     private Consumer<Reading> sink;
-    /** Of the present text: whether it gave a value that is surely measured, and one that may be. */
+    /** Whether the current text gave a definite measurement. {@link #hasMeasured} also counts values that may be measurements. */
     private boolean hasSure;
     private boolean hasMeasured;
 
@@ -59,28 +59,28 @@ public final class TextReadings {
     }
 
     /**
-     * Lines of any form, or one JSON object over several lines.
+     * Parses lines in any supported format, or one JSON message that spans several lines.
      *
-     * @param sensor a valid id for all readings, whatever the text says; null to let the text decide
+     * @param sensor a valid id that overrides any ids in the text, or null to use the text's ids
      */
     public Result lines(String sensor, String text) {
         if ((!text.isEmpty() && text.indexOf('\n') < 0 && text.indexOf('\r') < 0) || isOneMessage(text)) {
-            return read(sensor, List.of(text), parser::reading); // as most requests are; a stream of lines costs more than the line
+            return read(sensor, List.of(text), parser::reading); // Most requests are one line, which is not worth the cost of a stream.
         }
         String first = text.stripLeading().lines().findFirst().orElse("").strip();
         boolean isObject = first.startsWith("{") && !first.endsWith("}") && text.stripTrailing().endsWith("}");
         return read(sensor, isObject ? List.of(text) : () -> text.lines().iterator(), parser::reading);
     }
 
-    /** Whether it is a JSON list whose items belong together, such as SenML. */
+    /** Returns whether the text is a JSON list whose items form a single message, as in SenML. */
     public static boolean isOneMessage(String text) {
         return text.stripLeading().startsWith("[") && JsonFields.isOneMessage(text);
     }
 
     /**
-     * Lines of InfluxDB's protocol, and nothing else.
+     * Parses a text that must be in InfluxDB's line protocol.
      *
-     * @param precision the unit of their times; null to tell it from the number of digits
+     * @param precision the unit of the timestamps, or null to infer it from the number of digits
      */
     public Result influx(String text, TimeUnit precision) {
         Iterable<String> points = () -> text.indexOf('"') < 0 ? text.lines().iterator() : new InfluxBatch(text);
@@ -88,9 +88,9 @@ public final class TextReadings {
     }
 
     /**
-     * One reading of names and values, as a form or a query has them.
+     * Parses one reading from the parameters of an HTML form or a query string.
      *
-     * @param sensor as in {@link #lines}
+     * @param sensor a valid id that overrides any id in the parameters, or null
      */
     public Result values(String sensor, Map<String, String> values) {
         List<Field> fields = values.entrySet().stream()
@@ -98,12 +98,12 @@ public final class TextReadings {
         return read(sensor, List.of(String.join(", ", values.keySet())), shown -> parser.live(fields, shown));
     }
 
-    /** From now on, readings go there one by one and not into a {@link Result}: those of a long text would fill the memory. */
+    /** Sends all later readings to the consumer instead of a {@link Result}, so that a long text does not exhaust memory. */
     public void passTo(Consumer<Reading> each) {
         sink = each;
     }
 
-    /** How many values were not recorded although their line was, and how many lines had none. */
+    /** Returns the number of values omitted from recorded lines, plus the number of lines without any value. */
     public long omitted() {
         return parser.omitted() + parser.withoutValues();
     }
@@ -113,8 +113,8 @@ public final class TextReadings {
     }
 
     /**
-     * The name of a field of the last text that held its measurements and could not be read. Such a request must be refused even
-     * if its battery level was read: after an answer of success, the device would delete the measurements.
+     * Returns the name of the field that held the last text's measurements, if that field could not be parsed. Such a request must be
+     * rejected even if its battery level was read, because the device would delete the measurements after a successful response.
      */
     public Optional<String> unread() {
         return Optional.ofNullable(parser.takeUnread())
@@ -138,7 +138,7 @@ public final class TextReadings {
         return all;
     }
 
-    /** Whether it has a main quantity, another temperature, or a value with a unit that is not about the device itself. */
+    /** Returns whether the reading has a main quantity, or an extra temperature or value with a unit, ignoring device status. */
     private static boolean isSurelyMeasured(Reading reading) {
         boolean hasMain = !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty();
         return hasMain || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);

@@ -10,11 +10,11 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
-/** Logs each {@code map} for one sensor that matches no field of the sensor's first line since startup. Not thread-safe. */
+/** Logs each sensor-specific {@code map} option that matches no field in the first line after startup. Not thread-safe. */
 final class UnmatchedMaps {
     private static final int MOST_SHOWN = 30;
 
-    /** By sensor, the values of the options that have not been checked yet. */
+    /** The values of the {@code map} options that have not been checked yet, by sensor id. */
     private final Map<String, List<String>> unchecked;
     private final MappedColumns mapped;
     private final Omissions omissions;
@@ -27,12 +27,12 @@ final class UnmatchedMaps {
         this.omissions = omissions;
     }
 
-    /** Notes fields that the sensor's reading will not show, such as the key that has split its list. */
+    /** Marks these fields' options as matched. Call it for fields that a reading omits, such as the key that split a list. */
     void noteMatched(String id, List<String> fields) {
         unchecked.getOrDefault(id, new ArrayList<>()).removeIf(map -> fields.contains(map.split(":")[0]));
     }
 
-    /** @param reading null if the line gave none */
+    /** @param reading the reading parsed from the line, or null if the line produced none */
     void check(String id, List<NamedField> line, Reading reading, FieldRules wanted) {
         if (line.isEmpty() || !unchecked.containsKey(id)) {
             return;

@@ -33,7 +33,7 @@ import sensornet.shared.PostedCopies;
 import sensornet.shared.SeenRow;
 import sensornet.shared.SharingReport;
 
-/** Connects a peer's sources with {@code shared=true} to the committed record and to the logbook. Any thread. */
+/** Connects the peer's {@code shared=true} sources to the replicated log and the logbook. Thread-safe. */
 @Internal
 public final class PeerSharing implements SourceSharing, Follower, Logbook.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSharing.class);
@@ -48,14 +48,14 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     private final List<SharedPoller> pollers = new CopyOnWriteArrayList<>();
     private final PostedCopies posted;
     private volatile boolean listens;
-    /** Of the options, by source and sensor. Guarded by itself. */
+    /** The cached checksums of sensor options, by source and sensor. Guarded by the map's own monitor. */
     private final Map<String, String> checksums = BoundedMap.of(MOST_CHECKSUMS);
-    /** Those of the members of the view. */
+    /** The declarations of the current view's members, by host. */
     private volatile Map<String, Declaration> present = Map.of();
     private volatile int hearingHosts;
     /** A shared sensor whose id comes from this peer's id, or null. */
     private volatile String namedAfterHost;
-    /** What the feed hands over before this is from an earlier start. */
+    /** Whether the feed has caught up. Until then, it delivers rows from before this peer started. */
     private volatile boolean isLive;
 
     public PeerSharing(String self, Logbook logbook) {
@@ -66,7 +66,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         posted = new PostedCopies(self);
     }
 
-    /** Milliseconds of the monotonic clock. */
+    /** Returns the time on the monotonic clock, in milliseconds. */
     public static long now() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
@@ -83,7 +83,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         return receiver;
     }
 
-    /** This host has a shared {@code listen:}. It claims no sensor, since a port that gets nothing may be a spare. */
+    /** Notes that this host has a shared {@code listen:} source. Its sensors are not declared, as an idle port may be a spare. */
     public void listen() {
         listens = true;
     }
@@ -94,11 +94,11 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     }
 
     /**
-     * Cancels this posted reading if every member has it from another host, and returns whether it was cancelled. This uses the other
-     * host's row up: see {@link PostedCopies#tryToCancel}.
+     * Returns whether a posted reading can be dropped because another host's equal row is committed. Each row cancels at most one reading;
+     * see {@link PostedCopies#tryToCancel}.
      *
-     * @param arrived as {@link #now}
-     * @param dedup null if the sensor has none
+     * @param arrived when the request arrived, on the clock of {@link #now}
+     * @param dedup the sensor's {@code dedup} period, or null if it has none
      */
     public boolean tryToCancel(byte[] payload, long arrived, Duration dedup) {
         List<String> fields = SharedReceiver.fields(new String(payload, StandardCharsets.ISO_8859_1));
@@ -107,7 +107,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
                 SharedReceiver.key(fields), arrived, dedup == null ? 0 : dedup.toMillis());
     }
 
-    /** Call it once all sources have been made. */
+    /** Starts coordinating with the other hosts. Call this after all sources have been created. */
     public void start() {
         publisher.start(listens || !receivers.isEmpty(), !pollers.isEmpty());
         logbook.addListener(this);
@@ -126,7 +126,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         rank();
     }
 
-    /** Only hosts with such a source count: in a view of thirty, the last would hold its readings for half a minute. */
+    /** Ranks only the members that have shared sources. Otherwise the last of 30 hosts would hold readings for half a minute. */
     private synchronized void rank() {
         Roster roster = logbook.roster();
         Map<String, Declaration> members = declared(host -> roster.members().contains(host));
@@ -147,7 +147,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         return all;
     }
 
-    /** The arrival's kind is no help here: it assumes one clock for each sensor. */
+    /** Ignores whether {@code arrival} marks the row as current: that assumes one clock per sensor, but each host has its own. */
     @Override
     public void reading(CommittedReading reading, Arrival arrival) {
         boolean sharesSensors = !receivers.isEmpty() || !pollers.isEmpty() || listens;
@@ -178,7 +178,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         return MessageKey.of(reading.sensor(), Reception.measured(values));
     }
 
-    /** The rows come again, so a copy that one of them has cancelled stays recorded. */
+    /** Does nothing: rewound rows are committed again after the merge, so the readings that they cancelled are not lost. */
     @Override
     public void rewoundTo(long sequence) {
     }
@@ -213,7 +213,10 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         }
     }
 
-    /** It cannot be refused at the start: only the lines show whether they name their sensors. */
+    /**
+     * Warns once if a shared sensor is named after this peer. This cannot be checked at startup, because only the source's output shows
+     * whether it names its own sensors.
+     */
     private void checkId(SourceSetup source, String sensor) {
         if (namedAfterHost == null && (sensor.equals(source.sensor()) || sensor.startsWith(source.sensor() + '-'))
                 && defaultId.matcher(source.sensor()).matches()) {
@@ -231,7 +234,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         return present.entrySet().stream().anyMatch(host -> !host.getKey().equals(self) && host.getValue().gets(sensor));
     }
 
-    /** Who gets which sensor, with the warnings for this peer. */
+    /** Returns which hosts receive each shared sensor, with the warnings that this peer should show. */
     public SharingReport report(Predicate<String> retired, Predicate<String> hidden, UnaryOperator<String> names) {
         List<String> members = logbook.roster().members();
         SharingReport all = SharingReport.of(declared(host -> members.contains(host) || !retired.test(host)), members, hidden, names);
@@ -245,7 +248,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         return publisher.unheardThermometers();
     }
 
-    /** Submits what is held. Call it while the outbox still takes readings. */
+    /** Submits all held readings at shutdown. Call this while the outbox still accepts readings. */
     public void flush() {
         for (SharedReceiver receiver : receivers) {
             if (!receiver.flush(FLUSH_MS)) {

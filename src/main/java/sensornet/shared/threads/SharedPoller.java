@@ -11,7 +11,7 @@ import sensornet.sensor.source.SourceSetup;
 import sensornet.shared.PollTurn;
 import sensornet.shared.SeenRow;
 
-/** Polls a source when {@link PollTurn} says so. */
+/** Polls a shared source at the times that {@link PollTurn} chooses. */
 final class SharedPoller implements SensorSource {
     /** How long the first poll waits to learn who else has the source. */
     private static final long JOIN_WAIT_MS = 3_000;
@@ -48,7 +48,7 @@ final class SharedPoller implements SensorSource {
                 sensors = shared.stream().map(PollTurn.Polled::sensor).distinct().toList();
             }
             boolean isNeeded = finish(readings.isEmpty(), shared, began);
-            // A poll without a reading and without trouble has met dedup.
+            // An empty poll without an error means that dedup dropped a repeated value, so the source is not down.
             group.polled(setup, sensors, !hasAnswered || (isFailing() && poll.trouble() != null));
             out.putAll(readings.stream().filter(r -> isNeeded || !isShared(r.sensor())).map(Reading::payload).toList(), sink);
         }
@@ -65,7 +65,7 @@ final class SharedPoller implements SensorSource {
         }
     }
 
-    /** Returns the time. */
+    /** Waits until the next poll is due, and returns the current steady time. */
     private synchronized long awaitTurn(boolean always) throws InterruptedException {
         while (true) {
             long now = PeerSharing.now();

@@ -22,7 +22,10 @@ import sensornet.shared.HeldCopies;
 import sensornet.shared.MessageKey;
 import sensornet.shared.SeenRow;
 
-/** Runs {@link HeldCopies} for a source that sends by itself. The thread {@code sensor-<id>-held} submits what was held long enough. */
+/**
+ * Wraps a shared source that sends by itself, such as a radio receiver, and deduplicates its readings with {@link HeldCopies}. The thread
+ * {@code sensor-<id>-held} submits the readings whose hold time has passed.
+ */
 final class SharedReceiver implements SensorSource {
     private static final Logger LOG = LoggerFactory.getLogger(SharedReceiver.class);
 
@@ -32,7 +35,7 @@ final class SharedReceiver implements SensorSource {
     /** Guarded by this, like {@link #stopping}. */
     private final HeldCopies<byte[]> held;
     private boolean stopping;
-    /** Held while readings are submitted: keeps their order, and makes the source wait while the group takes no more. */
+    /** Held while submitting, to keep readings in order and to block the source while the group accepts no more. */
     private final Lock submitting = new ReentrantLock();
     private final PayloadBuffer out = new PayloadBuffer();
     private volatile Thread releaser;
@@ -54,7 +57,7 @@ final class SharedReceiver implements SensorSource {
         });
     }
 
-    /** Returns the readings that are not shared. */
+    /** Holds back the readings of shared sensors, and returns the other readings. */
     private List<byte[]> hold(byte[] payloads) {
         long now = PeerSharing.now();
         List<byte[]> unshared = new ArrayList<>();
@@ -114,11 +117,11 @@ final class SharedReceiver implements SensorSource {
                 submit(List.of(), sink);
             } while (goesOn);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the peer has left
+            Thread.currentThread().interrupt(); // The peer is shutting down.
         }
     }
 
-    /** False if the peer stops. */
+    /** Waits until a held reading is due. Returns false if the peer is shutting down. */
     private synchronized boolean awaitDue() throws InterruptedException {
         for (long now = PeerSharing.now(); !stopping && held.due() > now; now = PeerSharing.now()) {
             wait(held.due() == Long.MAX_VALUE ? 0 : held.due() - now);
@@ -136,7 +139,7 @@ final class SharedReceiver implements SensorSource {
         notifyAll();
     }
 
-    /** Submits all that is held, and holds nothing from now on. Waits for the outbox for that long at most; false if that was too short. */
+    /** Submits all held readings, and stops holding new ones. Returns false if the outbox does not accept them in time. */
     boolean flush(long millis) {
         synchronized (this) {
             stopping = true;

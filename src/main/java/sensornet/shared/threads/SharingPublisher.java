@@ -12,23 +12,23 @@ import sensornet.shared.Declaration;
 import sensornet.shared.OwnClaims;
 import sensornet.shared.WritePace;
 
-/** Keeps this host's {@link Declaration} in the logbook up to date, and writes only what has changed. Any thread. */
+/** Keeps this host's {@link Declaration} in the logbook up to date, and writes it only when it has changed. Thread-safe. */
 final class SharingPublisher implements AutoCloseable {
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(SharingPublisher.class));
-    /** Gathers changes, and gives the first poll after a start the time to confirm what is declared. */
+    /** The delay before a write. It batches changes, and lets the first poll after a restart confirm the stored declaration. */
     private static final long GATHER_MS = 1_000;
 
     private final String self;
     private final Logbook logbook;
     private final OwnClaims claims = new OwnClaims();
-    /** A source that fails must not wait behind news of passing cars. */
+    /** A separate rate limit for source failures, so that frequent minor changes, such as passing cars, do not delay them. */
     private final WritePace failures = new WritePace();
     private final WritePace news = new WritePace();
     private boolean hears;
     private boolean polls;
     private boolean isRunning;
     private boolean hasResumed;
-    /** When the next write is planned; {@link Long#MAX_VALUE} if none is. */
+    /** The steady time of the next scheduled write, or {@link Long#MAX_VALUE} if none is scheduled. */
     private long plannedAt = Long.MAX_VALUE;
 
     SharingPublisher(String self, Logbook logbook) {
@@ -50,14 +50,17 @@ final class SharingPublisher implements AutoCloseable {
         return claims.unheardThermometers(PeerSharing.now());
     }
 
-    /** @param change returns whether it has changed anything */
+    /** Applies {@code change} to the claims, and schedules a write if it returns true. */
     synchronized void change(Predicate<OwnClaims> change) {
         if (change.test(claims)) {
             plan(GATHER_MS);
         }
     }
 
-    /** The view or the logbook has changed. The kinds of source are declared at once, since the ranks depend on them. */
+    /**
+     * Rechecks the declaration after a view or logbook change. A changed kind of source skips the batching delay, because the hosts' ranks
+     * depend on it.
+     */
     synchronized void review() {
         if (!isRunning || !logbook.roster().caughtUp()) {
             return;

@@ -1,2 +1,2 @@
-/** The threads of shared sensors. What they decide is in {@code sensornet.shared}. Start with {@link PeerSharing}. */
+/** Runs the threads for shared sensors. The decision logic is in {@code sensornet.shared}. Start with {@link PeerSharing}. */
 package sensornet.shared.threads;
