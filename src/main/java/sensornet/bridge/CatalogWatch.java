@@ -11,7 +11,7 @@ import sensornet.catalog.Hiding;
 import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
 
-/** The group's names and hidden sensors, as the peer that a bridge reads from last told them. One thread. */
+/** Caches the group's sensor names and hidden sensors, polled from the peer that the bridge reads from. Not thread-safe. */
 final class CatalogWatch implements Supplier<Catalog> {
     private static final long EVERY_NANOS = 4_000_000_000L;
     private static final int ANSWER_MS = 2_000;
@@ -32,7 +32,7 @@ final class CatalogWatch implements Supplier<Catalog> {
         due = System.nanoTime();
     }
 
-    /** The same object while nothing has changed. Asks the peer every few seconds. */
+    /** Returns the catalog, refreshed from the peer at most every few seconds. An unchanged catalog is the same object. */
     @Override
     public Catalog get() {
         if (peer != null && System.nanoTime() - due >= 0) {
@@ -41,7 +41,7 @@ final class CatalogWatch implements Supplier<Catalog> {
                 catalog = answer.equals(text) ? catalog : parse(answer);
                 text = answer;
             } catch (IOException | IllegalArgumentException e) {
-                // A peer of 0.2.0 has no such route, and the stream of readings reports a peer that is gone. What is known stays.
+                // Keep the last catalog. Release 0.2.0 lacks this route, and the reading stream already reports an unreachable peer.
             }
             due = System.nanoTime() + EVERY_NANOS;
         }

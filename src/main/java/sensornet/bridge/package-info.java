@@ -1,5 +1,6 @@
 /**
- * Hands readings on to other systems; one command for each. Only {@code peer-bridges.jar} has this package and its libraries, and nothing
- * outside it uses it: {@link sensornet.bridge.BridgeCommand} is found as a service. Start with {@link sensornet.bridge.GroupReader}.
+ * Forwards readings to other systems, with one command each for MQTT and Kafka. Only {@code peer-bridges.jar} contains this package and its
+ * libraries, so no outside code depends on it: {@link sensornet.bridge.BridgeCommand} is loaded as a service. Start with
+ * {@link sensornet.bridge.GroupReader}.
  */
 package sensornet.bridge;

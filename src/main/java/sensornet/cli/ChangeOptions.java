@@ -18,11 +18,11 @@ import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
 /**
- * How a command that changes something finds a peer, and proves that it may: it has the group's key, or reads the
- * data directory of a peer on this host.
+ * Finds the peer and the credentials for a command that makes changes. The credentials come from the group key, or from the data directory
+ * of a peer on this host.
  */
 public final class ChangeOptions {
-    /** Where the service of the Debian package keeps its data. */
+    /** The data directory of the Debian package's service. */
     @Internal
     public static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
     private static final int ASK_MS = 10_000;
@@ -40,14 +40,14 @@ public final class ChangeOptions {
         PeerOptions.addTo(spec);
     }
 
-    /** @throws IOException one line: no such peer runs, or its directory cannot be read */
+    /** @throws IOException with a one-line message, if no matching peer is running or its data directory cannot be read */
     public static ChangeTarget target(ParseResult line) throws UsageException, IOException {
         HttpText client = PeerOptions.client(line);
         List<GroupKey> keys = PeerOptions.keys(line);
         return keys.isEmpty() ? byDirectory(line, client) : byKey(line, client, keys.get(0));
     }
 
-    /** TLS shows that the peer is a member before the token is sent. */
+    /** Returns the first peer that responds. TLS proves that the peer is a group member before the token is sent. */
     private static ChangeTarget byKey(ParseResult line, HttpText client, GroupKey key) throws UsageException, IOException {
         IOException failure = null;
         for (String page : PeerOptions.find(line)) {
@@ -72,12 +72,12 @@ public final class ChangeOptions {
                 user() + "@" + chosen.id());
     }
 
-    /** A peer of a group with a key whose directory can be read. Whoever may change things through it may look, too. */
+    /** Returns {@link #localPeer} if its group has a key. Access to the data directory permits changes, so it permits reads too. */
     static Optional<ChangeAccess> keyedPeer(ParseResult line) throws UsageException {
         return localPeer(line).filter(access -> !access.viewToken().isEmpty());
     }
 
-    /** A running peer that fits the options, and whose directory can be read. */
+    /** Returns the address and tokens of a running local peer that matches the options, if its data directory is readable. */
     static Optional<ChangeAccess> localPeer(ParseResult line) throws UsageException {
         try {
             return Optional.of(local(line).access());
@@ -129,7 +129,7 @@ public final class ChangeOptions {
         return peers;
     }
 
-    /** Names of hosts have many spellings, and on one host the port is enough to tell peers apart. */
+    /** Returns the local peer at the {@code --peer} address. A matching port is enough, since a host name has many spellings. */
     private static Local named(List<Local> running, String page) throws IOException {
         String port = page.substring(page.lastIndexOf(':'));
         List<Local> same = running.stream().filter(p -> p.access().page().endsWith(port)).toList();
@@ -138,7 +138,7 @@ public final class ChangeOptions {
                         + running.stream().map(p -> p.access().page()).toList() + "): give the matching --data-dir, or leave --peer out"));
     }
 
-    /** An option that is not given need not match if all peers here are of one group. */
+    /** Selects a local peer by group and broadcast port. An omitted option's default applies only if several groups would match. */
     private static Local ofGroup(List<Local> running, ParseResult line) throws UsageException, IOException {
         String group = PeerOptions.group(line);
         int port = PeerOptions.broadcastPort(line);

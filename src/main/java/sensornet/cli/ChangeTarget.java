@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import sensornet.client.HttpText;
 
-/** The running peer that takes a command's changes, with the proof that the command may make them. */
+/** The running peer to which a command sends its changes, and the token that authorizes them. */
 public final class ChangeTarget {
-    /** A change waits for every member, and the group needs 20 seconds by default to give up one that hangs. */
+    /** The timeout for a change. A change waits for every member, and removing a hung member takes 20 seconds by default. */
     private static final int LIMIT_MS = 60_000;
 
     private final HttpText client;
@@ -27,17 +27,17 @@ public final class ChangeTarget {
         this.author = author;
     }
 
-    /** Its address, as for {@link HttpText#url}. */
+    /** Returns the peer's HTTP address, in the form that {@link HttpText#url} accepts. */
     public String page() {
         return page;
     }
 
-    /** For GET requests to {@link #page}, which may need the token. */
+    /** Returns the client for GET requests to {@link #page}. It carries the credentials that the peer may require. */
     public HttpText client() {
         return client;
     }
 
-    /** That of the group's key; "" without one. */
+    /** Returns the read-only token derived from the group key, or "" if the group has no key. */
     public String viewToken() {
         return viewToken;
     }
@@ -46,16 +46,16 @@ public final class ChangeTarget {
         return token;
     }
 
-    /** As {@link #post(String, byte[], int)}, with a JSON object. */
+    /** Calls {@link #post(String, byte[], int)} with a JSON body and the default timeout. */
     public String post(String path, String json) throws UsageException, IOException {
         return post(path, json.getBytes(StandardCharsets.UTF_8), LIMIT_MS);
     }
 
     /**
-     * Makes one change, and returns the peer's answer.
+     * Posts one change, and returns the peer's response.
      *
-     * @throws UsageException the peer refuses what the user asked for
-     * @throws IOException one line; the change may have been made
+     * @throws UsageException if the peer rejects the request as invalid
+     * @throws IOException with a one-line message, on any other failure; the change may still have been applied
      */
     public String post(String path, byte[] body, int limitMs) throws UsageException, IOException {
         HttpText.Reply reply = client.post(page, path, new HttpText.Post(token, author, body), limitMs);

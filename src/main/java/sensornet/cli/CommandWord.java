@@ -2,13 +2,13 @@ package sensornet.cli;
 
 import sensornet.base.Internal;
 
-/** The examples in help texts begin with {@code java -jar peer.jar}. Whoever has the package types {@code peer} instead. */
+/** Replaces {@code java -jar peer.jar} in help examples with {@code peer}, the command that the package installs. */
 @Internal
 public final class CommandWord {
     private CommandWord() {
     }
 
-    /** In the way in which this program was started. The script {@code peer} sets the property. */
+    /** Adapts the help text to the way the program was started. The {@code peer} script sets the system property. */
     public static String asTyped(String help) {
         return Boolean.getBoolean("sensornet.script") ? asPeer(help) : help;
     }

@@ -24,7 +24,7 @@ enum HelpSection {
         this.options = List.of(options);
     }
 
-    /** An option that no section names comes last. */
+    /** Returns the help text of all options, by section. Options without a section come last, under "Other". */
     static String render(CommandLine.Help help) {
         StringBuilder text = new StringBuilder();
         List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());

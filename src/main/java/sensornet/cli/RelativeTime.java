@@ -3,12 +3,12 @@ package sensornet.cli;
 import java.time.Instant;
 import sensornet.base.text.MomentText;
 
-/** A duration in place of a time means so long ago. The command works it out, so that peers of any release get a time. */
+/** Converts a duration such as "7d" to the time that long ago. The client does this, so it works with peers of any release. */
 public final class RelativeTime {
     private RelativeTime() {
     }
 
-    /** The time in ISO 8601 for a duration with a unit. Any other text, and null, comes back as it is. */
+    /** Returns {@code now} minus the duration, in ISO 8601. Returns the text unchanged if it is null or not a duration with a unit. */
     public static String resolve(String text, Instant now) {
         return text == null ? null : MomentText.ago(text, now).map(Instant::toString).orElse(text);
     }

@@ -11,21 +11,21 @@ import sensornet.base.text.Passwords;
 import sensornet.notify.channel.NotificationService;
 
 /**
- * Keeps passwords out of usage errors. A space or a comma can cut a password into pieces, and a piece that a message quotes looks
- * like any word. So the secrets are looked for in all that the user gave, where they are still whole.
+ * Keeps passwords out of usage errors. Parsing can split a password at a space or comma, and a fragment quoted in an error looks like any
+ * other word. This class therefore finds the secrets in the user's complete input, where they are still whole.
  */
 @Internal
 public final class Secrets {
-    /** The first group of each is secret. */
+    /** The patterns that locate secrets. The first capture group of each is the secret. */
     private static final List<Pattern> PLACES = Stream.of(
             "://[^:/@\\s]{0,200}+(?:@[^:/@\\s]{1,200}+)?:(?!\\d{1,5}/)(.{1,200}?)(?<! )@", // the password in a URL
-            "^--(?:notify|ping)[ =](?!\\S*" + NotificationService.anyCommandPrefix() + ")\\S+ (.+)") // what a space has cut off
+            "^--(?:notify|ping)[ =](?!\\S*" + NotificationService.anyCommandPrefix() + ")\\S+ (.+)") // the rest of a split value
             .map(Pattern::compile).toList();
 
     private Secrets() {
     }
 
-    /** The message without any piece of a secret that the arguments, their files or the options in the environment hold. */
+    /** Returns the message without any fragment of a secret from the arguments, argument files or {@code PEER_} variables. */
     public static String hide(String message, List<String> args, Map<String, String> environment) {
         Stream<String> variables = environment.entrySet().stream().filter(e -> e.getKey().startsWith("PEER_")).map(Map.Entry::getValue);
         return Passwords.remove(Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
@@ -41,7 +41,7 @@ public final class Secrets {
         List<String> words = new ArrayList<>();
         for (String arg : args) {
             if (ArgumentFile.isFile(arg)) {
-                words.add("--"); // no value reaches into a file, or out of it
+                words.add("--"); // The separators keep an option's value from crossing the file's start or end.
                 words.addAll(wordsOf(arg.substring(1)));
                 words.add("--");
             } else {
@@ -51,12 +51,12 @@ public final class Secrets {
         return words;
     }
 
-    /** None of a pipe: it has been read, and a second reader would wait. */
+    /** Returns an argument file's words. Skips a pipe, which has already been read and would block a second reader. */
     private static List<String> wordsOf(String file) {
         try {
             return new File(file).isFile() ? ArgumentFile.read(file).stream().map(ArgumentFile.Word::text).toList() : List.of();
         } catch (UsageException e) {
-            return List.of(); // the message is about this file then, and quotes nothing of it
+            return List.of(); // The usage error then concerns this file, and quotes none of its content.
         }
     }
 }

@@ -6,15 +6,15 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** cmd.exe knows no single quotes: it passes them on, and splits what they enclose at its blanks. This joins the pieces again. */
+/** Rejoins single-quoted arguments. cmd.exe treats single quotes as ordinary characters, and splits the text at its spaces. */
 final class SingleQuotes {
-    /** A quote opens at the start of a word, or after {@code --option=} or {@code ID=}. Any other is an apostrophe. */
+    /** Matches an opening quote at a word's start, or after {@code --option=} or {@code ID=}. Other quotes are apostrophes. */
     private static final Pattern OPENING = Pattern.compile("([^\\s']*=)?'(.*)", Pattern.DOTALL);
 
     private SingleQuotes() {
     }
 
-    /** Words whose quote is never closed stay as they are. */
+    /** Joins each single-quoted run of words into one argument. Leaves the words unchanged if the quote is never closed. */
     static List<String> join(List<String> words) {
         List<String> joined = new ArrayList<>();
         int at = 0;
@@ -27,17 +27,17 @@ final class SingleQuotes {
         return joined;
     }
 
-    /** The words up to the closing quote; none if there is no such quote. */
+    /** Returns the words up to the closing quote, or an empty list if there is none. */
     private static List<String> enclosed(String first, List<String> following) {
         if (first.contains(" ") && first.contains("'")) {
-            return List.of(); // the shell has kept it together, so the quotes are part of the text
+            return List.of(); // The shell did not split this argument, so the quotes are part of the text.
         }
         List<String> inside = new ArrayList<>();
         for (int i = 0; i <= following.size(); i++) {
             String word = i == 0 ? first : following.get(i - 1);
             boolean closes = word.endsWith("'");
             String text = closes ? word.substring(0, word.length() - 1) : word;
-            inside.add(text.contains(" ") ? '"' + text + '"' : text); // only double quotes keep a blank in a word; Java removed them
+            inside.add(text.contains(" ") ? '"' + text + '"' : text); // Restore the double quotes that Java removed.
             if (closes) {
                 return inside;
             }

@@ -6,19 +6,19 @@ import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
 /**
- * What commands decide by in the answer of {@code /alarms}.
+ * The parts of the {@code /alarms} response that commands act on.
  *
- * @param limits the rules that set plain limits of a temperature, for all hours and channels
- * @param findings its alarms and troubles, for a peer that has no list of findings
- * @param isUrgent whether an alarm waits for somebody, or something keeps one from being told for good
+ * @param limits the temperature threshold rules that apply at all hours and to all channels
+ * @param findings the response's alarms and problems, for use with an older peer that has no {@code /findings}
+ * @param isUrgent whether an alarm awaits acknowledgement, or a serious problem keeps alarms from being delivered
  */
 @Internal
 public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<Finding> findings, boolean isUrgent,
         List<String> retired) {
-    /** Of a release without alarms. */
+    /** The empty status, used for a peer whose release has no alarms. */
     public static final AlarmStatus NONE = new AlarmStatus(List.of(), List.of(), List.of(), false, List.of());
 
-    /** @param sensor as the rule spells it */
+    /** @param sensor the sensor's name, id or pattern, as written in the rule */
     public record LimitRule(String text, String sensor) {
     }
 

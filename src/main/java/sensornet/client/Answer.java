@@ -9,14 +9,18 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.json.JsonReader;
 
-/** A JSON object from a peer. A member that an older release does not send counts as empty, and so does one of another type. */
+/**
+ * A JSON object from a peer, with lenient accessors. A missing member, as from an older release, reads as empty. So does a member of the
+ * wrong type, except that {@link #text} converts any value to a string.
+ */
 @Internal
 public record Answer(Map<?, ?> members) {
 
     /**
-     * What {@code reader} makes of the text. Many programs answer HTTP, and a stranger may have answered the broadcast.
+     * Parses a response and converts it with {@code reader}. An unexpected response causes an IOException, since it may come from an
+     * unrelated HTTP server or from another program that answered the broadcast.
      *
-     * @param reader throws a RuntimeException for what no peer would say
+     * @param reader throws a RuntimeException for content that no peer would send
      */
     public static <T> T read(HttpText.Said said, Function<Answer, T> reader) throws IOException {
         if (said.failure() != null) {
@@ -25,7 +29,7 @@ public record Answer(Map<?, ?> members) {
         try {
             Object json = JsonReader.read(said.text());
             return reader.apply(new Answer(json instanceof List<?> all ? Map.of("", all) : (Map<?, ?>) json));
-        } catch (RuntimeException e) { // of several kinds
+        } catch (RuntimeException e) { // The parser, the cast and the reader throw different exception types.
             throw new IOException("the answer from " + HttpText.url(said.peer()) + " did not come from a peer", e);
         }
     }
@@ -39,7 +43,7 @@ public record Answer(Map<?, ?> members) {
         return of(members.get(name));
     }
 
-    /** @param name empty if the whole answer is an array */
+    /** @param name the member that holds the array, or "" if the whole response is an array */
     public <T> List<T> each(String name, Function<Answer, T> reader) {
         return list(name).map(Answer::of).map(reader).toList();
     }
@@ -52,7 +56,7 @@ public record Answer(Map<?, ?> members) {
         return Objects.toString(members.get(name), "");
     }
 
-    /** Null if there is none. */
+    /** Returns the member's value, or null if it is missing or not a number. */
     Number number(String name) {
         return members.get(name) instanceof Number number ? number : null;
     }

@@ -12,11 +12,11 @@ import java.util.List;
 import sensornet.base.file.FileChanges;
 
 /**
- * The file {@code change-token} in a peer's directory. Whoever can read it may change things in the group. It also says where the
- * peer listens, so that the token never goes to a stranger who answers a broadcast. One line for each component.
+ * The contents of the file {@code change-token} in a peer's directory, one line per component. Anyone who can read the file may make
+ * changes in the group. The file includes the peer's address, so that the token is never sent to a stranger who answers a broadcast.
  *
- * @param page as for {@link HttpText#url}
- * @param viewToken that of the group's key; "" without one
+ * @param page the peer's HTTP address, in the form that {@link HttpText#url} takes
+ * @param viewToken the view token derived from the group key, or "" if there is no key
  */
 public record ChangeAccess(String token, String page, String group, int broadcastPort, String viewToken) {
     public static final String FILE = "change-token";
@@ -24,11 +24,12 @@ public record ChangeAccess(String token, String page, String group, int broadcas
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_BYTES = 1_024;
 
-    /** The token of an earlier start, which a phone may remember, or a new one. */
+    /** Returns the previous run's token if it can be reused, since a phone may have saved it. Otherwise returns a new random token. */
     public static String tokenOf(Path directory) {
         try {
             ChangeAccess before = read(directory);
-            return before.viewToken().isEmpty() ? before.token() : randomToken(); // a key's token must end with the key
+            // A token derived from a group key must stop working once that key is removed.
+            return before.viewToken().isEmpty() ? before.token() : randomToken();
         } catch (IOException e) {
             return randomToken();
         }
@@ -52,7 +53,7 @@ public record ChangeAccess(String token, String page, String group, int broadcas
         }
     }
 
-    /** Replaces the file. Its owner and its group may read it. */
+    /** Replaces the file. On POSIX systems, only the file's owner and group may read it. */
     public void write(Path directory) throws IOException {
         Path next = directory.resolve(FILE + ".new");
         FileChanges.PATIENT.delete(next);
@@ -68,7 +69,7 @@ public record ChangeAccess(String token, String page, String group, int broadcas
         }
     }
 
-    /** Without the token. */
+    /** Omits the tokens, which are secret. */
     @Override
     public String toString() {
         return "group " + group + " at " + page;

@@ -14,16 +14,16 @@ import sensornet.internal.health.FindingList;
 import sensornet.sensor.SourceProgress;
 
 /**
- * Asks the first of some peers that answers. Every member knows what the group has decided, so one answer is enough.
+ * An HTTP client that tries several peers in order until one answers. All members share the group's state, so one answer is enough.
  *
- * @param limitMs for each peer
+ * @param limitMs the timeout for each peer
  */
 @Internal
 public record PeerClient(HttpText http, List<String> pages, int limitMs) {
     private static final int MAX_BYTES = 32 << 20;
     private static final int MAX_STATUS_BYTES = 1 << 20;
 
-    /** None of the peers runs a release with that route. */
+    /** Thrown if none of the peers runs a release that has the requested route. */
     public static final class TooOld extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -32,7 +32,7 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
         }
     }
 
-    /** The question is wrong, so no other peer is asked. The message is the peer's line for the user. */
+    /** Thrown if a peer rejects the request as invalid, so no other peer is tried. The message is the peer's reason, for the user. */
     public static final class Refused extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -45,7 +45,7 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
         this(http, List.of(page), limitMs);
     }
 
-    /** The answer as it came, for {@code --format json}. */
+    /** Returns the unparsed response, as needed for {@code --format json}. */
     public HttpText.Said get(String path) throws IOException {
         return get(path, MAX_BYTES);
     }
@@ -73,7 +73,7 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
         return failure instanceof HttpText.StatusException refusal && refusal.status() == 404;
     }
 
-    /** Without sensors. */
+    /** Returns the peer's status without its list of sensors. */
     public PeerStatus status() throws IOException {
         return Answer.read(get("/status?brief", MAX_STATUS_BYTES), PeerStatus::read);
     }
@@ -86,26 +86,26 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
         return get("/sensors?limit=10000&hidden=true", answer -> answer.each("sensors", SensorStatus::read));
     }
 
-    /** The sensor with that id or name, if there is one, and perhaps a few that are called alike. */
+    /** Returns the sensor whose id or name is {@code word}, if any, and possibly other sensors with similar names. */
     public List<SensorStatus> sensorsLike(String word) throws IOException {
         String value = URLEncoder.encode(word, StandardCharsets.UTF_8);
         return get("/sensors?limit=50&hidden=true&match=" + value + "&first=" + value,
                 answer -> answer.each("sensors", SensorStatus::read));
     }
 
-    /** The first sensors by name, with their states and probes as far as the peer's release gives them. */
+    /** Returns up to {@code limit} sensors, keyed by name. Peers on older releases may omit the states and probes. */
     public Map<String, SensorStatus> sensorsByName(int limit) throws IOException {
         return get("/sensors?limit=" + limit, answer -> answer.each("sensors", SensorStatus::read).stream()
                 .collect(Collectors.toMap(SensorStatus::name, sensor -> sensor, (first, second) -> first)));
     }
 
-    /** Those of the peer's own host. */
+    /** Returns the progress of each sensor source on the answering peer's own host. */
     public List<SourceProgress> sources() throws IOException {
         return get("/sources", answer -> answer.each("sources", each -> new SourceProgress(each.text("source"), each.text("sensor"),
                 each.text("first"), each.is("stands_by"), each.text("trouble"))));
     }
 
-    /** By how many seconds the clock of each other member is ahead of this peer's, as far as that is known. */
+    /** Returns how many seconds each other member's clock is ahead of the answering peer's, by peer id. Omits unknown offsets. */
     public Map<String, Long> clocks() throws IOException {
         return get("/neighbours", answer -> answer.each("", other -> other).stream()
                 .filter(other -> other.number("clock_ahead_seconds") != null).collect(Collectors.toMap(other -> other.text("id"),

@@ -7,23 +7,25 @@ import sensornet.base.Internal;
 import sensornet.sensor.SilentSensor;
 
 /**
- * The answer of {@code /status}. What a peer does not say is an empty text, 0, or a null {@link Number}.
+ * The parsed response of {@code /status}. A field that the peer omits becomes an empty string, 0, or a null {@link Number}.
  *
- * @param valueless its sensors that have never given a value
+ * @param valueless the peer's sensors that have never reported a value
  */
 @Internal
 public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<SilentSensor> valueless,
         List<String> warnings, List<String> hints, Election lastElection, List<SensorStatus> sensors, long sensorCount) {
 
     /**
-     * @param notReady why it records nothing
-     * @param fetching how far a long fetch of the record has come; else empty
+     * The state of the answering peer itself.
+     *
+     * @param notReady why the peer is not recording, or empty if it is ready
+     * @param fetching the progress of a long download of the replicated log, or empty if there is none
      */
     public record Self(String id, String group, String address, String http, String version, String phase, String notReady,
             String fetching, Number uptimeSeconds, Optional<Instant> time) {
     }
 
-    /** It has no members while the peer is in no view. */
+    /** The peer's current membership view. The member list is empty while the peer is not in a view. */
     public record View(long id, String leader, boolean isInForce, boolean isQuorate, List<Member> members) {
         public boolean records() {
             return isInForce && isQuorate;

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 
 /**
- * One sensor of {@code /status} or {@code /sensors}. A number that it does not have is null.
+ * One sensor in the response of {@code /status} or {@code /sensors}. A missing {@link Number} is null.
  *
- * @param quietSince empty unless it is quiet
- * @param further its other quantities that have a value
- * @param origin its id, host, probe, model and place in words, as far as they are known; may be empty
- * @param state as {@code /sensors} gives it, or the role of a probe; else empty
- * @param probes as {@code /sensors} lists them, but for those that are gone; else none. Each has its id as its name
+ * @param quietSince the time since which the sensor has been quiet, or empty if it is not quiet
+ * @param further the extra fields that have a value, by column name
+ * @param origin a description with the sensor's id, host, probe, model and place, where known; may be empty
+ * @param state the sensor's state or the probe's role from {@code /sensors}, or empty if the response has neither
+ * @param probes the probes that {@code /sensors} lists, except those in state "gone". Each probe's name is its id
  */
 @Internal
 public record SensorStatus(List<String> ids, String name, boolean hidden, long sequence, Number ageSeconds, String quietSince,

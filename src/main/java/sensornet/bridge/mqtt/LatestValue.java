@@ -4,37 +4,37 @@ import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
 
 /**
- * The present value of one quantity of a sensor, by the rule that the peers follow too: see {@link SensorClock}.
- * Times are in milliseconds since the epoch. One thread.
+ * The current value of one quantity of a sensor. Like the peers, it uses {@link SensorClock} to decide which reading is current. Times are
+ * in milliseconds since the epoch. Not thread-safe.
  */
 final class LatestValue {
-    /** Clocks that differ by less agree. */
+    /** The tolerated difference between the sensor's clock and the bridge's clock, in milliseconds. */
     static final long SKEW = SensorClock.PUNCTUAL_MS;
-    /** A reading that arrives later than this after its time is history, or comes from a wrong clock. */
+    /** A value measured more than this many milliseconds ago is from a backlog, or from a sensor with a wrong clock. */
     private static final long LATE = 60_000;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final ValueLifetime lifetime;
     private String value;
     private long time;
-    /** The newest time that was not in the future. It stands in for a time that is. */
+    /** The last accepted timestamp that was not in the future. A new {@link #clock} starts from it, since {@link #time} may be wrong. */
     private long plausibleTime = NEVER;
-    /** When the value was measured, by our clock. */
+    /** When the value was measured, on the bridge's wall clock. */
     private long measuredAt = NEVER;
     private boolean changed;
     private SensorClock clock;
 
-    /** Before the first reading, which has that time. */
+    /** Creates an instance without a value. {@code time} is the timestamp of the first reading that will be offered. */
     LatestValue(long time) {
         this.time = time;
         this.lifetime = new ValueLifetime(0, time, time);
     }
 
     /**
-     * Continues from what another bridge has published.
+     * Restores the state that a previous bridge has published.
      *
-     * @param value null if it had expired
-     * @throws IllegalArgumentException {@link #memo} did not write that
+     * @param value the published value, or null if it had expired
+     * @throws IllegalArgumentException if the saved state is not in the format that {@link #memo} writes
      */
     LatestValue(String value, String memo) {
         if (!memo.matches("-?\\d{1,16} (-|-?\\d{1,16}) \\d{1,9} -?\\d{1,16}")) {
@@ -47,19 +47,19 @@ final class LatestValue {
         this.lifetime = new ValueLifetime(Long.parseLong(fields[2]), Long.parseLong(fields[3]), time);
     }
 
-    /** What the next bridge needs besides the value. */
+    /** Serializes the timing state, which the next bridge needs along with the value in order to take over. */
     String memo() {
         return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.steadySince();
     }
 
     /**
-     * Takes a value unless it is older.
+     * Makes the offered value the current value, unless it is older or a duplicate.
      *
-     * @param live whether it has just been recorded, and is not part of a backlog
-     * @return whether it was taken
+     * @param live whether the reading has just been recorded, and is not part of a backlog
+     * @return whether the value was accepted
      */
     boolean offer(String offered, long at, long now, boolean live) {
-        if (clock == null || !live) { // when the rows of a backlog arrive says nothing about their sensor's clock
+        if (clock == null || !live) { // The arrival times of backlog rows say nothing about the sensor's clock.
             clock = new SensorClock();
             clock.judge(plausibleTime, now);
         }
@@ -70,7 +70,7 @@ final class LatestValue {
         }
         if (at < time) {
             lifetime.restart(at);
-        } else if (!future || time > now + SKEW) { // a leap into the future is no gap
+        } else if (!future || time > now + SKEW) { // A timestamp that jumps into the future is not a gap between readings.
             lifetime.gap(time, at);
         }
         value = offered;
@@ -81,7 +81,7 @@ final class LatestValue {
         return true;
     }
 
-    /** Null if it had expired before this bridge began. */
+    /** Returns the value, or null if none was accepted yet or it had expired before this bridge started. */
     String value() {
         return value;
     }
@@ -98,12 +98,12 @@ final class LatestValue {
         return now - measuredAt > LATE;
     }
 
-    /** For how long the value is still current; 0 or less if it is not. */
+    /** Returns the milliseconds until the value becomes stale, or 0 or less if it already is. */
     long remaining(long now) {
         return lifetime.freshFor() - Math.max(0, now - measuredAt);
     }
 
-    /** Whether it has changed since the last call. */
+    /** Returns whether a value was accepted since the last call, and resets that flag. */
     boolean takeChange() {
         boolean was = changed;
         changed = false;

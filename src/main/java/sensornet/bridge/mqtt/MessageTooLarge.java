@@ -2,7 +2,7 @@ package sensornet.bridge.mqtt;
 
 import sensornet.bridge.TargetFailure;
 
-/** The broker does not take a message of this size. Another attempt would only repeat the readings before it. */
+/** Thrown if the broker rejects a message for its size. A retry would only duplicate the readings before that message. */
 final class MessageTooLarge extends TargetFailure {
     private static final long serialVersionUID = 1;
 

@@ -1,12 +1,12 @@
 package sensornet.bridge.mqtt;
 
 /**
- * What the user has asked of the bridge.
+ * The user's options for the MQTT bridge.
  *
- * @param discovery whether to publish for Home Assistant
- * @param once whether to end at the end of the record, and at the first failure
- * @param rate messages a second; 0 for no limit
- * @param fromEnd whether a first start leaves out the readings that are already recorded
+ * @param discovery whether to publish discovery messages for Home Assistant
+ * @param once whether to exit at the end of the history, or at the first failure
+ * @param rate the maximum messages per second, or 0 for no limit
+ * @param fromEnd whether the first run skips the readings that are already recorded
  */
 record MqttSettings(Topics topics, boolean discovery, boolean once, int rate, boolean fromEnd) {
 }

@@ -3,11 +3,11 @@ package sensornet.bridge.mqtt;
 import sensornet.bridge.Standby;
 
 /**
- * How long a bridge waits, in milliseconds. All bridges of a group must agree on it; only tests use other values.
+ * A bridge's intervals and timeouts. All bridges of a group must use the same values; only tests change them.
  *
- * @param signMs between two signs of life of the active bridge
- * @param retainedMs for a retained message, which the broker sends at once if there is one
- * @param answerMs for a message that the bridge has sent to itself
+ * @param signMs the interval between the active bridge's heartbeats
+ * @param retainedMs the timeout for a retained message, which the broker sends immediately if it has one
+ * @param answerMs the timeout for a message that the bridge has sent to itself
  */
 record MqttTiming(long signMs, long retainedMs, long answerMs) {
     static final MqttTiming USUAL = new MqttTiming(Standby.SIGN_MS, 2_000, 10_000);

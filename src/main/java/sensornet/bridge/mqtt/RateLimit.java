@@ -2,20 +2,20 @@ package sensornet.bridge.mqtt;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Spaces messages evenly. Idle time is not saved up, since a burst is what overflows a broker's queue. One thread at a time. */
+/** Spaces messages evenly. Allows no burst after idle time, since bursts overflow a broker's queue. Not thread-safe. */
 final class RateLimit {
-    /** A thread wakes up late; this much is made up for. */
+    /** The longest lag that later messages make up for, since a sleeping thread wakes up late. */
     private static final long SLACK_NANOS = 10_000_000;
 
     private final long spacing;
     private long next = System.nanoTime();
 
-    /** @param perSecond 0 for no limit */
+    /** @param perSecond the maximum messages per second, or 0 for no limit */
     RateLimit(int perSecond) {
         spacing = perSecond == 0 ? 0 : 1_000_000_000L / perSecond;
     }
 
-    /** Books the next message, and returns how many nanoseconds it has to wait. */
+    /** Reserves a time slot for the next message, and returns the nanoseconds until that slot. */
     long reserve(long now) {
         if (now - next > SLACK_NANOS) {
             next = now;
@@ -25,7 +25,7 @@ final class RateLimit {
         return wait;
     }
 
-    /** Waits for the turn of the next message: a second at most. */
+    /** Blocks until the next message may be sent, for at most one second. */
     void await() {
         long now = System.nanoTime();
         long until = now + reserve(now);

@@ -8,15 +8,15 @@ import sensornet.base.BoundedMap;
 import sensornet.bridge.Pause;
 import sensornet.client.ReadingProgress;
 
-/** Collects the states that earlier bridges have left on the broker. They arrive on the client's thread. */
+/** Collects the sensor states that earlier bridges left on the broker. The states arrive on the MQTT client's thread. */
 final class RetainedStates {
-    /** MQTT does not mark the last retained message. */
+    /** The pause that signals the end of the retained messages, since MQTT does not mark the last one. */
     private static final long QUIET_MS = 200;
 
     private final Map<String, SensorState> states = BoundedMap.of(StateTopics.MOST_SENSORS);
     private StateCheckpoint checkpoint = StateCheckpoint.NONE;
 
-    /** Subscribes, and returns when they have come, or nothing more has come for that long. */
+    /** Subscribes to the states, and blocks until all have arrived or no new state has arrived for {@code patienceMs}. */
     void load(MqttSession listener, Topics topics, long patienceMs) throws IOException {
         listener.subscribe(topics.stateProgress(), text -> setCheckpoint(StateCheckpoint.parse(text)));
         listener.subscribeUnacknowledged(topics.state("+"), this::add);
@@ -51,7 +51,10 @@ final class RetainedStates {
         return new ArrayList<>(states.values());
     }
 
-    /** Where to read from: the beginning if states are missing, or if somebody has cleared the progress to get all readings again. */
+    /**
+     * Returns the log position to resume from. This is the checkpoint, or the start of the log if states are missing or a user has cleared
+     * the progress to get all readings again.
+     */
     synchronized ReadingProgress start(ReadingProgress sent) {
         return (isComplete() && checkpoint.start().sequence() <= sent.sequence() ? checkpoint : StateCheckpoint.NONE).start();
     }

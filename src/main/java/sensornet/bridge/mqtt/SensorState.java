@@ -16,15 +16,15 @@ import sensornet.internal.revision.Revision;
 import sensornet.json.JsonReader;
 
 /**
- * The newest value of each quantity of a sensor, as the state topic has it. The user properties of that message hold the times of
- * the values, so the next bridge continues from it. One thread.
+ * The newest value of each of a sensor's quantities, as published on its state topic. The message's MQTT user properties hold the times of
+ * the values, so that the next bridge can restore the state. Not thread-safe.
  */
 final class SensorState {
     private static final int MOST_QUANTITIES = 256;
 
     private final String id;
     private final Map<String, LatestValue> quantities = new LinkedHashMap<>();
-    /** Of the newest reading. */
+    /** The sequence number of the newest reading. */
     private long sequence;
     private String timestamp;
     private long time = Long.MIN_VALUE;
@@ -35,7 +35,7 @@ final class SensorState {
         this.id = id;
     }
 
-    /** Reads what {@link #message} wrote; null for any other message. */
+    /** Parses the output of {@link #message}. Returns null for any other message. */
     static SensorState parse(Publication message) {
         try {
             if (message.properties().isEmpty() || !(JsonReader.read(message.payload(), digits -> digits) instanceof Map<?, ?> json)) {
@@ -64,15 +64,15 @@ final class SensorState {
     }
 
     /**
-     * Takes the values of a reading that are newer.
+     * Updates the state from a reading, ignoring values that are older than the stored ones.
      *
-     * @param live whether it has just been recorded, and is not part of a backlog
+     * @param live whether the reading has just been recorded, and is not part of a backlog
      * @return whether the state has changed
      */
     boolean offer(CommittedReading reading, long now, boolean live) {
         long at = reading.millis();
         if (at == CommittedReading.NO_TIME) {
-            return false; // there is no such day, so nobody knows whether it is the newest
+            return false; // The date is invalid, so the reading's age is unknown.
         }
         LatestValue taken = null;
         for (Value value : reading.values()) {
@@ -85,7 +85,7 @@ final class SensorState {
         if (taken == null) {
             return false;
         }
-        // The newest reading may be gone from all quantities: its clock was wrong.
+        // Also replace a timestamp from a wrong clock: it lies in the future, or no quantity has it any longer.
         if (at >= time || time > now + LatestValue.SKEW || quantities.values().stream().noneMatch(each -> each.time() == time)) {
             sequence = reading.sequence();
             timestamp = reading.timestamp();
@@ -96,7 +96,7 @@ final class SensorState {
         return true;
     }
 
-    /** Replaces the values of undone times that the peer does not show, and returns their quantities. */
+    /** Replaces values from an undone import with the peer's current reading, if any. Returns the affected quantities. */
     Set<String> revise(Revision revision, long now) {
         Set<String> dropped = new TreeSet<>(quantities.keySet());
         dropped.removeIf(name -> revision.allows(name, quantities.get(name).value(), quantities.get(name).time()));
@@ -119,12 +119,12 @@ final class SensorState {
         return Collections.unmodifiableMap(quantities);
     }
 
-    /** Whether old readings of this sensor were still coming in within that time, as in an import. */
+    /** Returns whether the last change came from an old reading, as in an import, less than {@code withinMillis} ago. */
     boolean isReplayed(long now, long withinMillis) {
         return late && Math.abs(now - changedAt) < withinMillis;
     }
 
-    /** It has the form of a reading. A value that had expired by the time of the newest reading is left out. */
+    /** Returns the state message, formatted like a reading. Omits values that had expired by the time of the newest reading. */
     Publication message(Topics topics, long now) {
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, String> memos = new LinkedHashMap<>();
@@ -137,7 +137,7 @@ final class SensorState {
         return new Publication(topics.state(id), json(values), true, memos);
     }
 
-    /** The state with only that quantity. */
+    /** Returns the state as JSON, with only the given quantity. */
     String json(String quantity) {
         return json(Map.of(quantity, quantities.get(quantity).value()));
     }

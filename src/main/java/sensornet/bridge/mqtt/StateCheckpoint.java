@@ -3,16 +3,16 @@ package sensornet.bridge.mqtt;
 import sensornet.client.ReadingProgress;
 
 /**
- * Up to where the retained states include the record. It lags behind the progress of the readings while a backlog is sent, so the
- * next bridge reads from here, and sends only the readings that are new.
+ * The log position that the retained MQTT states reflect. It lags behind the published readings while a backlog is sent, so the next bridge
+ * reads from here but publishes only the new readings.
  *
- * @param sensors how many retained states there were
+ * @param sensors the number of retained states at this position
  */
 record StateCheckpoint(String position, int sensors) {
-    /** The states are rebuilt from the whole record. */
+    /** The checkpoint that makes a bridge rebuild the states from the whole log. */
     static final StateCheckpoint NONE = new StateCheckpoint("0", 0);
 
-    /** {@link #NONE} for anything that {@link #text} did not write. */
+    /** Parses the output of {@link #text}. Returns {@link #NONE} for any other text. */
     static StateCheckpoint parse(String text) {
         if (!text.matches("\\d{1,9} [0-9a-z.-]{1,512}")) {
             return NONE;
@@ -30,7 +30,7 @@ record StateCheckpoint(String position, int sensors) {
         return sensors + " " + position;
     }
 
-    /** For a feed that gives every reading after this. */
+    /** Returns the progress from which a feed delivers every reading after this checkpoint. */
     ReadingProgress start() {
         ReadingProgress start = new ReadingProgress();
         start.reached(position);

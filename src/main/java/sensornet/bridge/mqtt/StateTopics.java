@@ -12,12 +12,12 @@ import sensornet.feed.CommittedReading;
 import sensornet.internal.revision.Revision;
 
 /**
- * Keeps the state of all sensors and publishes what has changed. Receivers take a state for the present, so nothing is published
- * while the bridge works through a backlog, or while old readings of a sensor keep coming. One thread at a time.
+ * Keeps every sensor's state and publishes the changes. Subscribers treat a state as current, so it is held back while the bridge works
+ * through a backlog, or while old readings of its sensor keep arriving. Not thread-safe.
  */
 final class StateTopics {
     static final int MOST_SENSORS = 50_000;
-    /** An import has ended when no old reading of the sensor has come for so long. */
+    /** The time without an old reading after which a sensor's import counts as finished. */
     private static final long IMPORT_PAUSE_MS = 1_000;
 
     private final Topics topics;
@@ -27,15 +27,15 @@ final class StateTopics {
     private final Map<String, SensorState> unpublished = BoundedMap.of(MOST_SENSORS);
     private boolean caughtUp;
 
-    /** Takes messages. */
+    /** The destination of the messages to publish. */
     interface Outlet {
         void send(Publication publication) throws TargetFailure;
     }
 
     /**
-     * @param discovery null for none
+     * @param discovery builds the messages for Home Assistant; null if discovery is off
      * @param retained the states that the broker has
-     * @param clock milliseconds since the epoch
+     * @param clock supplies milliseconds since the epoch
      */
     StateTopics(Topics topics, HomeAssistant discovery, Collection<SensorState> retained, LongSupplier clock) {
         this.topics = topics;
@@ -56,16 +56,16 @@ final class StateTopics {
         } else if (caughtUp && state.isReplayed(now, Long.MAX_VALUE) && !state.isReplayed(now, IMPORT_PAUSE_MS)
                 && unpublished.containsKey(state.id())) {
             unpublished.remove(state.id());
-            publish(state, outlet); // it was held back, and this reading would hold it back again
+            publish(state, outlet); // The state was held back, and this reading could delay it again.
         }
         if (state.offer(reading, now, caughtUp)) {
-            sensors.remove(state.id()); // the sensor that has been silent longest makes room
+            sensors.remove(state.id()); // Reinsert, so that a full map evicts the sensor that has been silent longest.
             sensors.put(state.id(), state);
             unpublished.put(state.id(), state);
         }
     }
 
-    /** Takes back values of an import that was undone. A sensor that has nothing else loses its state at once. */
+    /** Withdraws the values of an undone import. If the sensor has no other values, clears its retained state immediately. */
     void revise(Revision revision, Outlet outlet) throws TargetFailure {
         SensorState state = sensors.get(revision.sensor());
         Set<String> dropped = state == null ? Set.of() : state.revise(revision, clock.getAsLong());
@@ -86,7 +86,7 @@ final class StateTopics {
     /**
      * Publishes the changes that are due.
      *
-     * @param all also those of sensors whose import may not have ended
+     * @param all whether to include sensors whose import may still be running
      */
     void publish(boolean all, Outlet outlet) throws TargetFailure {
         if (caughtUp && discovery != null && discovery.refresh()) {
@@ -111,10 +111,10 @@ final class StateTopics {
         for (Publication message : discovery == null ? List.<Publication>of() : discovery.messages(state, now)) {
             outlet.send(message);
         }
-        outlet.send(state.message(topics, now)); // last: the next bridge does not repeat what this message holds
+        outlet.send(state.message(topics, now)); // Send the state last, since the next bridge treats its values as published.
     }
 
-    /** Whether the broker was sent the state as of the last reading. */
+    /** Returns whether the bridge has caught up and has sent every changed state to the broker. */
     boolean isPublished() {
         return caughtUp && unpublished.isEmpty();
     }

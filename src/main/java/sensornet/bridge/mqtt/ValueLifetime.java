@@ -4,52 +4,52 @@ import java.util.Arrays;
 import sensornet.internal.series.UsualInterval;
 
 /**
- * Learns how long a value stays valid: about four usual intervals of its sensor, rounded up to a step that seldom changes, such as five
- * minutes or an hour. Times are in milliseconds. One thread.
+ * Estimates how long a value stays valid: about four of its sensor's usual intervals, rounded up to a coarse step such as five minutes or
+ * an hour. Times are in milliseconds. Not thread-safe.
  */
 final class ValueLifetime {
     private static final long HOUR = 3_600_000;
     private static final long DAY = 24 * HOUR;
-    /** Few steps, so that a small change of the interval announces nothing. */
+    /** The possible lifetimes. They are far apart, so that a small change of the interval needs no new discovery message. */
     private static final long[] STEPS = {300_000, 900_000, HOUR, 4 * HOUR, DAY, 7 * DAY};
     private static final int MISSED = 4;
-    /** Readings that span less than this may all belong to the first burst. */
+    /** The time that readings must span before the first estimate, since they may begin with a burst. */
     private static final long LONGEST_FIRST_BURST = 120_000;
 
     private final UsualInterval usual = new UsualInterval();
     private long pauses;
-    /** 0 while it is unknown. */
+    /** The estimated lifetime in milliseconds, or 0 while it is unknown. */
     private long lifetime;
-    /** When the readings began. */
+    /** The timestamp of the first reading, or of the first one since the sensor's clock was set back. */
     private long steadySince;
     private long windowStart;
     private long longestInWindow;
 
-    /** @param lifetime as {@link #learned} gave it, or 0 */
+    /** @param lifetime an earlier result of {@link #learned}, or 0 if unknown */
     ValueLifetime(long lifetime, long steadySince, long lastReading) {
         this.lifetime = lifetime;
         this.steadySince = steadySince;
         this.windowStart = lastReading;
     }
 
-    /** Notes two successive readings. */
+    /** Updates the estimate from the timestamps of two successive readings. */
     void gap(long from, long to) {
         usual.pause(to - from);
         pauses++;
         if (lifetime == 0) {
             lifetime = to - steadySince < LONGEST_FIRST_BURST ? 0 : step(to - from);
-        } else if (pauses > 2) { // the first pause after a takeover may be an outage
+        } else if (pauses > 2) { // The first pause after this bridge takes over may be an outage.
             lifetime = Math.max(lifetime, step(usual.millis()));
         }
         longestInWindow = Math.max(longestInWindow, Math.min(to - from, usual.millis()));
-        if (to - windowStart >= DAY) { // the sensor may have become faster
+        if (to - windowStart >= DAY) { // Let the lifetime shrink once a day, in case the sensor reports more often.
             lifetime = Math.min(lifetime, step(longestInWindow));
             windowStart = to;
             longestInWindow = 0;
         }
     }
 
-    /** The sensor's clock was set, so earlier times say nothing about later ones. */
+    /** Restarts the observation period after the sensor's clock was set back, since earlier times are not comparable. */
     void restart(long time) {
         steadySince = time;
         windowStart = time;
@@ -59,17 +59,17 @@ final class ValueLifetime {
         return Arrays.stream(STEPS).filter(step -> step >= MISSED * gap).findFirst().orElse(STEPS[STEPS.length - 1]);
     }
 
-    /** A day until the readings tell. */
+    /** Returns the estimated lifetime, or one day while it is unknown. */
     long millis() {
         return lifetime == 0 ? DAY : lifetime;
     }
 
-    /** Up to which age a value may be presented as the current one. */
+    /** Returns the maximum age in milliseconds at which a value may be presented as current. */
     long freshFor() {
         return lifetime == 0 ? HOUR : lifetime;
     }
 
-    /** 0 while the readings do not tell. */
+    /** Returns the estimated lifetime in milliseconds, or 0 while it is unknown. */
     long learned() {
         return lifetime;
     }

@@ -30,10 +30,10 @@ import sensornet.internal.rules.RuleSuggestion;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendProblem;
 
-/** {@code alarm}: the group's rules, and its alarms. */
+/** The {@code alarm} command, which manages the group's rules and shows, acknowledges and snoozes its alarms. */
 public final class AlarmCommand implements Subcommand {
     static final int ASK_MS = 10_000;
-    /** The peer reads its record or its logbook for the answer. */
+    /** The timeout for requests that make the peer read its history or logbook. */
     private static final int READ_MS = 300_000;
     private static final String WORDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
     private static final String UNTIL_RECOVERED = "--until-recovered";
@@ -92,7 +92,7 @@ public final class AlarmCommand implements Subcommand {
         return spec;
     }
 
-    /** It takes the options of a change too, so that one set of options serves all of these commands. */
+    /** Creates a read-only subcommand. It accepts the options for changes too, so that the same options work for all subcommands. */
     private static CommandSpec reading(String name, String purpose) {
         return changing(name, purpose).addOption(Format.option("table", "json"));
     }
@@ -101,7 +101,7 @@ public final class AlarmCommand implements Subcommand {
         parent.addSubcommand(spec.name(), spec);
     }
 
-    /** A rule may come as several words, since people forget its quotes. */
+    /** Adds a subcommand with one positional parameter. A rule may span several arguments, since people forget to quote it. */
     private static CommandSpec add(CommandSpec parent, CommandSpec spec, String label, String description) {
         add(parent, spec.addPositional(!label.startsWith("RULE") ? parameter(0, label, description)
                 : PositionalParamSpec.builder().index("0..*").arity("1..*").required(true).type(List.class).auxiliaryTypes(String.class)
@@ -169,11 +169,11 @@ public final class AlarmCommand implements Subcommand {
     }
 
     private static String span(String text) throws RuleException {
-        Spans.parse(text); // bad usage is refused without a peer
+        Spans.parse(text); // Reject an invalid duration before contacting a peer.
         return text;
     }
 
-    /** A length stays one, since older peers take nothing else. */
+    /** Converts {@code --since} to a query value. A duration is sent as a duration, since older peers accept nothing else. */
     private static String since(String text) throws UsageException {
         Instant now = Instant.now();
         try {
@@ -184,7 +184,7 @@ public final class AlarmCommand implements Subcommand {
         }
     }
 
-    /** Only the rules go to standard output, so that a script can add them. */
+    /** Prints the explanations to stderr and returns only the rules, so that a script can read them from stdout. */
     private static String suggested(List<RuleSuggestion> all, PrintStream err) {
         all.forEach(one -> err.println(Table.printable(one.text())));
         return all.stream().filter(one -> one.rule() != null).map(one -> Table.printable(one.rule()) + "\n").collect(Collectors.joining());
@@ -198,7 +198,7 @@ public final class AlarmCommand implements Subcommand {
         return last;
     }
 
-    /** Posts the object that {@code body} has begun, and prints the answer's lines. */
+    /** Closes the JSON object in {@code body}, posts it, and prints the response's text. */
     static int change(ParseResult line, String path, JsonWriter body, PrintStream out) throws UsageException, IOException {
         GroupQuestion.post(line, path, body.endObject().toString(), answer -> answer.require("text").text("text")).lines()
                 .map(Table::printable).forEach(out::println);

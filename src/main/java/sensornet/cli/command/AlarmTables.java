@@ -20,7 +20,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
 
-/** Shows the answers about alarms as text, with times in this host's zone. Each method throws a RuntimeException for a strange answer. */
+/** Formats a peer's alarm responses as text, in this host's time zone. A malformed response may cause a RuntimeException. */
 final class AlarmTables {
     private static final int MOST_IN_STATUS = 20;
     private static final int MOST_QUIET = 5;
@@ -32,7 +32,7 @@ final class AlarmTables {
         return answer.get(name) instanceof List<?> all ? all.stream().<Map<?, ?>>map(one -> (Map<?, ?>) one).toList() : List.of();
     }
 
-    /** The lines for {@code status}; empty if there is nothing to say. */
+    /** Returns the alarm lines of the {@code status} command, or "" if there are none. */
     static String status(Map<?, ?> board) {
         return state(board, MOST_IN_STATUS, alarm -> "")
                 + (board.get("coverage") instanceof String sentence ? Table.printable(sentence) + "\n" : "");
@@ -48,7 +48,7 @@ final class AlarmTables {
                 + state(board, Integer.MAX_VALUE, AlarmTables::told) + troubles(board) + silenceLimits(board) + coverage(board);
     }
 
-    /** One line for each limit, the longest first. */
+    /** Returns one line per silence limit, longest first, with the sensors that have that limit. */
     private static String silenceLimits(Map<?, ?> board) {
         Map<Long, List<String>> sensors = new TreeMap<>(Comparator.reverseOrder());
         if (board.get("silence_limits") instanceof Map<?, ?> limits) {
@@ -59,14 +59,14 @@ final class AlarmTables {
                 + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
     }
 
-    /** An older peer gives no names. */
+    /** Returns the sensor's name from the response, or else its id. Older peers send no names. */
     private static String name(Object id, Map<?, ?> answer) {
         return String.valueOf(answer.get("names") instanceof Map<?, ?> names && names.containsKey(id) ? names.get(id) : id);
     }
 
     private static String coverage(Map<?, ?> board) {
         if (!(board.get("unwatched") instanceof List<?> ids)) {
-            return ""; // an older peer
+            return ""; // Older peers do not list the unmonitored sensors.
         }
         String text = String.valueOf(board.get("coverage"));
         if (!ids.isEmpty()) {
@@ -81,7 +81,7 @@ final class AlarmTables {
                 (String) one.get("rule"), (String) one.get("text"))).toList();
     }
 
-    /** The lines under an open alarm: what to do, and one for each channel. The page has the same sentences. */
+    /** Returns the lines under an open alarm: its instruction and each channel's delivery state, worded as on the dashboard. */
     private static String told(Map<?, ?> alarm) {
         return Stream.concat(Stream.ofNullable(alarm.get("instruction")).map(text -> "What to do: " + text),
                 objects(alarm, "told").stream().map(AlarmTables::toldSentence))
@@ -101,7 +101,7 @@ final class AlarmTables {
         };
     }
 
-    /** @param below the lines under an alarm */
+    /** Formats the open alarms, silent sensors and snoozes. {@code below} supplies the lines under each alarm. */
     private static String state(Map<?, ?> board, int most, Function<Map<?, ?>, String> below) {
         StringBuilder text = new StringBuilder();
         List<Map<?, ?>> alarms = objects(board, "alarms").stream()
@@ -129,7 +129,7 @@ final class AlarmTables {
         return text.toString();
     }
 
-    /** The released prefix "watched and quiet" sounds like good news, so the line ends with the words that the summary uses. */
+    /** Returns an explanation in the summary's wording, since the released prefix "watched and quiet" sounds like good news. */
     private static String explainQuiet(List<Map<?, ?>> quiet) {
         long covered = quiet.stream().filter(sensor -> Boolean.TRUE.equals(sensor.get("has_other_probe"))).count();
         if (covered == quiet.size()) {
@@ -159,7 +159,7 @@ final class AlarmTables {
         return text.toString();
     }
 
-    /** Only the mark is coloured, since users' text must not be read as markup. */
+    /** Appends a line, marked with "!" if it is bad news. Only the mark is coloured, so user text is never parsed as markup. */
     static void line(StringBuilder text, String line, boolean isBad) {
         text.append(isBad ? Format.bad("!") + " " : "  ").append(Table.printable(line)).append('\n');
     }

@@ -12,13 +12,13 @@ import sensornet.imports.undo.OldImports;
 import sensornet.internal.health.HostReports;
 import sensornet.logbook.Edit;
 
-/** Leaves out the events that tell a person nothing new: the bookkeeping of alarms and of their delivery. */
+/** Hides logbook events that give a user no new information, such as the internal state of alarms and their delivery. */
 final class BookkeepingFilter implements LogbookText.Filter {
     private static final String SENDER = "sender";
     private static final Set<String> DELIVERY = Set.of(Notice.KIND, SENDER, "delivery");
     private static final int MAX_FAILURES = 1_000;
 
-    /** The channel and the problem of each failure that was shown, until that channel works again. */
+    /** The (channel, problem) pairs that were already shown. A channel's pairs are removed when it works again. */
     private final Set<List<String>> failures = new HashSet<>();
 
     @Override
@@ -28,7 +28,7 @@ final class BookkeepingFilter implements LogbookText.Filter {
             return false;
         }
         String problem = text(fields, "problem");
-        if (kind.startsWith("notify.")) { // of the work that the channels do, only a new failure is news
+        if (kind.startsWith("notify.")) { // Show a channel's internal event only if it reports a new failure.
             boolean isNew = recordOutcome(text(event, "key"), problem);
             return isNew && !problem.isEmpty();
         }
@@ -37,7 +37,7 @@ final class BookkeepingFilter implements LogbookText.Filter {
             return hasSummary(fields) || !isOfAlarms;
         }
         if (kind.equals(Notice.KIND)) {
-            return text(fields, "state").equals(Notice.State.TEST.word()); // the others have an alarm event with the same sentence
+            return text(fields, "state").equals(Notice.State.TEST.word()); // Other notices repeat the text of an alarm event.
         }
         if (kind.equals(SENDER)) {
             return recordOutcome(text(event, "key"), problem);
@@ -57,11 +57,7 @@ final class BookkeepingFilter implements LogbookText.Filter {
         return !text(fields, Edit.SUMMARY).isEmpty();
     }
 
-    /**
-     * Returns false for a failure that was shown already.
-     *
-     * @param problem empty if the channel works
-     */
+    /** Remembers a channel's failure, or its success if {@code problem} is empty. Returns false for a failure already shown. */
     private boolean recordOutcome(String channel, String problem) {
         if (problem.isEmpty()) {
             failures.removeIf(failure -> failure.get(0).equals(channel));

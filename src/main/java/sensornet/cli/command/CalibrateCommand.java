@@ -12,7 +12,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code calibrate}: a probe's offset, certificate and due date. */
+/** The {@code calibrate} command, which sets or shows a probe's offset, certificate and next calibration date. */
 final class CalibrateCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

@@ -10,7 +10,7 @@ public final class CommandList {
     private CommandList() {
     }
 
-    /** The first two read the options of a peer, so package {@code cli} makes them. */
+    /** Returns all commands. The caller creates {@code setup} and {@code doctor}, since they need to parse a peer's options. */
     public static List<Subcommand> of(Subcommand setup, Subcommand doctor) {
         return List.of(
                 setup,

@@ -7,7 +7,7 @@ final class DashArguments {
     private DashArguments() {
     }
 
-    /** A line with a word that looks like an option and is none stays strict: a slip such as --udno must not become a name. */
+    /** Allows a leading minus, unless an argument looks like an unknown option. A typo such as --udno must not become a name. */
     static CommandSpec allowedIn(CommandSpec spec) {
         return spec.preprocessor((words, command, argument, info) -> {
             command.parser().unmatchedOptionsArePositionalParams(words.stream()

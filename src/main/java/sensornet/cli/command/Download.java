@@ -29,11 +29,11 @@ import sensornet.client.HttpText;
 import sensornet.export.table.RequestOptions;
 import sensornet.sensor.source.Texts;
 
-/** What {@code export} and {@code report} share: their options become a query, and a peer's answer goes to a file or to stdout. */
+/** Sends the options of {@code export} or {@code report} to a peer as a query, and writes the response to a file or stdout. */
 final class Download {
-    /** A peer may read years of rows, or build their index, before it has a byte to send. */
+    /** The response timeout. A peer may have to read or index years of rows before it sends the first byte. */
     private static final int WAIT_MS = 15 * 60_000;
-    /** A peer that hangs must not cost that long. */
+    /** The timeout of the health check before the download, which keeps a hung peer from using up {@link #WAIT_MS}. */
     private static final int ALIVE_MS = 10_000;
     private static final int ROUNDS_WHILE_BUSY = 6;
     private static final long PAUSE_MS = 2_000;
@@ -42,12 +42,12 @@ final class Download {
 
     private final ParseResult line;
     private final Map<String, List<String>> values = new LinkedHashMap<>();
-    /** Null for stdout. */
+    /** The output file, or null for stdout. */
     private final Path output;
 
     /**
-     * @param names of the options that the peer gets
-     * @param formats without {@code --format}, the one that the file's name ends in is taken
+     * @param names the options to forward to the peer
+     * @param formats the supported formats; without {@code --format}, the output file's extension selects one
      */
     Download(ParseResult line, List<String> names, List<String> formats) throws UsageException {
         this.line = line;
@@ -62,7 +62,7 @@ final class Download {
             values.computeIfPresent(end, (name, given) -> given.stream().map(time -> RelativeTime.resolve(time, now)).toList());
         }
         values.putIfAbsent(RequestOptions.ZONE, List.of("local"));
-        values.computeIfPresent(RequestOptions.ZONE, // the peer's own zone may be another
+        values.computeIfPresent(RequestOptions.ZONE, // Resolve "local" here, since the peer may be in another time zone.
                 (name, zone) -> zone.equals(List.of("local")) ? List.of(ZoneId.systemDefault().getId()) : zone);
         String file = line.matchedOptionValue("--output", "-");
         output = file.equals("-") ? null : PathText.of("--output " + file, file);
@@ -83,7 +83,7 @@ final class Download {
         addFlag(spec, "--hidden", "Include hidden sensors.");
     }
 
-    /** Adds the options that say how and where to write, and those that find a peer. */
+    /** Adds the output options (time zone, format and file) and the options that select a peer. */
     static void addOutput(CommandSpec spec, List<String> formats) {
         addText(spec, "--time-zone", "ZONE", "A time zone such as Europe/Berlin or UTC. Default: this machine's time zone.");
         addText(spec, "--format", String.join("|", formats),
@@ -109,7 +109,7 @@ final class Download {
         return output != null;
     }
 
-    /** Asks for that route, and writes the answer. Returns its first {@link #BUFFER} bytes as text. */
+    /** Requests the route and writes the response to the output. Returns up to its first {@link #BUFFER} bytes as text. */
     String run(String route, PrintStream out) throws UsageException, IOException {
         StringJoiner path = new StringJoiner("&", route + "?", "");
         values.forEach((name, given) -> given.forEach(value -> path.add(name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))));
@@ -146,7 +146,7 @@ final class Download {
         }
     }
 
-    /** The answer of the first peer that gives one. */
+    /** Returns the response of the first peer that serves the request. Busy peers are retried a few times. */
     private HttpText.Stream open(String path) throws UsageException, IOException {
         HttpText client = PeerOptions.client(line);
         List<String> peers = PeerOptions.find(line);
@@ -171,7 +171,7 @@ final class Download {
         throw failure;
     }
 
-    /** @throws UsageException every peer would refuse it */
+    /** @throws UsageException if the request itself is invalid, so that every peer would reject it */
     private static IOException explained(HttpText.StatusException e, String peer) throws UsageException {
         return switch (e.status()) {
             case 400 -> throw new UsageException(e.reason());

@@ -12,7 +12,7 @@ import sensornet.client.Answer;
 import sensornet.json.JsonWriter;
 import sensornet.summary.DrillSchedule;
 
-/** {@code drill}: the regular proof that each phone is heard. */
+/** The {@code drill} command, which schedules regular tests that each recipient hears their phone. */
 final class DrillCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
@@ -41,7 +41,7 @@ final class DrillCommand implements Subcommand {
         };
     }
 
-    /** Bad usage is refused without a peer. */
+    /** Parses the schedule locally, so that an invalid one is rejected before a peer is contacted. */
     private static String schedule(ParseResult line) throws UsageException {
         try {
             return DrillSchedule.parse(String.join(" ", line.matchedPositionalValue(0, List.<String>of()))).text();

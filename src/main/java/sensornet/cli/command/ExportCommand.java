@@ -12,7 +12,7 @@ import sensornet.export.table.ExportRequest;
 import sensornet.export.table.RequestRefused;
 import sensornet.http.ExportRoutes;
 
-/** {@code export}: the readings as one table for a spreadsheet. */
+/** The {@code export} command, which writes the readings as one table for a spreadsheet. */
 public final class ExportCommand implements Subcommand {
     private static final List<String> FORMATS = List.of("csv", "xlsx");
 

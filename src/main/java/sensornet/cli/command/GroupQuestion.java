@@ -14,12 +14,12 @@ import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 
-/** A command that asks the group one thing, and prints the answer. */
+/** Helpers for commands that send a single request to a peer, and print or parse its response. */
 final class GroupQuestion {
     private GroupQuestion() {
     }
 
-    /** @param table makes the text for people, which is printed unless the line has {@code --format json} */
+    /** Prints the response to a GET request: formatted by {@code table}, or as raw JSON with {@code --format json}. */
     static int show(ParseResult line, String path, int limitMs, Function<Map<?, ?>, String> table, PrintStream out)
             throws UsageException, IOException {
         boolean json = Format.of(line, "table", "json").equals("json");
@@ -33,7 +33,7 @@ final class GroupQuestion {
         }
     }
 
-    /** Makes a change, and returns what {@code reader} makes of the answer. */
+    /** Posts a change, and returns the response as parsed by {@code reader}. */
     static <T> T post(ParseResult line, String path, String json, Function<Answer, T> reader) throws UsageException, IOException {
         ChangeTarget target = ChangeOptions.target(line);
         return Answer.read(new HttpText.Said(target.page(), target.post(path, json), null), reader);

@@ -10,7 +10,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code hide}: takes sensors out of sight, and perhaps out of the recording. */
+/** The {@code hide} command, which hides sensors and optionally stops recording them. */
 public final class HideCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

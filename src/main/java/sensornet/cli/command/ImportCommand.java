@@ -28,22 +28,22 @@ import sensornet.imports.send.Transfer;
 import sensornet.imports.undo.ImportUndo;
 import sensornet.json.JsonWriter;
 
-/** {@code peer import}: its options, and how it reaches a peer. {@link ImportRun} does the work. */
+/** The {@code import} command. It parses the options and connects to a peer; {@link ImportRun} does the import. */
 public final class ImportCommand implements Subcommand {
     private static final String DRY_RUN = "--dry-run";
     private static final String LIST = "--list";
     private static final String UNDO = "--undo";
     private static final int LIMIT_MS = 60_000;
 
-    /** Finds the peer that takes the rows. */
+    /** Connects to the peer that will record the imported rows. */
     @FunctionalInterface
     interface Connector {
         Transfer.Desk connect(ParseResult line) throws UsageException, IOException;
     }
 
     /**
-     * @param desk null if no peer was found
-     * @param failure null if a peer has answered
+     * @param desk the connection to the peer, or null if no peer was found
+     * @param failure why no peer could be reached, or null on success
      */
     private record Reached(Transfer.Desk desk, ImportNames names, IOException failure) {
     }
@@ -56,7 +56,7 @@ public final class ImportCommand implements Subcommand {
         this(ImportCommand::connect, Optional.empty(), Clock.systemUTC());
     }
 
-    /** @param answers in place of the terminal */
+    /** @param answers if present, supplies the answers to prompts in place of the terminal */
     ImportCommand(Connector connector, Optional<BufferedReader> answers, Clock clock) {
         this.connector = connector;
         this.answers = answers;
@@ -68,7 +68,7 @@ public final class ImportCommand implements Subcommand {
         return (path, body) -> {
             try {
                 return target.post(path, body, LIMIT_MS);
-            } catch (UsageException e) { // the command has made this request, not the user
+            } catch (UsageException e) { // The command built this request, so a rejection is not a usage error.
                 throw new IOException(e.getMessage(), e);
             }
         };
@@ -152,7 +152,7 @@ public final class ImportCommand implements Subcommand {
         ImportPrompt prompt = new ImportPrompt(answers.or(() -> Optional.ofNullable(System.console()).map(Console::reader)
                 .map(BufferedReader::new)), err);
         try (ImportRun run = new ImportRun(line.matchedPositionalValue(0, List.of()), clock, out, err)) {
-            // A name has to be known before the plan. Otherwise a bad file is refused without a search for a peer.
+            // Planning needs a peer only to resolve --sensor. Otherwise connect later, so that a bad file fails immediately.
             Reached early = line.hasMatchedOption(ImportOptions.SENSOR) ? reach(line) : null;
             run.plan(options(line, early == null ? ImportNames.NONE : early.names()), prompt);
             Reached peer = early == null ? reach(line) : early;
@@ -182,7 +182,7 @@ public final class ImportCommand implements Subcommand {
         }
         try {
             String check = desk.post(ImportDesk.CHECK, new byte[0]);
-            // The transfer begins with the same question. Its answer is long, so it is used again, but not for a second attempt.
+            // The transfer starts with the same request. The response is large, so reuse it once; a retry asks the peer again.
             Queue<String> unused = new ArrayDeque<>(List.of(check));
             return new Reached((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
         } catch (IOException e) {

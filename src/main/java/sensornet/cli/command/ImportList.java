@@ -13,9 +13,9 @@ import sensornet.client.PeerClient;
 import sensornet.imports.undo.ImportListing;
 import sensornet.imports.undo.ImportUndo;
 
-/** {@code peer import --list}. */
+/** Fetches and formats the table of past imports for {@code peer import --list}. */
 final class ImportList {
-    /** The peer reads its whole logbook for the old imports. */
+    /** The response timeout. It is long because the peer scans its whole logbook for old imports. */
     private static final int LIMIT_MS = 300_000;
     private static final int MOST_SENSORS = 3;
 

@@ -12,14 +12,14 @@ import sensornet.json.JsonReader;
 import sensornet.sensor.source.SensorIds;
 
 /**
- * Translates between the names by which people know their sensors and the ids under which an import records its rows.
+ * Translates between sensor names and the ids under which an import records its rows.
  *
- * @param recorded the ids in the record
+ * @param recorded the ids that have readings in the history
  */
 record ImportNames(Map<String, String> byId, List<String> recorded) {
     static final ImportNames NONE = new ImportNames(Map.of(), List.of());
 
-    /** @param check the answer to {@link ImportDesk#CHECK} without rows */
+    /** @param check the peer's response to an {@link ImportDesk#CHECK} request with an empty body */
     static ImportNames of(String check) {
         if (!(JsonReader.read(check) instanceof Map<?, ?> answer && answer.get("names") instanceof Map<?, ?> names)) {
             return NONE;
@@ -29,7 +29,7 @@ record ImportNames(Map<String, String> byId, List<String> recorded) {
         return new ImportNames(byId, List.of(String.valueOf(answer.get("sensors")).split(" ")));
     }
 
-    /** The id that {@code --sensor} means. A word that is no name is an id, perhaps a new one. */
+    /** Resolves the {@code --sensor} value to an id. A value that is not a sensor's name is treated as an id, possibly a new one. */
     String id(String typed) throws UsageException {
         List<String> ids = byId.keySet().stream().filter(id -> byId.get(id).equals(UserText.composed(typed))).toList();
         if (recorded.contains(typed) || (ids.isEmpty() && (byId.isEmpty() || SensorIds.isValid(typed)))) {

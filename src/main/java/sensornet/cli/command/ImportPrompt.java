@@ -12,7 +12,7 @@ import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.plan.OpenQuestion;
 import sensornet.imports.plan.OpenQuestions;
 
-/** Asks the user what a file leaves open, and makes an option of the answer. */
+/** Asks the user about an ambiguity in an import file, such as its time zone, and turns the answer into an option. */
 final class ImportPrompt {
     private static final int MOST_ANSWERS = 30;
 
@@ -25,7 +25,7 @@ final class ImportPrompt {
         this.err = err;
     }
 
-    /** @throws UsageException nobody answers; its line names the options that would */
+    /** @throws UsageException if no answer is available; the message names the options that resolve the questions */
     ImportOptions ask(String file, OpenQuestions open, ImportOptions options) throws UsageException, IOException {
         OpenQuestion question = open.first();
         while (terminal.isPresent() && question.hasPrompt() && answers++ < MOST_ANSWERS) {

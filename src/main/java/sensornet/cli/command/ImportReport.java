@@ -7,7 +7,7 @@ import sensornet.imports.plan.TablePlan;
 import sensornet.imports.send.SensorTally;
 import sensornet.imports.send.Transfer;
 
-/** The plan of an import as text. */
+/** Formats an import's plan as text. */
 final class ImportReport {
     private static final int LONGEST_TITLE = 44;
     private static final int MOST_SENSORS = 200;
@@ -31,7 +31,7 @@ final class ImportReport {
         return text.toString();
     }
 
-    /** @param isChecked whether a peer has said which rows it has */
+    /** @param isChecked whether a peer has reported which of the rows are already recorded */
     static String of(Transfer transfer, boolean isChecked, ImportNames names) {
         Table table = new Table("SENSOR", "FIRST", "LAST", isChecked ? ">NEW" : ">ROWS", ">KNOWN", ">REPEATED");
         transfer.sensors().entrySet().stream().limit(MOST_SENSORS).forEach(each -> {

@@ -24,7 +24,7 @@ import sensornet.imports.send.SensorTally;
 import sensornet.imports.send.Transfer;
 import sensornet.sensor.source.Texts;
 
-/** One import. All files are converted before the first row is sent, so a bad file or an open question records nothing. */
+/** Runs one import. It converts all files before sending any row, so a bad file or an unanswered prompt records nothing. */
 final class ImportRun implements Closeable {
     private static final String STDIN = "-";
 
@@ -46,7 +46,7 @@ final class ImportRun implements Closeable {
         reading = new ProgressBar(err);
     }
 
-    /** An answer holds for all files, so they are read again after each. */
+    /** Converts the files, prompting the user where needed. An answer applies to all files, so each one restarts the conversion. */
     void plan(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
         for (String name : names) {
             files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), reading::show));
@@ -107,7 +107,7 @@ final class ImportRun implements Closeable {
         out.println("Dry run: nothing was recorded. Could not check for rows that the group already has: " + why);
     }
 
-    /** @param desk null if there is no peer */
+    /** Prints the plan and each sensor's row counts. {@code desk} is null if no peer is available to check for existing rows. */
     void show(Transfer.Desk desk, ImportNames known) throws UsageException, IOException {
         out.print(plans);
         ProgressBar bar = new ProgressBar(err);

@@ -10,7 +10,7 @@ import sensornet.imports.send.Transfer;
 import sensornet.imports.undo.ImportUndo;
 import sensornet.json.JsonReader;
 
-/** The requests of one import, each with the id that the peer has given it; see {@link ImportUndo}. */
+/** Sends one import's requests, prefixing each with the import's id once the peer has assigned it. See {@link ImportUndo}. */
 final class ImportSession implements Transfer.Desk {
     private final Transfer.Desk peer;
     private volatile Optional<String> id = Optional.empty();
@@ -32,7 +32,7 @@ final class ImportSession implements Transfer.Desk {
         return answer;
     }
 
-    /** Returns the id; empty if nothing was declared, or the peer runs release 0.3.0. */
+    /** Finishes the import and returns its id. Returns empty if no import was declared to the peer, or it runs release 0.3.0. */
     Optional<String> finish() throws IOException {
         if (id.isPresent()) {
             post(ImportUndo.FINISH, new byte[0]);

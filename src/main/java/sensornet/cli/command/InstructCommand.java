@@ -11,7 +11,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code instruct}: what to do at a sensor's alarm. */
+/** The {@code instruct} command, which sets the "What to do" text that is appended to a sensor's alarms. */
 final class InstructCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

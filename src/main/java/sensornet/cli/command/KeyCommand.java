@@ -15,14 +15,14 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.tls.GroupKey;
 
-/** {@code key --output FILE}: makes the key of a group. */
+/** The {@code key} command, which generates a group key and writes it to a new file. */
 public final class KeyCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("key");
         spec.addOption(OptionSpec.builder("--output").type(String.class).paramLabel("FILE")
                 .description("The new file. Only its owner can read it.").build());
-        // It needs no group, but a script may give every command the same options.
+        // Accept and ignore these options, since a script may pass the same options to every command.
         for (String ignored : List.of("--group", "--broadcast-port", "--peer", "--data-dir")) {
             spec.addOption(OptionSpec.builder(ignored).type(String.class).hidden(true).build());
         }

@@ -15,7 +15,7 @@ import sensornet.cli.setup.QrPicture;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 
-/** {@code link}: the address of the page with its token, as text and as a QR code. */
+/** The {@code link} command, which prints the dashboard's URL with its token, as text and as a QR code. */
 public final class LinkCommand implements Subcommand {
     private static final int ASK_MS = 10_000;
 
@@ -35,7 +35,7 @@ public final class LinkCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         boolean change = line.hasMatchedOption("--change");
         ChangeTarget target = target(line, change);
-        // With a key, the port that commands reach with TLS speaks plain HTTP too.
+        // With a group key, the TLS port also serves plain HTTP, which the link uses.
         String page = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
         String link = byGroupName(page, target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
                 + (change ? "#change=" + target.token() : "");
@@ -48,7 +48,7 @@ public final class LinkCommand implements Subcommand {
         return OK;
     }
 
-    /** Looking at a group without a key needs no proof, so any peer that answers will do. */
+    /** Finds the peer to link to. A read-only link to a group without a key needs no token, so any peer that responds will do. */
     private static ChangeTarget target(ParseResult line, boolean change) throws UsageException, IOException {
         try {
             return ChangeOptions.target(line);
@@ -61,7 +61,7 @@ public final class LinkCommand implements Subcommand {
         }
     }
 
-    /** With {@code --mdns}, the link outlives the host. */
+    /** Replaces the URL's host with the group's {@code --mdns} name, if any, so that the link still works if that host fails. */
     private static String byGroupName(String page, ChangeTarget target) throws IOException {
         String name = new PeerClient(target.client(), target.page(), ASK_MS).get("/address", answer -> answer.text("name"));
         return name.matches("[A-Za-z0-9._-]+") ? page.replaceFirst("//.*:", "//" + name + ":") : page;

@@ -23,9 +23,9 @@ import sensornet.http.LogbookHandler;
 
 /** {@code logbook}: prints every change and alarm event that a peer holds. */
 public final class LogbookCommand implements Subcommand {
-    /** With a filter, a peer reads its whole file before it may send anything. */
+    /** The response timeout. With a filter, the peer may read its whole logbook before it sends anything. */
     private static final int WAIT_MS = 120_000;
-    /** Above the longest event, with every character escaped. */
+    /** The maximum line length in bytes. It fits the longest event, even with every character escaped. */
     private static final int MAX_LINE = 128 * 1_024;
 
     @Override
@@ -86,7 +86,7 @@ public final class LogbookCommand implements Subcommand {
         return LogbookHandler.PATH + query;
     }
 
-    /** The first peer that has a logbook: one of an earlier release has none. */
+    /** Returns the response of the first peer that serves its logbook. Peers up to release 0.2.0 have no logbook. */
     private static HttpText.Stream open(HttpText client, List<String> peers, String path) throws IOException {
         IOException failure = null;
         for (String peer : peers) {
@@ -100,7 +100,7 @@ public final class LogbookCommand implements Subcommand {
                 + (failure == null ? "" : ": " + failure.getMessage()), failure);
     }
 
-    /** Prints an answer of {@code /logbook} in UTF-8, and returns how many events it showed. JSON shows all. */
+    /** Prints a UTF-8 response from {@code /logbook}, and returns the number of events shown. JSON output is not filtered. */
     static long print(InputStream answer, boolean json, ZoneId zone, LogbookText.Filter filter, PrintStream out) throws IOException {
         long events = 0;
         String line;
@@ -117,7 +117,7 @@ public final class LogbookCommand implements Subcommand {
                 events += isEvent ? 1 : 0;
                 out.writeBytes((shown.get() + "\n").getBytes(Terminal.charset()));
             }
-        } while (!line.equals("]") && !out.checkError()); // the reader of a pipe may have gone
+        } while (!line.equals("]") && !out.checkError()); // Stop early if the reader has closed the pipe.
         return events;
     }
 

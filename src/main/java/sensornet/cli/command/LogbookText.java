@@ -13,11 +13,11 @@ import java.util.StringJoiner;
 import sensornet.json.JsonReader;
 import sensornet.logbook.Edit;
 
-/** An event of the logbook as one line for a terminal: when, who, kind, what. It needs no knowledge of the kind. */
+/** Formats a logbook event of any kind as one terminal line: time, author, kind and description. */
 final class LogbookText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
-    /** Chooses the events to show. It is given each, in order, and may remember them. */
+    /** Selects the events to show. A filter sees every event in order, and may keep state. */
     @FunctionalInterface
     interface Filter {
         /** Returns whether the event is to be shown. */
@@ -28,9 +28,9 @@ final class LogbookText {
     }
 
     /**
-     * Empty for an event that the filter leaves out.
+     * Returns the event's line, or empty if the filter rejects the event.
      *
-     * @throws IOException the JSON is not an event
+     * @throws IOException if the JSON is not an event
      */
     static Optional<String> of(String json, ZoneId zone, Filter filter) throws IOException {
         try {
@@ -63,7 +63,7 @@ final class LogbookText {
         return object.get(name) instanceof String text ? text : "";
     }
 
-    /** With JSON's escapes in place of what would steer a terminal, begin another line, or reverse the text that follows. */
+    /** Applies JSON escapes to characters that could control a terminal, start a new line or change the text direction. */
     static String escaped(String text) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -78,7 +78,7 @@ final class LogbookText {
         return out.toString();
     }
 
-    /** Unicode's embeddings and overrides, and its isolates. */
+    /** Returns whether the character is a Unicode bidirectional embedding, override or isolate control. */
     private static boolean setsDirection(char c) {
         return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }

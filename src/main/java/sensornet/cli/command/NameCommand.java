@@ -13,9 +13,9 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code name}: what people call a sensor. */
+/** The {@code name} command, which sets or removes a sensor's name. */
 public final class NameCommand implements Subcommand {
-    /** @deprecated as in release 0.4.0; {@link sensornet.cli.Subcommands} has all commands */
+    /** @deprecated kept for compatibility with release 0.4.0; {@link sensornet.cli.Subcommands} has all commands */
     @Deprecated
     public static List<Subcommand> withRelated() {
         return List.of(new SummaryCommand(), new NameCommand(), new PlaceCommand(), new SetCommand(), new CalibrateCommand());
@@ -33,12 +33,12 @@ public final class NameCommand implements Subcommand {
         return spec;
     }
 
-    /** The second parameter, which {@code --undo} does not need. */
+    /** Creates a command's second positional parameter, which is optional because {@code --undo} does not need it. */
     static PositionalParamSpec optional(String label, String description) {
         return PositionalParamSpec.builder().index("1").arity("0..1").type(String.class).paramLabel(label).description(description).build();
     }
 
-    /** A parameter; "" if it is not given. Letters that the locale has spoiled must not get into the logbook. */
+    /** Returns a positional argument, or "" if absent. Rejects text that the locale garbled, to keep it out of the logbook. */
     static String text(ParseResult line, int index) throws UsageException {
         String text = line.matchedPositionalValue(index, "");
         PathText.checkLetters("'" + text + "'", text);

@@ -9,15 +9,15 @@ import sensornet.client.SensorStatus;
 import sensornet.payload.Ids;
 import sensornet.sensor.source.Texts;
 
-/** Turns the names that a user gives to {@code tail --sensor} into ids, since rows have nothing else. */
+/** Resolves the names given to {@code tail --sensor} to ids, since rows contain ids but no names. */
 final class NamedSensors {
     private NamedSensors() {
     }
 
     /**
-     * An id stays what it is, even if no sensor has it yet, and a name brings all its probes.
+     * Expands each name to the ids of all its probes. An id is kept unchanged, even if no sensor has it yet.
      *
-     * @param tell gets a line for each such id, since it may be a misspelt name
+     * @param tell receives a warning for each unknown id, since it may be a misspelt name
      */
     static List<String> ids(List<String> typed, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
         List<String> ids = new ArrayList<>();

@@ -14,7 +14,7 @@ import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 import sensornet.query.Moments;
 
-/** {@code note}: a remark on a moment or a stretch of a sensor's record. */
+/** The {@code note} command, which annotates a moment or period in a sensor's history. */
 public final class NoteCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
@@ -44,7 +44,7 @@ public final class NoteCommand implements Subcommand {
                 .member("exclude", line.hasMatchedOption("--exclude")).member("undo", line.hasMatchedOption("--undo")), out);
     }
 
-    /** Null if the option is not given. */
+    /** Returns the option's time in ISO 8601, or null if the option is not given. */
     private static String time(ParseResult line, String option) throws UsageException {
         String text = RelativeTime.resolve(line.matchedOptionValue(option, null), Instant.now());
         try {

@@ -14,10 +14,10 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.UUID;
 import sensornet.base.file.FileChanges;
 
-/** A file that gets its name only when it is complete. Until then, a file that has the name stays as it is. */
+/** Writes to a temporary file and renames it on {@link #commit}, so an existing file stays intact until the new one is complete. */
 final class OutputFile implements Closeable {
     private final Path target;
-    /** Null if the target is a device or a pipe, which must not be replaced. */
+    /** The temporary file, or null if the target is a device or pipe, which must be written directly. */
     private final Path part;
     private final FileChannel channel;
 
@@ -32,7 +32,7 @@ final class OutputFile implements Closeable {
             throw failed(e);
         }
         if (part != null) {
-            part.toFile().deleteOnExit(); // Ctrl-C
+            part.toFile().deleteOnExit(); // Clean up after Ctrl-C, too.
         }
     }
 
@@ -46,7 +46,7 @@ final class OutputFile implements Closeable {
         }
     }
 
-    /** False for a device or a pipe, which may be the standard output itself. */
+    /** Returns whether the target is a regular file, and not a device or pipe such as /dev/stdout. */
     boolean isFile() {
         return part != null;
     }

@@ -17,7 +17,7 @@ import sensornet.json.JsonWriter;
 import sensornet.notify.PersonText;
 import sensornet.notify.channel.NtfyTopic;
 
-/** {@code person}: the colleagues who get alarms on their phones. */
+/** The {@code person} command, which manages the people who get alarms on their phones. */
 final class PersonCommand implements Subcommand {
     private static final String AFTER = "--after";
     private static final String BASE = "--base";
@@ -79,7 +79,7 @@ final class PersonCommand implements Subcommand {
             throw new IOException("the test has failed: see peer doctor");
         }
         if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
-            post(line, "test", out); // She is added whatever the server says, so a refusal is only a warning.
+            post(line, "test", out); // The person is already saved, so a failed test is only a warning.
             out.println("Once the phone has subscribed, test it with: peer person test " + Table.printable(answer.text("name")));
             out.println("Tap 'I hear it' in that message to confirm the phone.");
         }
@@ -89,7 +89,7 @@ final class PersonCommand implements Subcommand {
         return OK;
     }
 
-    /** Prints the answer too. */
+    /** Posts the subcommand's request, then prints and returns the response. */
     private static Answer post(ParseResult line, String word, PrintStream out) throws UsageException, IOException {
         Answer answer = GroupQuestion.post(line, "/people/" + word, body(line), said -> said.require("text"));
         answer.text("text").lines().map(Table::printable).forEach(out::println);
@@ -99,7 +99,7 @@ final class PersonCommand implements Subcommand {
         return answer;
     }
 
-    /** Bad usage is refused without a peer. */
+    /** Builds the JSON request. Rejects an invalid name or delay before a peer is contacted. */
     private static String body(ParseResult line) throws UsageException {
         try {
             JsonWriter body = new JsonWriter().beginObject().member("name", PersonText.name(line.matchedPositionalValue(0, "")));

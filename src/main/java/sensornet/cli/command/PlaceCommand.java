@@ -10,7 +10,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code place}: where sensors are. */
+/** The {@code place} command, which sets the location of sensors. */
 final class PlaceCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

@@ -13,7 +13,7 @@ import sensornet.http.ExportRoutes;
 import sensornet.report.ReportRequest;
 import sensornet.report.SensorReport;
 
-/** {@code report}: days, excursions and gaps of each sensor, as a page to print or as CSV. */
+/** The {@code report} command, which writes each sensor's daily values, excursions and gaps as printable HTML or as CSV. */
 public final class ReportCommand implements Subcommand {
     private static final List<String> FORMATS = List.of("html", "csv");
 
@@ -46,7 +46,7 @@ public final class ReportCommand implements Subcommand {
         }
         String beginning = download.run(ExportRoutes.REPORT, out);
         boolean hasPeriod = line.hasMatchedOption("--month") || line.hasMatchedOption("--from");
-        if (!hasPeriod && SensorReport.isEmpty(beginning)) { // as in a new group's first weeks
+        if (!hasPeriod && SensorReport.isEmpty(beginning)) { // A new group has no readings from last month.
             err.println("This report covers last month, which has no readings. For this month so far, add --month "
                     + YearMonth.now(request.zone()) + ".");
         }

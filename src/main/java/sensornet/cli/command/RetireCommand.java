@@ -10,7 +10,7 @@ import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
 
-/** {@code retire}: the group stops missing a host, or watching a sensor. */
+/** The {@code retire} command, which stops the group from reporting a host as missing, or from monitoring a sensor. */
 public final class RetireCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

@@ -13,7 +13,7 @@ import sensornet.cli.UsageException;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.json.JsonWriter;
 
-/** {@code set}: one of the {@link GroupSetting}s, such as the unit or the title. */
+/** The {@code set} command, which changes a {@link GroupSetting}, such as the unit or the title. */
 final class SetCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

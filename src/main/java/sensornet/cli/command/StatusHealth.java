@@ -13,11 +13,11 @@ import sensornet.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 
-/** The findings as {@code status} shows them, and its exit code. It may have asked peers of several views, and of earlier releases. */
+/** Computes the findings and exit code of {@code status}. The peers may be in different views, or run older releases. */
 record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
     private static final int MOST_LINES = 20;
 
-    /** @param lists the answers of {@link FindingList#PATH}, in the order of the peers */
+    /** @param lists each peer's response from {@link FindingList#PATH}, in the same order as {@code peers} */
     FindingList findings(List<HttpText.Said> lists) {
         FindingList all = new FindingList(views().size() == 1 ? List.of() : List.of(Finding.trouble("several_views", "",
                 "the peers are not in one view: " + String.join(", ", views()), "if this persists, repair the network between them")));
@@ -42,13 +42,16 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
                 .map(time -> new ClockFindings.HostTime(status.peer().id(), time))).toList(), Instant.now()));
     }
 
-    /** Scripts act on the exit code, so it keeps to the reasons that it has always had: those in {@code /status} and {@code /alarms}. */
+    /**
+     * Returns whether the command exits with a failure. Scripts depend on the exit code, so for compatibility only problems in
+     * {@code /status} and {@code /alarms} count.
+     */
     boolean fails() {
         return alarms.isUrgent() || views().size() > 1 || !missing().isEmpty()
                 || peers.stream().anyMatch(peer -> !MemberFindings.ofStatus(peer).isEmpty());
     }
 
-    /** @param board the lines on alarms, quiet sensors and snoozes, which say more than their findings; empty if there are none */
+    /** @param board the lines about alarms, silent sensors and snoozes, or ""; they replace the less detailed findings */
     String lines(FindingList findings, String board) {
         StringBuilder text = new StringBuilder(findings.verdict()).append('\n').append(board);
         List<String> missing = missing();

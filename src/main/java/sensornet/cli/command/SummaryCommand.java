@@ -23,9 +23,9 @@ import sensornet.json.JsonWriter;
 import sensornet.summary.SummaryList;
 import sensornet.summary.SummarySchedule;
 
-/** {@code summary}: the group's regular messages, and the daily check. */
+/** The {@code summary} command, which schedules regular summary messages and records a person's daily check. */
 final class SummaryCommand implements Subcommand {
-    /** The peer reads a day of its record for the text. */
+    /** The response timeout. It is long because the peer reads a day of history to write a summary. */
     private static final int READ_MS = 300_000;
 
     @Override
@@ -44,7 +44,7 @@ final class SummaryCommand implements Subcommand {
         return spec;
     }
 
-    /** Adds a word to a command that asks or changes the group. */
+    /** Adds and returns a subcommand that has the options for connecting to a peer. */
     static CommandSpec add(CommandSpec parent, String name, String purpose) {
         CommandSpec spec = CommandSpec.create().name(name);
         spec.usageMessage().header(purpose);
@@ -53,7 +53,7 @@ final class SummaryCommand implements Subcommand {
         return spec;
     }
 
-    /** Several words, since people forget the quotes. */
+    /** Creates a positional parameter that may span several arguments, since people forget to quote it. */
     static PositionalParamSpec words(String label, String description) {
         return PositionalParamSpec.builder().index("0..*").arity("1..*").required(true).type(List.class).auxiliaryTypes(String.class)
                 .paramLabel(label).hideParamSyntax(true).description(description).build();
@@ -79,7 +79,7 @@ final class SummaryCommand implements Subcommand {
         };
     }
 
-    /** Bad usage is refused without a peer. */
+    /** Parses the schedule locally, so that an invalid one is rejected before a peer is contacted. */
     private static String schedule(String typed) throws UsageException {
         try {
             return SummarySchedule.parse(typed).text();

@@ -10,13 +10,13 @@ import sensornet.client.PeerFinder.Found;
 import sensornet.client.PeerStatus;
 
 /**
- * Tells that a search for peers need not wait any longer: those that have answered are exactly the view of one of them, which misses
- * nobody. It serves one search, and asks one peer once.
+ * Tests whether peer discovery can stop early. It can when the peers found are exactly the members of one peer's view, and that peer has a
+ * quorum and reports no missing host. An instance serves one search, and queries a single peer once.
  */
 final class WholeGroup implements Predicate<List<Found>> {
     private final HttpText asker;
     private final int askMs;
-    /** The sorted ids; null until a peer was asked, and empty if its answer is no reason to hurry. */
+    /** The view's sorted member ids. Null until a peer is queried; empty if the query failed or the group is incomplete. */
     private List<String> members;
 
     WholeGroup(HttpText asker, int askMs) {
@@ -37,7 +37,7 @@ final class WholeGroup implements Predicate<List<Found>> {
             PeerStatus status = new PeerClient(asker, page, askMs).status();
             return status.missing().isEmpty() && status.view().isQuorate() ? status.view().ids().stream().sorted().toList() : List.of();
         } catch (IOException e) {
-            return List.of(); // the command asks this peer again, and tells what is wrong
+            return List.of(); // The command queries this peer again later, and reports the error then.
         }
     }
 }

@@ -17,9 +17,11 @@ import java.util.function.Function;
 import sensornet.base.Internal;
 
 /**
- * Prints lines where a person can stop the output, as with Ctrl-S or a pager. The protocol logs while it holds its monitor, so a write that
- * blocks would hold up the whole group. Another thread therefore writes. The caller waits a moment for it, so that no line is still on
- * its way when the process ends, as it could be with Logback's AsyncAppender. Logback calls {@link #append} from one thread at a time.
+ * Writes log lines to an output that a user can pause, for example with Ctrl-S or a pager. The protocol logs while holding its monitor, so
+ * a blocked write would stall the whole group. A separate thread therefore does the writing.
+ *
+ * <p>Unlike with Logback's AsyncAppender, the caller waits briefly for the write, so that the last lines are not lost at exit. Logback
+ * calls {@link #append} from one thread at a time.
  */
 @Internal
 public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
@@ -61,7 +63,7 @@ public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
         } catch (RejectedExecutionException full) {
             leftOut++;
         } catch (TimeoutException | ExecutionException e) {
-            // The line comes when the terminal goes on, or nobody reads any more.
+            // After a timeout, the line appears when the terminal resumes. After a write error, there is no reader left.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -46,14 +46,14 @@ import sensornet.store.DataDirectory;
 import sensornet.tls.SecretFiles;
 import sensornet.tls.TlsException;
 
-/** One run of doctor: the options, then the host, then the group. A fault in one does not hide those in the next. */
+/** One run of {@code doctor}. It checks the options, the host and then the group, and continues after a problem where it can. */
 final class Checkup {
     private static final long FIND_MS = 2_000;
 
     private final ParseResult line;
     private final Path sysfs;
     private final Path directory;
-    /** Of the options and the service, which no running peer can see. */
+    /** The problems in this host's options, service and system that doctor finds itself, as opposed to those a peer reports. */
     private final Set<String> found = new LinkedHashSet<>();
     private FindingList group = new FindingList(List.of());
 
@@ -104,7 +104,7 @@ final class Checkup {
                 .plus(MachineFindings.power(id, sysfs).stream().toList());
     }
 
-    /** A running peer knows only the first of the problems, so these take the place of its finding. */
+    /** Adds all problems of the Bluetooth radio. They replace the running peer's finding, which names only the first problem. */
     private void bluetooth(String host, String source) {
         BluetoothRadio.Check check = new BluetoothRadio(sysfs).check();
         List<Finding> problems = check.problems().stream().map(problem -> MemberFindings.deaf(host, source, problem)).toList();
@@ -123,7 +123,7 @@ final class Checkup {
         EnvFile file = EnvFile.read(path);
         file.slips().forEach(slip -> found.add(path + ": " + slip));
         variables.putAll(file.values());
-        // Other variables of the file are for Java or for programs, unless they are one slip away from ours.
+        // Variables without the PEER_ prefix are for Java or other programs, so report only those that resemble an option.
         for (String name : file.values().keySet()) {
             String upper = name.toUpperCase(Locale.ROOT);
             if (!name.startsWith("PEER_") && upper.contains("_")) {
@@ -151,7 +151,7 @@ final class Checkup {
                 : HostOptions.recordIn(data).orElseGet(HostOptions::hostName));
     }
 
-    /** A peer stops at its first wrong option. Here each is reported and left out, until the rest can be read. */
+    /** Parses the options, reporting and dropping each invalid one until the rest are valid. A peer would stop at the first. */
     private PeerConfig usableOptions(RawOptions raw, String id, Map<String, String> variables) throws IOException {
         List<Opt> wrong = new ArrayList<>();
         while (true) {
@@ -189,7 +189,7 @@ final class Checkup {
         HostFindings.timeSource(sysfs).ifPresent(found::add);
     }
 
-    /** Returns whether a peer runs here. */
+    /** Collects the group's findings from the peer that runs on this host. Returns false if no such peer is found. */
     private boolean group(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
         Optional<PeerClient> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
         if (peer.isEmpty() && DataDirectory.isInUse(peerDir)) {
@@ -227,7 +227,7 @@ final class Checkup {
         group = group.plus(ClockFindings.of(clocks, now));
     }
 
-    /** For a peer that was started by hand in another directory. */
+    /** Finds a peer on this host by broadcast, in case it was started manually in another directory. */
     private static Optional<PeerClient> byBroadcast(PeerConfig config) throws IOException {
         Predicate<PeerFinder.Found> hasOurId = peer -> peer.member().id().equals(config.peerId());
         List<PeerFinder.Found> onThisHost = PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS,

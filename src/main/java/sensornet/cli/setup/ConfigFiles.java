@@ -16,7 +16,7 @@ final class ConfigFiles {
     private ConfigFiles() {
     }
 
-    /** Fails now rather than after the last question. Writes nothing. */
+    /** Checks, without writing, that the directory is writable, so that setup fails before its questions and not after them. */
     static void checkWritable(Path directory) throws IOException {
         Path existing = nearestExisting(directory);
         if (!Files.isDirectory(existing)) {
@@ -32,7 +32,7 @@ final class ConfigFiles {
         return parent == null || Files.exists(path) ? path : nearestExisting(parent);
     }
 
-    /** All are complete on disk before the first replaces its old file, so a full disk changes nothing. */
+    /** Replaces the files. All new contents are synced to temporary files first, so a full disk leaves the old files unchanged. */
     static void replace(Map<Path, byte[]> files) throws IOException {
         Map<Path, Path> staged = new LinkedHashMap<>();
         Path current = null;
@@ -73,7 +73,7 @@ final class ConfigFiles {
         try {
             view.setGroup(next.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(SystemService.USER));
         } catch (IOException e) {
-            return; // no package, or not root: the peer will run as the file's owner
+            return; // Without the package or root rights, the peer will run as the file's owner.
         }
         view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
     }

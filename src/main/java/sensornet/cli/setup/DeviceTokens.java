@@ -21,7 +21,10 @@ import sensornet.net.Interfaces;
 import sensornet.sensor.SensorSpec;
 import sensornet.tls.SecretFiles;
 
-/** The tokens of {@code listen:}, as their files have them or as setup will write them. They do not come from the key, and outlast it. */
+/**
+ * Manages the tokens that devices send to {@code listen:} sources, both those on disk and those that setup has yet to write. Tokens are not
+ * derived from the group key, so they stay valid when the key changes.
+ */
 final class DeviceTokens {
     static final String TOKEN_FILE = "token-file=";
     private static final String SHARED = "shared=";
@@ -46,8 +49,8 @@ final class DeviceTokens {
     }
 
     /**
-     * Gives the group's token to each {@code listen:} that the network can reach, since the peer does not start without one. A new one
-     * is also shared, so that its devices may send to two hosts.
+     * Gives the group's token to each network-reachable listener that has no {@code token-file} option, which the peer needs to start. A
+     * newly added listener also defaults to {@code shared=true}, so that its devices can send to two hosts.
      */
     void guardListeners() {
         for (SensorSpec spec : listeners()) {
@@ -60,7 +63,7 @@ final class DeviceTokens {
         }
     }
 
-    /** Returns the file of the group's token. */
+    /** Returns the file of the group's token. If that is the default file and it is missing, generates a token to be written. */
     Path keepOrMake() {
         Path file = files().get(0);
         if (!exists(file) && file.equals(usualFile())) {
@@ -69,7 +72,7 @@ final class DeviceTokens {
         return file;
     }
 
-    /** Takes the tokens of a join line. Those that this host's listeners take stay, since devices have them. */
+    /** Adopts the tokens of a join line. Tokens that this host's listeners already accept are kept, because devices use them. */
     void adopt(List<String> theirs) throws IOException {
         if (theirs.isEmpty()) {
             return;
@@ -86,7 +89,7 @@ final class DeviceTokens {
         }
     }
 
-    /** The group's own first. None on a host of release 0.5.0 without a listener. */
+    /** Returns all tokens, with the group's token first. A host that release 0.5.0 set up without a listener has none. */
     List<String> all() throws IOException {
         List<String> all = new ArrayList<>();
         for (Path file : files()) {
@@ -95,28 +98,31 @@ final class DeviceTokens {
         return all.stream().distinct().toList();
     }
 
-    /** Those for a listener's devices. On loopback it takes any, and will ask for the group's once the host has a network. */
+    /**
+     * Returns the tokens that a listener's devices should send. For a loopback listener without a token file, these are the group's tokens:
+     * it accepts any token, but will require the group's once the host has a network.
+     */
     List<String> of(SensorSpec listener) throws IOException {
         return option(listener, TOKEN_FILE).equals(Optional.of(NONE)) ? List.of() : read(fileOf(listener).orElse(files().get(0)));
     }
 
-    /** One that an earlier release has set up is not. */
+    /** Returns whether the listener has {@code shared=true}. Listeners that an earlier release set up lack this option. */
     boolean isShared(SensorSpec listener) {
         return option(listener, SHARED).equals(Optional.of("true"));
     }
 
-    /** Empty if its port is open. */
+    /** Returns the listener's token file, or empty if the listener requires no token. */
     Optional<Path> fileOf(SensorSpec listener) {
         return option(listener, TOKEN_FILE).filter(value -> !value.equals(NONE)).map(Path::of);
     }
 
-    /** The value that counts for that source. */
+    /** Returns a sensor option's effective value: the last one given with the source's id, or else the last one without an id. */
     private Optional<String> option(SensorSpec spec, String key) {
         return Stream.of(key, spec.id() + ":" + key).flatMap(start -> options.all(Opt.SENSOR_OPTION).stream()
                 .filter(option -> option.startsWith(start)).map(option -> option.substring(start.length()))).reduce((first, last) -> last);
     }
 
-    /** Those that listeners name, or else the usual one. */
+    /** Returns the token files that the listeners name, or the default file if they name none. */
     private List<Path> files() {
         List<Path> named = listeners().stream().flatMap(spec -> fileOf(spec).stream()).toList();
         return named.isEmpty() ? List.of(usualFile()) : named;
@@ -137,7 +143,10 @@ final class DeviceTokens {
         return exists(file) ? SecretFiles.lines("token-file", file) : List.of();
     }
 
-    /** The service has another working directory, and cannot read a home directory or /tmp. So it gets a copy, as of the key. */
+    /**
+     * Returns the sensor options with absolute token file paths, because the service has another working directory. The service cannot read
+     * home directories or /tmp, so it gets a copy of any token file outside the configuration directory.
+     */
     List<String> placed(List<String> values) throws UsageException, IOException {
         List<String> placed = new ArrayList<>();
         for (String value : values) {
@@ -155,7 +164,7 @@ final class DeviceTokens {
         return placed;
     }
 
-    /** Returns its file, which is never one whose token devices may use. */
+    /** Stages the tokens for writing and returns their path. The path is always new, so no token in use is overwritten. */
     private Path keep(List<String> tokens) {
         Path free = IntStream.iterate(1, n -> n + 1).mapToObj(n -> Path.of(usualFile() + (n == 1 ? "" : "-" + n)))
                 .filter(path -> !exists(path)).findFirst().orElseThrow();
@@ -169,7 +178,7 @@ final class DeviceTokens {
         return files;
     }
 
-    /** The text of the sensor options, so that it can be checked before the files exist. */
+    /** Replaces each unwritten token file in the sensor options with "none", so that the options can be validated before saving. */
     String withoutUnwritten(String text) {
         String result = text;
         for (Path file : made.keySet()) {

@@ -12,7 +12,7 @@ import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.internal.health.Finding;
 
-/** {@code doctor}: would the owner be told tonight? It changes nothing, and sends no message. */
+/** The {@code doctor} command, which checks whether an alarm would reach the user. It changes nothing and sends no message. */
 @Internal
 public final class DoctorCommand implements Subcommand {
     private static final int FOUND = 3;
@@ -53,7 +53,10 @@ public final class DoctorCommand implements Subcommand {
         return exitCode(found);
     }
 
-    /** A channel may be on only some of the hosts on purpose, and a thermometer the neighbour's. A script must not fail for that. */
+    /**
+     * Returns the exit code. Two kinds of finding do not count, so that they do not fail scripts: a channel may be on only some hosts on
+     * purpose, and an unnamed thermometer may belong to a neighbour.
+     */
     static int exitCode(List<Finding> found) {
         return found.stream().allMatch(finding -> List.of(Finding.CHANNELS_DIFFER, Finding.UNNAMED).contains(finding.kind())) ? OK : FOUND;
     }

@@ -22,15 +22,15 @@ final class EnvFile {
     private static final String BLANKS = " \t";
     private static final String LINE_ENDS = "\r\n";
 
-    /** It covers the bytes from {@code start} to before {@code end}, without its line end. */
+    /** One {@code NAME=VALUE} statement. It spans the bytes from {@code start} to {@code end} (exclusive), without the line end. */
     private record Assignment(String name, String value, int line, int start, int end) {
     }
 
-    /** One char for each byte. */
+    /** The file's content decoded as ISO 8859-1, so that each char is exactly one byte. */
     private final String text;
     private final List<Assignment> assignments = new ArrayList<>();
     private final List<String> slips = new ArrayList<>();
-    /** The line of a quote that swallows the rest of the file, or 0. */
+    /** The line number of the assignment whose quote is never closed, or 0 if all quotes are closed. */
     private int openQuote;
 
     private EnvFile(String text) {
@@ -56,7 +56,7 @@ final class EnvFile {
         return new EnvFile(new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
-    /** A file that does not exist is empty. */
+    /** Reads and parses the file. A missing file is treated as empty. */
     static EnvFile read(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
@@ -80,7 +80,7 @@ final class EnvFile {
         return read;
     }
 
-    /** Returns where it ends. A slip does not quote its line, which may hold a password. */
+    /** Parses one statement and returns its end offset. Warnings do not quote the line, because it may contain a password. */
     private int statement(int start, int line) {
         int end = start;
         while (end < text.length() && !isAt(end, LINE_ENDS)) {
@@ -113,7 +113,10 @@ final class EnvFile {
         return "write NAME=VALUE";
     }
 
-    /** Unlike in a shell, quotes count only before the first bare character, and # begins no comment. */
+    /**
+     * Parses a value into {@code value} and returns its end offset. Unlike in a shell, quotes are special only before the first unquoted
+     * character, and # does not start a comment.
+     */
     private int value(int start, StringBuilder value, int line) {
         int at = start;
         while (isAt(at, BLANKS + "'\"")) {
@@ -152,19 +155,19 @@ final class EnvFile {
         return at < text.length() && characters.indexOf(text.charAt(at)) >= 0;
     }
 
-    /** The last value of each name. */
+    /** Returns the variables by name. If a name is assigned several times, the last value wins. */
     Map<String, String> values() {
         Map<String, String> values = new LinkedHashMap<>();
         assignments.forEach(each -> values.put(each.name(), each.value()));
         return values;
     }
 
-    /** Lines that do not do what they seem to, each with its remedy. */
+    /** Returns a warning, with a suggested fix, for each malformed line and each duplicate assignment. */
     List<String> slips() {
         return List.copyOf(slips);
     }
 
-    /** Replaces the line that counts, or adds one at the end. */
+    /** Returns this file with the variable set, by replacing its last assignment or appending a new one. */
     EnvFile with(String name, String value) {
         Assignment last = assignments.stream().filter(each -> each.name().equals(name)).reduce((a, b) -> b).orElse(null);
         if (value.equals(last == null ? "" : last.value())) {
@@ -175,10 +178,11 @@ final class EnvFile {
             return new EnvFile(text.substring(0, last.start()) + line + text.substring(last.end()));
         }
         String ended = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
-        return new EnvFile(ended + (ended.endsWith("\\\n") ? "\n" : "") + line + "\n"); // a backslash would continue into the new line
+        // The blank line stops a trailing backslash from continuing into the new assignment.
+        return new EnvFile(ended + (ended.endsWith("\\\n") ? "\n" : "") + line + "\n");
     }
 
-    /** A spelling that systemd and a shell both read as this text. */
+    /** Quotes the value, if necessary, so that both systemd and a shell read it unchanged. */
     static String quote(String value) {
         if (value.matches("[\\w./:@,=+%-]*")) {
             return value;

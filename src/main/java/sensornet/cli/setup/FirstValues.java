@@ -17,16 +17,19 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.SourceProgress;
 
-/** Proves that new sources work in the service, where a program has another user and directory than in the owner's terminal. */
+/**
+ * Waits for the first value of each new source and shows it. This proves that the source works in the service, which runs programs as a
+ * different user and in a different directory than the user's terminal.
+ */
 final class FirstValues {
-    /** These wait for somebody else to send, or give nothing. */
+    /** The source types that setup does not wait for, because they depend on an external sender or produce no values. */
     private static final Set<String> NOT_AWAITED = Set.of("listen", "bluetooth", "stdin", "none");
 
     private final ServicePeer peer;
-    /** The ids of the new {@code --sensor} options, as the peer reads them. */
+    /** The ids that the peer gives to the new sources that setup waits for. */
     private final List<String> awaited = new ArrayList<>();
 
-    /** Make it before the peer starts. On a host without a record, all sources are new. */
+    /** Must be called before the peer starts, because all sources count as new if the peer has no data directory yet. */
     FirstValues(HostOptions before, ServicePeer peer) {
         this.peer = peer;
         List<SensorSpec> old = PeerDirectories.isOfPeer(before.peerDir()) ? sourcesOf(before) : List.of();
@@ -42,7 +45,7 @@ final class FirstValues {
         try {
             return options.sensors();
         } catch (IllegalArgumentException e) {
-            return List.of(); // no peer has run with these
+            return List.of(); // The old options are invalid, so no peer has run with them.
         }
     }
 
@@ -72,10 +75,13 @@ final class FirstValues {
                 return false;
             }
         }
-        return !sources.isEmpty(); // the peer answers a moment before it starts its sources
+        return !sources.isEmpty(); // The list is empty at first, because the peer answers requests before it starts its sources.
     }
 
-    /** A row that an earlier source has left under the same id proves nothing. */
+    /**
+     * Returns the source's newest recorded values as text, or empty if there are none. A row from before the source's first reading is
+     * ignored, because an earlier source with the same id wrote it.
+     */
     private Optional<String> recorded(SourceProgress source) throws IOException {
         if (source.first().isEmpty()) {
             return Optional.empty();

@@ -16,10 +16,7 @@ import sensornet.net.BindAddress;
 import sensornet.net.NetException;
 import sensornet.sensor.SensorSpec;
 
-/**
- * Puts the listeners for devices and their tokens into the join line, and takes them from it. So a device can send to any host of the
- * group.
- */
+/** Copies device listeners and their tokens to and from the join line, so that a device can send to any host of the group. */
 record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompter) {
     private static final String TOKENS = "DEVICE_TOKENS";
     private static final String LISTENERS = "LISTENERS";
@@ -29,10 +26,10 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         this(options, options.tokens(), prompter);
     }
 
-    /** The variables for the join line. Release 0.5.0 ignores them. */
+    /** Returns the join line variables that describe the listeners, their options and their tokens. Release 0.5.0 ignores them. */
     Map<String, String> forJoinLine() throws IOException {
         List<String> carried = new ArrayList<>();
-        // A token's file belongs to its host, and the others are for wired sensors and programs.
+        // Omit token file paths, which are local to this host, and units and time limits, which are for wired sensors and programs.
         List<String> all = options.all(Opt.SENSOR_OPTION).stream()
                 .filter(option -> !option.matches("([^=]*:)?(token-file=(?!none$)|\\w+-unit=|time-limit=).*")).toList();
         for (SensorSpec listener : tokens.listeners()) {
@@ -44,19 +41,19 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
                 LISTENERS, String.join("\n", tokens.listeners().stream().map(spec -> spec.id() + "=listen:" + spec.argument()).toList()));
     }
 
-    /** Call it before the questions, so that a listener that is typed there gets the group's token. */
+    /** Adopts the join line's tokens. Call it before setup's questions, so that a listener entered there gets the group's token. */
     void takeTokens(JoinLine line) throws IOException {
         tokens.adopt(values(line, TOKENS));
     }
 
-    /** Call it after the questions: a wired sensor's id follows from its place in the list. */
+    /** Adds the join line's listeners. Call it after setup's questions, since a wired sensor's id depends on its list position. */
     void takeListeners(JoinLine line) throws IOException {
         Map<String, String> ids = new HashMap<>();
         List<SensorSpec> own = tokens.listeners();
-        // Anything else in that place could be a command.
+        // Accept only listeners from the join line, because another type of source could run a command.
         for (SensorSpec theirs : values(line, LISTENERS).stream().map(text -> SensorSpec.parse(text, line.host()))
                 .filter(ListenSettings::isListener).toList()) {
-            // Peers that share one machine's address cannot share a port.
+            // On loopback, keep the existing listener even if its port differs, because peers on one machine cannot share a port.
             Optional<SensorSpec> same = own.stream().filter(spec -> spec.argument().equals(theirs.argument())).findFirst()
                     .or(() -> own.stream().filter(spec -> tokens.isThisMachineOnly()).findFirst());
             boolean isTaken = options.sensors().stream()
@@ -81,7 +78,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         }
     }
 
-    /** What to enter in a device. */
+    /** Prints the URLs that the user must enter in each device. */
     void showUrls() throws IOException {
         PeerConfig config = options.check();
         for (SensorSpec listener : tokens.listeners()) {
@@ -105,7 +102,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
             String address = BindAddress.find(bind).address().getHostAddress();
             return address.contains(":") ? "[" + address.replaceFirst("%.*", "") + "]" : address;
         } catch (NetException e) {
-            return "THIS-HOST"; // its interface is down
+            return "THIS-HOST"; // The interface is down, so show a placeholder.
         }
     }
 
@@ -113,7 +110,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         return options.sensors().stream().anyMatch(spec -> spec.id().equals(id) && !ListenSettings.isListener(spec));
     }
 
-    /** The id before an option's key, or empty. */
+    /** Returns the id that a sensor option applies to, such as "web" for {@code web:shared=true}, or "" if it has no id. */
     private static String scope(String option) {
         return option.substring(0, Math.max(0, option.lastIndexOf(':', option.indexOf('='))));
     }

@@ -18,15 +18,17 @@ import sensornet.net.NetException;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.device.HostSensors;
 
-/** The interfaces and sensors that setup offers. */
+/** Detects the network interfaces and attached sensors that setup offers to the user. */
 final class Hardware {
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
-    /** Most hwmon chips measure the computer itself. These measure the room. */
+    /** Matches the hwmon chips that measure their surroundings. Most other chips measure the computer itself. */
     private static final Pattern ROOM_CHIPS = Pattern.compile("w1_slave_temp|\\b(sht|aht|hih|htu|hs300|chipcap|lm75|tmp10)");
 
-    /** A sensor of this host. */
     record AttachedSensor(HostSensors.Found found) {
-        /** For {@code --sensor}. A 1-Wire probe goes by its serial number, or a second probe could later take its name and limits. */
+        /**
+         * Returns the {@code --sensor} value for this sensor. A 1-Wire probe is selected by its serial number, because a second probe could
+         * otherwise take over its name and limits later.
+         */
         String source() {
             String address = found.name().replaceFirst(".* at ", "");
             return ProbeIds.isSerial(address) ? found.kind() + ":" + address : found.option();
@@ -47,7 +49,7 @@ final class Hardware {
             return selector.isEmpty() || isWordOfName || isDevicePath || isAsOffered;
         }
 
-        /** Null if it has no temperature. */
+        /** Returns the temperature, or null if the sensor reported none. */
         Double celsius() {
             return found.temperature().matches("-?\\d+(\\.\\d+)?") ? Double.valueOf(found.temperature()) : null;
         }
@@ -73,16 +75,16 @@ final class Hardware {
     }
 
     /**
-     * Returns the text if it is an address or an interface of this host, also one that is down.
+     * Returns the text if it names an address or an interface of this host. The interface may be down.
      *
-     * @throws IllegalArgumentException with the choices
+     * @throws IllegalArgumentException if it names neither; the message lists the available interfaces
      */
     static String checkInterface(String text, Path sysfs) throws IOException {
         boolean isInSysfs = text.matches("\\w[\\w.-]*") && Files.exists(sysfs.resolve("class/net").resolve(text));
         if (isInSysfs || NetworkInterface.getByName(text) != null) {
             return text;
         }
-        // A mistyped name must not go to a name server.
+        // A mistyped interface name must not cause a DNS lookup.
         boolean isName = text.matches("[A-Za-z][\\w-]*") && !text.equals("localhost");
         if (!isName && isOwnAddress(text)) {
             return text;

@@ -7,12 +7,12 @@ import sensornet.cli.Opt;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.NotifySettings.Destination;
 
-/** Where single values of {@code --notify} send to, and their parameters. */
+/** Helpers for {@code --notify} values, which find a value's destinations and read or add its URL parameters. */
 final class HostChannels {
     private HostChannels() {
     }
 
-    /** None if no peer can have run with that value. */
+    /** Returns the destinations of one {@code --notify} value, or an empty list if the value is invalid. */
     static List<Destination> destinations(String channel) {
         try {
             return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1), Durations::parse).destinations();
@@ -37,7 +37,7 @@ final class HostChannels {
         return url.matches("(?is).*[?&]" + parameter + "=.*");
     }
 
-    /** A value that the URL has already stays. */
+    /** Returns the URL with the query parameter added, or unchanged if it already has that parameter. */
     static String with(String url, String parameter, String value) {
         String separator = url.contains("?") ? "&" : "?";
         return has(url, parameter) ? url : url.strip() + separator + parameter + "=" + value;
@@ -47,7 +47,7 @@ final class HostChannels {
         return destinations(channel).stream().map(each -> each.spec().id()).toList();
     }
 
-    /** The destinations of that value to which these options do not send. */
+    /** Returns the destinations of {@code channel} that no channel in {@code options} sends to. */
     static List<Destination> lost(String channel, HostOptions options) {
         List<String> kept = all(options).stream().map(HostChannels::target).toList();
         return destinations(channel).stream().filter(each -> !kept.contains(target(each))).toList();

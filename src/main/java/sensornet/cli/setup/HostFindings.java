@@ -15,7 +15,7 @@ import sensornet.net.Adapter;
 import sensornet.net.BindAddress;
 import sensornet.status.DiskSpace;
 
-/** What is wrong with the computer itself, each as one line with its remedy. None of it needs a running peer. */
+/** Checks the computer itself, without needing a running peer. Each problem is returned as one line with a suggested fix. */
 final class HostFindings {
     private HostFindings() {
     }
@@ -31,7 +31,7 @@ final class HostFindings {
                 : Optional.empty();
     }
 
-    /** Asks systemd. A clock with a battery is good enough for a site without the internet. */
+    /** Warns if systemd reports an unsynchronized clock, unless the host has a real-time clock, which suffices at offline sites. */
     static Optional<String> timeSource(Path sysfs) {
         return Files.exists(sysfs.resolve("class/rtc/rtc0"))
                 || !ToolOutput.of("timedatectl", "show", "--property=NTPSynchronized", "--value").text().equals("no") ? Optional.empty()
@@ -39,7 +39,10 @@ final class HostFindings {
                         + " sudo timedatectl set-ntp true, or add a real-time clock");
     }
 
-    /** Java before 17.0.18 prefers {@code /etc/timezone}, which {@code timedatectl} may leave as it was. */
+    /**
+     * Warns if Java's time zone differs from the system's because {@code /etc/timezone} is stale. Java before 17.0.18 prefers that file,
+     * and {@code timedatectl} may not update it.
+     */
     static Optional<String> timeZone() {
         ZoneId ofJava = ZoneId.systemDefault();
         Path stale = Path.of("/etc/timezone");
@@ -52,7 +55,7 @@ final class HostFindings {
             return Optional.of("alarms and rules use the time zone " + ofJava + ", although this host is set to " + ofSystem + ": echo "
                     + ofSystem + " | sudo tee " + stale + " && sudo reboot");
         } catch (IOException | DateTimeException e) {
-            return Optional.empty(); // the system does not name its zone
+            return Optional.empty(); // /etc/localtime does not link to a known zone, so there is nothing to compare.
         }
     }
 
@@ -68,11 +71,11 @@ final class HostFindings {
             return Optional.ofNullable(DiskSpace.Room.of(store.getUsableSpace(), store.getTotalSpace(), -1, Double.NaN).warning())
                     .map(warning -> warning + ": free some space for " + directory + ", or see --keep-for");
         } catch (IOException e) {
-            return Optional.empty(); // in a chroot the system does not tell
+            return Optional.empty(); // File system information is unavailable in a chroot.
         }
     }
 
-    /** Root can read a key that the service cannot. */
+    /** Warns if the file's permissions deny the service access. A trial read would prove nothing, since doctor may run as root. */
     static Optional<String> readableByService(Path secret) {
         try {
             PosixFileAttributes file = Files.readAttributes(secret, PosixFileAttributes.class);
@@ -80,7 +83,7 @@ final class HostFindings {
             return file.permissions().contains(needed) ? Optional.empty() : Optional.of("the service cannot read " + secret
                     + ": sudo chgrp " + SystemService.USER + " " + secret + " && sudo chmod 640 " + secret);
         } catch (IOException e) {
-            return Optional.empty(); // reading the options has reported it
+            return Optional.empty(); // Parsing the options reports an inaccessible file.
         }
     }
 

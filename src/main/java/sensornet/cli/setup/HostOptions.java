@@ -36,16 +36,16 @@ import sensornet.sensor.source.SensorIds;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
-/** The options of this host's service: {@code peer.env}, {@code HOST.env} and the secrets, as they are or as setup will write them. */
+/** The service's configuration: {@code peer.env}, {@code HOST.env} and secrets. Edits stay in memory until {@link #save}. */
 final class HostOptions {
     private static final String CONFIG_DIR = "--config-dir";
 
     private final Path directory;
     private final EnvFile saved;
     private EnvFile file;
-    /** Empty while the key file stays as it is. */
+    /** The keys that {@link #save} will write, or empty if the key file is unchanged. */
     private List<GroupKey> newKeys = List.of();
-    /** {@code HOST.env}, which wins over {@code peer.env}. So a variable that it has is changed there. */
+    /** The contents of {@code HOST.env}. This file overrides {@code peer.env}, so any variable it defines is edited here. */
     private EnvFile own = EnvFile.EMPTY;
     private EnvFile savedOwn = EnvFile.EMPTY;
     private String id = "";
@@ -60,7 +60,7 @@ final class HostOptions {
         tokens = new DeviceTokens(this);
     }
 
-    /** Again after a change of the data directory. */
+    /** Determines the peer id and loads the matching {@code HOST.env}. Call it again after changing the data directory. */
     void findId() throws IOException {
         String found = savedId();
         if (!found.equals(id)) {
@@ -69,7 +69,7 @@ final class HostOptions {
         }
     }
 
-    /** A host that gets another name takes its lines along, unless that name has a file. */
+    /** Loads {@code HOST.env}. If the file is missing or empty, a renamed host keeps the lines from its previous file. */
     private void readOwn() throws IOException {
         savedOwn = ownPath().equals(path()) ? EnvFile.EMPTY : EnvFile.read(ownPath());
         own = savedOwn.bytes().length > 0 ? savedOwn : own;
@@ -80,7 +80,7 @@ final class HostOptions {
         findId();
     }
 
-    /** Adds {@code --config-dir}, and the options of a peer, which {@code peer --help} explains. */
+    /** Adds {@code --config-dir} and all peer options. The peer options are hidden, because {@code peer --help} explains them. */
     static void addTo(CommandSpec spec) {
         spec.addOption(OptionSpec.builder(CONFIG_DIR).type(String.class).paramLabel("DIR")
                 .description("Directory of peer.env and group.key. Default: " + SystemService.CONFIG + ".").build());
@@ -110,7 +110,7 @@ final class HostOptions {
         return directory.resolve(SensorIds.safe(id) + ".env");
     }
 
-    /** Those that the service reads, in its order. */
+    /** Returns the option files in the order in which the service reads them. */
     List<Path> paths() {
         return own.bytes().length == 0 ? List.of(path()) : List.of(path(), ownPath());
     }
@@ -119,15 +119,15 @@ final class HostOptions {
         return Stream.concat(file.slips().stream(), own.slips().stream().map(slip -> ownPath() + ": " + slip)).toList();
     }
 
-    /** As the peer gets them. */
+    /** Returns the environment variables that the peer will see, with {@code HOST.env} overriding {@code peer.env}. */
     Map<String, String> variables() {
         Map<String, String> variables = file.values();
         variables.putAll(own.values());
-        variables.computeIfPresent(Opt.PEER_ID.variable(), (name, value) -> id); // the name of the unit wins over both
+        variables.computeIfPresent(Opt.PEER_ID.variable(), (name, value) -> id); // The id in the systemd unit's name overrides both files.
         return variables;
     }
 
-    /** The file whose line counts. */
+    /** Returns {@code HOST.env} if that file defines the variable, and otherwise {@code peer.env}. */
     Path pathOf(String variable) {
         return own.values().containsKey(variable) ? ownPath() : path();
     }
@@ -154,7 +154,7 @@ final class HostOptions {
         set(opt, List.of(value));
     }
 
-    /** Values that commas would not keep apart get a line each. */
+    /** Sets an option's values. They are separated by commas, or by line breaks if commas would be ambiguous. */
     void set(Opt opt, List<String> values) {
         if (values.stream().anyMatch(value -> value.isBlank() || value.lines().count() > 1)) {
             throw new IllegalArgumentException(opt.flag + " is empty or has several lines: give it a value in one line");
@@ -166,7 +166,7 @@ final class HostOptions {
         }
     }
 
-    /** Adds values to a repeatable option. Each takes the place of those for the same sensor, channel or key. */
+    /** Adds values to a repeatable option. A new value replaces existing values for the same sensor, channel or option key. */
     void add(Opt opt, List<String> values) {
         List<String> all = new ArrayList<>(all(opt));
         if (opt == Opt.SENSOR) {
@@ -180,7 +180,7 @@ final class HostOptions {
 
     private static String subject(Opt opt, String value) {
         if (opt != Opt.NOTIFY) {
-            // These may be given several times for one sensor.
+            // The options map, only and drop may be repeated for one sensor, so the whole value identifies them.
             return value.matches("([^=]*:)?(map|only|drop)=.*") ? value : value.replaceFirst("=.*", "");
         }
         try {
@@ -188,14 +188,14 @@ final class HostOptions {
             return !channel.name().isEmpty() ? channel.name()
                     : channel.senders().stream().map(Sender::destination).toList() + channel.after();
         } catch (IllegalArgumentException e) {
-            return value; // check() will name it
+            return value; // check() will report the invalid value.
         }
     }
 
     /**
-     * Returns the sensor's id.
+     * Adds a {@code --sensor} value, or replaces the existing entry for the same sensor. Returns the sensor's id.
      *
-     * @param replaceable among how many of the first sensors it may be already
+     * @param replaceable the number of entries at the start of the list that the value may replace
      */
     String addSensor(String value, int replaceable) {
         List<String> all = new ArrayList<>(all(Opt.SENSOR));
@@ -204,7 +204,7 @@ final class HostOptions {
         }
         KnownProbes probes = KnownProbes.in(peerDir());
         List<SensorSpec> known = sensors(all, probes);
-        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // or a place in the list may give an id that another option names
+        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // Pin the ids, or a default id may clash with another.
             IntStream.range(0, all.size()).forEach(i -> all.set(i, withId(known.get(i).id(), all.get(i))));
         }
         for (int i = 0; i < Math.min(replaceable, known.size()); i++) {
@@ -217,7 +217,7 @@ final class HostOptions {
                 return same.id();
             }
         }
-        // The id of a removed sensor is not used again: its name, limits and record belong to another freezer.
+        // Do not reuse a removed sensor's id, because the new sensor would inherit its name, limits and history.
         String free = IntStream.iterate(all.size() + 1, n -> n + 1).mapToObj(this::idByPlace).filter(id -> known.stream()
                 .noneMatch(spec -> spec.id().equalsIgnoreCase(id)) && !Files.exists(peerDir().resolve(id + ".csv"))
                 && !probes.group().isTaken(id)).findFirst().orElseThrow();
@@ -237,7 +237,7 @@ final class HostOptions {
         return value.startsWith(id + "=") ? value : id + "=" + value;
     }
 
-    /** The others get their ids written out, since an id otherwise follows from the place in the list. */
+    /** Removes sensors and their options. The remaining sensors get explicit ids, because default ids depend on list position. */
     void removeSensors(List<SensorSpec> gone) {
         List<SensorSpec> known = sensors();
         List<String> values = all(Opt.SENSOR);
@@ -248,7 +248,7 @@ final class HostOptions {
                 .filter(option -> !kept.isEmpty() && gone.stream().noneMatch(spec -> option.startsWith(spec.id() + ":"))).toList());
     }
 
-    /** Probes have the ids that the peer will give them, as far as the data directory shows those. */
+    /** Returns the configured sensors. Each probe has the id that the peer will assign, as far as the data directory can tell. */
     List<SensorSpec> sensors() {
         List<SensorSpec> specs = SensorSpec.parseAll(all(Opt.SENSOR), peerId());
         return specs.stream().anyMatch(SensorSpec::isIdByPlace) ? sensors(all(Opt.SENSOR), KnownProbes.in(peerDir())) : specs;
@@ -263,7 +263,7 @@ final class HostOptions {
         return id;
     }
 
-    /** As the file says. A host that was set up by hand has it only as the name of its unit, and so of its directory. */
+    /** Returns the id in peer.env, else the peer directory's name (as on a manually configured host), else the host name. */
     private String savedId() {
         String named = file.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
         if (!named.isEmpty()) {
@@ -277,7 +277,7 @@ final class HostOptions {
         return host.isEmpty() ? "host" : SensorIds.safe(host);
     }
 
-    /** The id of a peer with a record in that directory; a running one, if there is one. */
+    /** Returns the id of a peer that has data in {@code dataDir}, preferring a running peer, or empty if there is none. */
     static Optional<String> recordIn(Path dataDir) {
         try {
             return PeerDirectories.in(dataDir).stream().min(Comparator.comparing(peer -> !DataDirectory.isInUse(peer)))
@@ -291,7 +291,7 @@ final class HostOptions {
         return dataDir(directory, Path.of(get(Opt.DATA_DIR, Opt.DATA_DIR.byDefault)));
     }
 
-    /** The unit's own {@code --data-dir} wins over the one in its files. */
+    /** Returns the effective data directory. For the installed service, the unit's {@code --data-dir} overrides the option files. */
     static Path dataDir(Path directory, Path inFile) {
         return directory.equals(SystemService.CONFIG) && Files.isDirectory(directory) ? ChangeOptions.OF_SERVICE : inFile;
     }
@@ -312,7 +312,7 @@ final class HostOptions {
         return directory.resolve("group.key");
     }
 
-    /** Empty if there is no key yet. */
+    /** Returns the unsaved new keys, or else the keys in the key file, or an empty list if there is no key yet. */
     List<GroupKey> keys() throws IOException {
         return !newKeys.isEmpty() || !Files.exists(keyFile()) ? newKeys : GroupKey.read(keyFile());
     }
@@ -328,16 +328,16 @@ final class HostOptions {
     }
 
     /**
-     * Reads the options as the peer will.
+     * Parses and validates the options as the peer will.
      *
-     * @throws IllegalArgumentException the peer would not start
+     * @throws IllegalArgumentException if the peer would not start with them
      */
     PeerConfig check() throws IOException {
         Map<String, String> variables = variables();
         variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
         if (!newKeys.isEmpty()) {
-            variables.remove(Opt.KEY_FILE.variable()); // not written yet
-            variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // needs the key
+            variables.remove(Opt.KEY_FILE.variable()); // The key file is not written yet.
+            variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // This option requires the key.
         }
         try {
             return ConfigReader.read(RawOptions.read(List.of(), variables), peerId());
@@ -362,7 +362,7 @@ final class HostOptions {
         }
     }
 
-    /** Returns the files that it has changed. A key that is replaced stays beside the new one. */
+    /** Writes all changes and returns the files written. A replaced key file is kept, with its fingerprint as a suffix. */
     Set<Path> save() throws IOException {
         Map<Path, byte[]> files = tokens.unwritten();
         if (!newKeys.isEmpty()) {
@@ -393,7 +393,7 @@ final class HostOptions {
         }
     }
 
-    /** The files that {@link #save} has replaced, as they were. New ones are not among them: the old options do not name those. */
+    /** Returns the old contents of the files that {@link #save} replaced. New files are omitted, as no old option uses them. */
     Map<Path, byte[]> former() {
         return former;
     }

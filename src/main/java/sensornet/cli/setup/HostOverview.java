@@ -18,7 +18,10 @@ import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.sensor.SensorSpec;
 
-/** For whoever takes a lab over: the options of this host's service, and which name is which probe. It needs no running peer. */
+/**
+ * Lists the options of this host's service and the probe behind each sensor name, for someone who takes over an installation. It needs no
+ * running peer.
+ */
 final class HostOverview {
     private HostOverview() {
     }
@@ -43,7 +46,7 @@ final class HostOverview {
         }
     }
 
-    /** Of other hosts, the logbook knows only the probes with a serial number. */
+    /** Builds the sensor table. For another host's sensor, host and probe are shown only if the probe has a serial number. */
     private static Table sensors(HostOptions options) {
         SavedLogbook logbook = new SavedLogbook(options.peerDir());
         Catalog names = logbook.names();

@@ -14,9 +14,10 @@ import sensornet.base.Internal;
 import sensornet.tls.GroupKey;
 
 /**
- * All that a further host needs, as one word to paste. It is as secret as the key. Its checksum finds a slip in copying.
+ * Everything that another host needs to join the group, encoded as one word to paste. It contains the group key, so it is secret. A
+ * checksum detects copying errors.
  *
- * @param host the peer that printed it, whose id the new one must not take
+ * @param host the id of the peer that printed the line, which the joining host must not use
  * @param options the variables that all hosts share
  */
 @Internal
@@ -40,15 +41,15 @@ public record JoinLine(String host, List<GroupKey> keys, Map<String, String> opt
         return PREFIX + body + "." + checksum(body);
     }
 
-    /** The text of a key file. */
+    /** Returns the contents of a key file that holds these keys. */
     public static String keyFile(List<GroupKey> keys) {
         return keys.stream().map(key -> key.line() + "\n").collect(Collectors.joining());
     }
 
     /**
-     * Finds the line in a text, also if a mail program has wrapped or quoted it.
+     * Extracts the join line from pasted text, even if a mail program has wrapped or quoted it.
      *
-     * @throws IllegalArgumentException with one line that has nothing of the text
+     * @throws IllegalArgumentException if the line is missing or damaged; the message never quotes the secret text
      */
     public static JoinLine parse(String pasted) {
         Matcher form = FORM.matcher(pasted.replaceAll("[\\s\\h>]", ""));
@@ -69,7 +70,7 @@ public record JoinLine(String host, List<GroupKey> keys, Map<String, String> opt
         return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
-    /** Without the secrets. */
+    /** Omits the keys and options, which are secret. */
     @Override
     public String toString() {
         return "join line of " + host;

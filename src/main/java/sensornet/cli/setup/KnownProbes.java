@@ -11,9 +11,10 @@ import sensornet.sensor.source.SettledIds;
 import sensornet.store.DataDirectory;
 
 /**
- * The ids of probes as a data directory has them, so that setup needs no peer. A new card has none: there the peer finds them out.
+ * The probe ids saved in a data directory, so that setup needs no running peer. A fresh installation has none, and its peer determines the
+ * ids later.
  *
- * @param own this host's devices, which is all that a backup of release 0.4.0 has
+ * @param own the ids of this host's devices; a backup from release 0.4.0 contains only these
  */
 @Internal
 public record KnownProbes(ProbeIds group, SettledIds own) {
@@ -21,17 +22,20 @@ public record KnownProbes(ProbeIds group, SettledIds own) {
         return new KnownProbes(new SavedLogbook(directory).probes(), new SettledIds(directory.resolve(DataDirectory.SENSOR_IDS)));
     }
 
-    /** Whether the option selects a probe by its serial number, which is its argument then. */
+    /** Returns whether the {@code --sensor} option selects a probe by its serial number, as in {@code hwmon:SERIAL}. */
     public static boolean isProbe(SensorSpec spec) {
         return spec.source().equals("hwmon") && ProbeIds.isSerial(spec.argument());
     }
 
-    /** The option's own id, and those of the further devices that it has found. */
+    /** Returns the id of a {@code --sensor} option, followed by the ids of the additional devices that its source has found. */
     public Stream<String> idsOf(SensorSpec spec) {
         return Stream.concat(Stream.of(spec.id()), own.keys(SettledIds.key(spec.id(), "")).stream().map(own::get));
     }
 
-    /** The id that such an option leads to, if it leaves the choice to the group, and the probe is known or the id taken. */
+    /**
+     * Predicts the id of a probe that is selected by serial number and has no explicit id. Returns the probe's known id, or else a spare id
+     * if its default id is taken. Returns empty in all other cases, where {@code spec.id()} applies.
+     */
     public Optional<String> idOf(SensorSpec spec, String host) {
         if (!isProbe(spec) || !spec.isIdByPlace()) {
             return Optional.empty();

@@ -7,7 +7,10 @@ import java.util.function.BiPredicate;
 import sensornet.cli.Opt;
 import sensornet.sensor.text.FieldOption;
 
-/** Adds sensor options to those of a host. A new {@code map} replaces an earlier one that it corrects, since the earlier one could win. */
+/**
+ * Adds {@code --sensor-option} values to a host's options. If a new {@code map} corrects an earlier mapping, the earlier one is removed,
+ * because it could otherwise take precedence.
+ */
 record MapCorrections(HostOptions options, Prompter prompter) {
     /** Options that are given together never replace each other. */
     void add(List<String> given) {

@@ -18,7 +18,7 @@ import sensornet.notify.delivery.SendResult;
 import sensornet.sensor.SourceProgress;
 import sensornet.sensor.source.RecordedIds;
 
-/** What setup checks when a host without a record has joined. It may be a further one, or a known one with a new card. */
+/** The checks that setup runs after a host without data has joined: either a new host, or a known host that was reinstalled. */
 record NewHost(ServicePeer peer, Prompter prompter) {
     private static final Duration CATCH_UP = Duration.ofSeconds(15);
 
@@ -27,7 +27,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         String host = peer.options().peerId();
         ServicePeer.await(CATCH_UP, this::hasCaughtUp);
         if (!peer.client().alarms().retired().contains(host)) {
-            return true; // The command would otherwise restore a retired sensor that has this host's id.
+            return true; // Skip "retire --undo", which could restore a retired sensor that has this host's id.
         }
         if (!peer.run(List.of("retire", host, "--undo"), out)) {
             return false;
@@ -37,10 +37,10 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         return true;
     }
 
-    /** Returns whether this host could send. The first host has rung the phones, so this sends no message. */
+    /** Returns whether this host reaches all its channels. Sends no message, since the first host's setup has tested the phones. */
     boolean checkChannels() {
         if (!SetupGroup.proxy(peer.options().variables()).isEmpty()) {
-            return true; // only the service uses that proxy, and doctor shows what it finds
+            return true; // Only the service uses the proxy, so skip the check. Doctor shows the service's result.
         }
         boolean reachesAll = true;
         for (NotifySettings.Destination channel : peer.config().notifySettings().destinations()) {
@@ -54,7 +54,8 @@ record NewHost(ServicePeer peer, Prompter prompter) {
 
     void listWhatItLacks() throws IOException {
         String host = peer.options().peerId();
-        ServicePeer.await(CATCH_UP, this::hasCaughtUp); // a long record takes longer, but the logbook has the watched sensors
+        // With a long history this wait times out, but the logbook still lists the monitored sensors.
+        ServicePeer.await(CATCH_UP, this::hasCaughtUp);
         SavedLogbook logbook = new SavedLogbook(peer.options().peerDir());
         List<String> sensors = lackingSensors(host, logbook);
         if (!sensors.isEmpty()) {
@@ -83,7 +84,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         new RecordedIds(peer.options().peerDir()).list().stream().filter(id -> id.matches(Pattern.quote(host) + "(-\\d+)?"))
                 .forEach(id -> hosts.putIfAbsent(id, host));
         Catalog names = logbook.names();
-        // By name, so that a probe that was replaced is not missed.
+        // Compare names instead of ids, so that a replaced probe is not reported as missing.
         List<String> read = peer.client().sources().stream().map(SourceProgress::sensor).map(names::name).toList();
         return hosts.keySet().stream().filter(id -> hosts.get(id).equals(host) && !names.isHidden(id) && !read.contains(names.name(id)))
                 .map(id -> names.name(id).equals(id) ? id : names.name(id) + " (id " + id + ")").toList();

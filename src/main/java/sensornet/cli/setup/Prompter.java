@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import sensornet.base.host.Terminal;
 
-/** Asks a question until its answer is good. */
+/** Handles setup's console input and output, and repeats a question if the answer is invalid. */
 final class Prompter {
     private static final int MAX_TRIES = 20;
     private static final int MAX_INPUT = 256 * 1024;
 
-    /** Makes a value of an answer. */
+    /** Validates an answer and converts it to a value. */
     @FunctionalInterface
     interface Parser<T> {
-        /** @throws IllegalArgumentException with what is wrong; the question comes again */
+        /** @throws IllegalArgumentException if the answer is invalid; the user sees the message and is asked again */
         T parse(String answer) throws IOException;
     }
 
@@ -29,7 +29,7 @@ final class Prompter {
     private final PrintStream out;
     private final boolean asks;
 
-    /** @param asks false: no question is shown, and each gets its offered answer */
+    /** @param asks false to show no questions and use the default answer for each */
     Prompter(InputStream in, PrintStream out, boolean asks) {
         this.in = in;
         this.out = out;
@@ -40,7 +40,10 @@ final class Prompter {
         return asks;
     }
 
-    /** A question that an earlier release did not ask is put only to a person, since piped answers must keep their places. */
+    /**
+     * Returns whether a person is answering at a terminal. Ask any newly added question only in that case, so that answers piped in by
+     * existing scripts still match their questions.
+     */
     boolean isOnTerminal() {
         return asks && in == System.in && Terminal.isInteractive();
     }
@@ -49,7 +52,7 @@ final class Prompter {
         out.println(line.replaceAll("[\\p{Cc}&&[^\n]]", "?"));
     }
 
-    /** @param offered the answer of a bare Enter */
+    /** @param offered the answer to use if the user just presses Enter */
     <T> T ask(String question, String offered, Parser<T> parser) throws IOException {
         if (!asks) {
             return parser.parse(offered);
@@ -75,7 +78,7 @@ final class Prompter {
         return yesOrNo(question, offered ? "yes" : "no");
     }
 
-    /** For what a hasty Enter must neither accept nor decline. A script's empty line declines. */
+    /** Asks a yes/no question with no default, so that a hasty Enter decides nothing. Without a terminal, the default is no. */
     boolean decides(String question) throws IOException {
         return yesOrNo(question, isOnTerminal() ? "" : "no");
     }
@@ -110,12 +113,15 @@ final class Prompter {
         return choices.get(n - 1);
     }
 
-    /** Of numbers with commas or blanks between them; none of an empty answer. */
+    /** Returns the choices selected by a comma- or space-separated list of numbers. An empty answer selects nothing. */
     static <T> List<T> pickAll(String numbers, List<T> choices) {
         return Arrays.stream(numbers.split("[,\\s]+")).filter(n -> !n.isEmpty()).map(n -> pick(n, choices)).distinct().toList();
     }
 
-    /** Without questions, the input may be all that the first host has printed. A wrapped line comes as several. */
+    /**
+     * Reads the join line, which may be wrapped over several lines. When questions are disabled, the input may be the entire output of the
+     * first host's setup.
+     */
     JoinLine joinLine() throws IOException {
         StringBuilder pasted = new StringBuilder();
         if (asks) {

@@ -6,20 +6,20 @@ import sensornet.base.Internal;
 import sensornet.base.host.Terminal;
 import sensornet.notify.channel.NtfyTopic;
 
-/** A QR code in a terminal. */
+/** Prints QR codes in a terminal. */
 @Internal
 public final class QrPicture {
     /** The standard asks for four light modules around the code. */
     private static final int BORDER = 4;
     private static final String BLOCKS = "█▄▀ ";
-    /** White on black whatever the terminal's own colours: the blocks are the light modules. */
+    /** Forces white on black, whatever the terminal's theme, because the block characters draw the code's light modules. */
     private static final String COLOURS = "\u001b[97;40m";
     private static final String RESET = "\u001b[0m";
 
     private QrPicture() {
     }
 
-    /** Says how a phone subscribes, and what makes it ring. */
+    /** Prints instructions and a QR code for subscribing a phone to the topic, with advice on making the phone ring. */
     public static void printTopic(NtfyTopic topic, PrintStream out) {
         out.println("\nInstall the ntfy app. On Android, scan the code below. On an iPhone, subscribe in the app to the topic\n  "
                 + topic.name() + "\non the server " + topic.server());
@@ -27,7 +27,7 @@ public final class QrPicture {
         print(topic.appLink(), out);
     }
 
-    /** Two modules in each character, which makes them square. */
+    /** Prints the link as a QR code. Each character holds two modules (pixels), one above the other, so that they look square. */
     public static void print(String link, PrintStream out) {
         if (!Terminal.charset().newEncoder().canEncode(BLOCKS)) {
             out.println("This terminal cannot show a QR code in " + Terminal.charset() + ": switch it to UTF-8 (on Windows: chcp 65001).");

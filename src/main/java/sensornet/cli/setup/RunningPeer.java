@@ -11,7 +11,7 @@ import sensornet.client.PeerClient;
 import sensornet.store.DataDirectory;
 import sensornet.tls.Tls;
 
-/** How setup and doctor reach the peer of this host. */
+/** Connects setup and doctor to the peer that runs on this host. */
 final class RunningPeer {
     static final int ASK_MS = 30_000;
 
@@ -19,7 +19,8 @@ final class RunningPeer {
     }
 
     /**
-     * The peer that uses that directory. No broadcast is needed, which a firewall might drop.
+     * Returns a client for the running peer that uses the directory, or empty if none is found. It needs no broadcast, which a firewall
+     * might drop.
      *
      * @param keystore null unless the group uses keystores
      */

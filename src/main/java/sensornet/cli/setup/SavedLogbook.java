@@ -28,7 +28,7 @@ import sensornet.notify.delivery.LostChannels;
 import sensornet.notify.delivery.Person;
 import sensornet.store.logbook.LogbookScan;
 
-/** What the group has decided, as a data directory has it, so that setup needs no peer. A new card has nothing. */
+/** Reads the group's settings from the logbook on disk, so that setup needs no running peer. A fresh installation has none. */
 final class SavedLogbook {
     private static final String NAME = "name";
     private static final String RULE = "rule";
@@ -47,13 +47,13 @@ final class SavedLogbook {
                 if (KINDS.contains(event.kind()) && event.action() != Edit.Action.LOG) {
                     newest.merge(event.kind() + " " + event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
                 }
-                if (event.kind().equals(ChannelOffer.KIND)) { // also the older ones
+                if (event.kind().equals(ChannelOffer.KIND)) { // Collect targets from superseded events too, for hasNeverHad().
                     ChannelOffer.entries(event).forEach(channel -> targets.add(event.key() + " " + channel.traits().target()));
                 }
                 return true;
             });
         } catch (IOException e) {
-            // As with a new card. The peer will say what is wrong with the file.
+            // Continue with what was read, if anything. The peer will report what is wrong with the file.
         }
     }
 
@@ -77,13 +77,13 @@ final class SavedLogbook {
             try {
                 rules.add(RuleParser.parse(event.key()));
             } catch (RuleException e) {
-                // A later release wrote it, and this host does not judge by it either.
+                // Skip a rule that a later release wrote. This host's peer does not evaluate it either.
             }
         }
         return rules;
     }
 
-    /** Whether a rule selects that id, also by a name that its sensor had when the rule was added. */
+    /** Returns whether any rule covers the id. This includes rules that were added under an earlier name of its sensor. */
     boolean isWatched(String id) {
         Catalog names = names();
         List<String> ids = names.ids(id);
@@ -93,13 +93,13 @@ final class SavedLogbook {
                         .anyMatch(subject -> subject.matches(names.name(id)) || ids.stream().anyMatch(subject::matches));
     }
 
-    /** Whether an import has brought readings from before that time. */
+    /** Returns whether any import contains readings from before {@code time}. */
     boolean hasImportBefore(long time) {
         return all(IMPORT).stream().flatMap(event -> Stream.of(event.field("spans").split(" ")))
                 .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
     }
 
-    /** Those that had channels when they last ran. */
+    /** Returns the hosts that had notification channels when they last ran. */
     List<String> hosts() {
         return all(ChannelOffer.KIND).stream().map(LogbookEvent::key).toList();
     }
@@ -113,7 +113,7 @@ final class SavedLogbook {
                 .map(channel -> channel.spec().name()).toList();
     }
 
-    /** The ids of those that it has, and of those that it has lost with its data. */
+    /** Returns the ids of the host's current channels, and of the channels that it lost together with its data. */
     List<String> channelsOf(String host) {
         Stream<String> offered = all(ChannelOffer.KIND).stream().filter(offer -> offer.key().equals(host)).flatMap(ChannelOffer::entries)
                 .map(channel -> channel.spec().id());
@@ -122,7 +122,7 @@ final class SavedLogbook {
         return Stream.concat(offered, lost).distinct().toList();
     }
 
-    /** By sensor id. The group knows the host of a sensor that has a rule or a serial number. */
+    /** Returns each sensor's host, keyed by sensor id. The host is known for sensors that have a rule or a serial number. */
     Map<String, String> hostsOfSensors() {
         Map<String, String> hosts = new TreeMap<>();
         all(SensorOrigins.MEMO).forEach(memo -> hosts.put(memo.key(), memo.field("host")));
@@ -130,12 +130,12 @@ final class SavedLogbook {
         return hosts;
     }
 
-    /** Whether that host is known with its channels, and has never run with one to that target. */
+    /** Returns whether the logbook lists the host's channels, and none of them, past or current, has that target. */
     boolean hasNeverHad(String host, String target) {
         return hosts().contains(host) && !targets.contains(host + " " + target);
     }
 
-    /** The messages of {@code dark=} that wait on the server of that channel. */
+    /** Returns the outage messages ({@code dark=}) that are scheduled for later delivery on the target's server. */
     List<ServiceAnswer.Scheduled> scheduledOn(String target) {
         return all(DARK).stream().filter(event -> event.key().startsWith(target + " ") && event.field("due").matches("\\d{1,18}")
                 && event.field("id").matches("[a-z0-9-]{1,64}"))

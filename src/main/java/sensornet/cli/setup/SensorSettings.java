@@ -16,23 +16,25 @@ import sensornet.catalog.CatalogDesk;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * What the owner wants for one sensor.
+ * The name and alarm limits that the user chose for one sensor during setup.
  *
- * @param name empty: it stays
- * @param limits a rule without its sensor; empty: its rules stay
- * @param isChecked whether the limits were held against a value of the sensor
- * @param replaces whether the owner has said that it takes the place of the sensor with that name
+ * @param name the new name, or empty to keep the current name
+ * @param limits a rule without its sensor, such as "above -15 for 20m", or empty to keep the current rules
+ * @param isChecked whether the limits were checked for plausibility against a reading of the sensor
+ * @param replaces whether the user confirmed that this sensor replaces the existing sensor with that name
  */
 record SensorSettings(String id, String name, String limits, boolean isChecked, boolean replaces) {
-    /** An open door is shorter. */
+    /** The default alarm delay, which is long enough that opening a door does not raise an alarm. */
     private static final String USUAL_DELAY = "20m";
-    /** Outlasts the heating and the recovery of a freezer that defrosts itself. */
+    /** The alarm delay for a self-defrosting freezer, which is longer than its heating and recovery phases together. */
     private static final String DEFROST_DELAY = "90m";
     private static final String SOME_SENSOR = "sensor ";
 
     /**
-     * @param taken names of other sensors: two ids with one name would become one sensor
-     * @param celsius its present temperature, or null
+     * Asks for a sensor's name and limits.
+     *
+     * @param taken the names of other sensors, which are rejected because two ids with one name would become one sensor
+     * @param celsius the sensor's current temperature, or null if unknown
      */
     static SensorSettings ask(Prompter prompter, String id, String label, Collection<String> taken, Number celsius) throws IOException {
         prompter.say("\nSensor " + id + ": " + label);
@@ -41,14 +43,14 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
                 throw new IllegalArgumentException("another sensor already has that name: choose another name");
             }
             if (!answer.isEmpty()) {
-                new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // refuses what the peer would refuse
+                new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // Throws if the peer would reject the name.
             }
             return answer;
         });
         return new SensorSettings(id, name, askLimits(prompter, celsius), false, false).checked(prompter, celsius);
     }
 
-    /** Asks again while the limits can hardly ring, as when the minus of a freezer is missing. */
+    /** Has the user confirm or retype limits that are unlikely to raise an alarm, such as a freezer limit with no minus sign. */
     SensorSettings checked(Prompter prompter, Number celsius) throws IOException {
         if (isChecked || celsius == null) {
             return this;
@@ -77,7 +79,7 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         return prompter.ask("Alarm delay", delay, answer -> spelled(limits + " for " + answer));
     }
 
-    /** Repeats a short answer in words, so that a misunderstanding shows at once. */
+    /** Returns the answer in rule syntax. A shorthand answer is also echoed in words, so that the user can spot a misreading. */
     private static String understood(String answer, Number celsius, Prompter prompter) {
         String limits = ShortLimits.expand(answer, celsius);
         if (!limits.equals(answer)) {
@@ -91,7 +93,7 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         return rule.quantity().equals(Rule.TEMPERATURE) && rule.condition() instanceof Condition.Limits limits && limits.high() <= 0;
     }
 
-    /** Returns the delay to offer. */
+    /** Asks whether the freezer defrosts itself, and returns the alarm delay to suggest. */
     private static String askForDefrosts(Prompter prompter) throws IOException {
         prompter.say("A self-defrosting (no-frost) freezer needs an alarm delay of 90 minutes, or every defrost raises an alarm."
                 + "\nA real thaw is then reported 70 minutes later, and a failed probe after an hour instead of 20 minutes.");
@@ -110,26 +112,29 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         }
     }
 
-    /** See {@link Rule#textFor}. */
+    /** Formats a rule for display with {@link Rule#textFor}, or returns it unchanged if it cannot be parsed. */
     static String shown(String rule, String name) {
         try {
             return RuleParser.parse(rule).textFor(name);
         } catch (RuleException e) {
-            return rule; // a later release wrote it
+            return rule; // A later release wrote this rule.
         }
     }
 
-    /** The same for a probe that has turned out to have another id. */
+    /** Returns a copy of these settings for a probe that turned out to have a different id. */
     SensorSettings forId(String other) {
         return new SensorSettings(other, name, limits, isChecked, replaces);
     }
 
-    /** The arguments of {@code peer} that carry it out. */
+    /** Returns the {@code peer} commands that apply these settings, each as a list of arguments. */
     List<List<String>> commands() {
         return commands(id);
     }
 
-    /** @param called what the sensor is called now. People read the rule, so it has the name; the group ties that to the sensor */
+    /**
+     * Returns the commands for a sensor whose current name is {@code called}. The rule uses the name instead of the id, because people read
+     * it; the group binds that name to the sensor.
+     */
     List<List<String>> commands(String called) {
         String sensor = name.isEmpty() ? called : name;
         String rule = limits.isEmpty() ? "" : new Selector(sensor) + " " + limits;

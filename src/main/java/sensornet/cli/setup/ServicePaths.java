@@ -10,21 +10,21 @@ import sensornet.base.text.Passwords;
 import sensornet.cli.ChangeOptions;
 
 /**
- * Finds the files in a source or a command that the owner's terminal reaches, and the service does not.
+ * Detects files in a {@code --sensor} or {@code --notify} value that the user can access but the service cannot.
  *
- * @param root the directory in which the service runs; only a test has another than {@code /}
+ * @param root the service's working directory, which is {@code /} except in tests
  */
 record ServicePaths(SystemService service, Path optionsFile, Path root) {
-    /** What follows the colon of {@code [NAME=]KIND:}, unless that is a URL. */
+    /** Captures the argument in {@code [NAME=]KIND:ARGUMENT}. It does not match URLs ({@code KIND://...}). */
     private static final Pattern ARGUMENT = Pattern.compile("(?s)(?:[^=:/]*=)?\\w+:(?!//)(.*)");
-    /** A word as the shell sees it: what stands in quotes, or what stands between blanks and operators. */
+    /** Matches a shell word: either quoted text, or text between whitespace and operators. */
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|[^\\s'\";|&<>()=?]+");
-    /** The service has another directory and another home than the owner. */
+    /** Path prefixes that resolve differently for the service, which has its own working directory and home directory. */
     private static final List<String> OF_THE_OWNER = List.of("./", "../", "~/", "$HOME/");
     private static final Pattern HOME = Pattern.compile("^(~|\\$HOME)/");
-    /** As in {@code >> ~/alarms.log}. The service may make a file in its own home. */
+    /** Matches a redirection such as {@code >> ~/alarms.log}, which is fine because the service can write to its own home. */
     private static final Pattern OUTPUT_TO_HOME = Pattern.compile(">\\s*\"?(~|\\$HOME)/[^\\s;|&]*");
-    /** The files that follow such a program, up to the shell's next operator, may be on another host or in a container. */
+    /** Matches a program such as ssh or docker with its arguments, whose files may be on another host or in a container. */
     private static final Pattern RUNS_ELSEWHERE = Pattern.compile("\\b(ssh|autossh|dbclient|adb|docker|podman|kubectl|lxc|incus|chroot)\\s"
             + "(?:'[^']*'|\"[^\"]*\"|[^'\";|&<>]+)*+");
     /** The {@code PATH} that systemd gives a service. */
@@ -38,14 +38,14 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         this(service, optionsFile, Path.of("/"));
     }
 
-    /** @throws IllegalArgumentException with {@link #fault} */
+    /** @throws IllegalArgumentException if the value names a file that the service cannot access */
     void check(String value) {
         fault(value).ifPresent(fault -> {
             throw new IllegalArgumentException(fault);
         });
     }
 
-    /** Of a value of {@code --sensor} or {@code --notify}: one line that says where to put the file. */
+    /** Returns a one-line problem and fix if the option value names a file that the service cannot access, or else empty. */
     Optional<String> fault(String value) {
         Matcher argument = ARGUMENT.matcher(value);
         if (!argument.matches()) {
@@ -68,7 +68,7 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         if (command.contains("cd") || isInstalledProgram || existsForService(word)) {
             return Optional.empty();
         }
-        // A plain word such as "temp" is most likely no file, even if one here is called so.
+        // A plain word such as "temp" is probably not meant as a path, even if a file of that name exists.
         boolean isFileHere = word.matches(".*[./].*") && new File(word).isFile();
         boolean isRelative = isFileHere || OF_THE_OWNER.stream().anyMatch(word::startsWith);
         return isRelative && isForService() ? Optional.of("its working directory is /, not your current directory") : Optional.empty();
@@ -82,12 +82,15 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         return new File(root.toFile(), HOME.matcher(file).replaceFirst(ChangeOptions.OF_SERVICE + "/")).exists();
     }
 
-    /** A peer that the owner starts by hand runs in her directory. */
+    /** Returns whether the options are for the systemd service. A manually started peer runs in the user's own directory. */
     private boolean isForService() {
         return optionsFile.startsWith(SystemService.CONFIG) || service.reads(optionsFile);
     }
 
-    /** The command itself may make a file that is missing or empty, such as a lock. */
+    /**
+     * Returns why the service cannot read the file, if it cannot. A missing or empty file is accepted, because the command may create it
+     * itself, as with a lock file.
+     */
     private Optional<String> ofWholePath(File file) {
         if (!file.isFile() || file.length() == 0 || !isForService()) {
             return Optional.empty();

@@ -18,11 +18,11 @@ import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.json.JsonWriter;
 
-/** How setup asks, commands and waits for the peer that runs with the options that it has written. */
+/** Lets setup query, send commands to and wait for the peer that runs with the newly written options. */
 record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherCommands commands, PrintStream err) {
     private static final long LOOK_MS = 500;
     private static final Duration BETWEEN_NEWS = Duration.ofSeconds(10);
-    /** Setup gives up then, even on a fetch that goes on. */
+    /** The longest time that setup waits for the peer to fetch the history, even if the fetch is still making progress. */
     private static final Duration LONGEST_FETCH = Duration.ofHours(12);
 
     @FunctionalInterface
@@ -35,11 +35,12 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
                 .orElseThrow(() -> new IOException("the peer in " + options.peerDir() + " has stopped: see sudo peer doctor"));
     }
 
-    /** Returns whether it succeeded; if not, it has said why. */
+    /** Runs a {@code peer} subcommand against this peer. On failure, prints the reason and returns false. */
     boolean run(List<String> command, PrintStream to) {
         try {
             List<String> args = new ArrayList<>();
-            command.stream().skip(1).forEach(word -> args.add(word.startsWith("@") ? "@" + word : word)); // not a file of arguments
+            // Escape a leading @, which would otherwise name an argument file.
+            command.stream().skip(1).forEach(word -> args.add(word.startsWith("@") ? "@" + word : word));
             args.addAll(List.of("--peer=" + client().pages().get(0), "--data-dir=" + options.peerDir()));
             Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE).filter(options::has)
                     .forEach(opt -> args.add(opt.flag + "=" + options.get(opt, "")));
@@ -50,7 +51,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
         }
     }
 
-    /** As {@code alarm test}, which would wake all the other people too. */
+    /** Tests only these channels, since {@code alarm test} would notify everyone. Returns whether all test messages were sent. */
     boolean ringOnly(List<String> channels, Prompter prompter) throws IOException {
         List<String> names = channels.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList();
         String page = client().pages().get(0);
@@ -66,7 +67,10 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
         }
     }
 
-    /** Waits for a view of so many hosts. While the peer fetches a long record, it says how far that is, and the limit begins anew. */
+    /**
+     * Waits until the view has at least {@code least} hosts, and returns false on timeout. While the peer is fetching the history, this
+     * prints the progress and restarts the timeout.
+     */
     boolean awaitHosts(int least, Duration limit, Prompter prompter) {
         Awaited isThere = () -> client().status().view().ids().size() >= least;
         Awaited isFetching = () -> {
@@ -85,7 +89,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
         return false;
     }
 
-    /** Looks at least once. */
+    /** Polls until the condition holds, and returns false on timeout or interruption. The condition is checked at least once. */
     static boolean await(Duration limit, Awaited awaited) {
         long began = System.nanoTime();
         do {
@@ -94,7 +98,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
                     return true;
                 }
             } catch (IOException e) {
-                // It is still starting. The caller says so if that does not end.
+                // The peer is probably still starting, so retry. The caller handles the timeout.
             }
         } while (System.nanoTime() - began < limit.toNanos() && Threads.sleep(LOOK_MS));
         return false;

@@ -6,23 +6,29 @@ import java.util.Optional;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.program.BluetoothRadio;
 
-/** Offers the source {@code bluetooth}, and carries it to further hosts in the join line. */
+/** Offers the {@code bluetooth} source during setup, and passes it to other hosts through the join line. */
 record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio radio) {
-    /** The variable of the join line. Earlier releases ignore it. */
+    /** The join line variable that holds the Bluetooth source. Earlier releases ignore it. */
     static final String ON_JOIN_LINE = "BLUETOOTH";
 
-    /** The source of that host with its addresses, or empty. */
+    /** Returns the host's Bluetooth source as {@code bluetooth[:ADDRESSES]}, or "" if it has none. */
     static String source(HostOptions host) {
         Optional<SensorSpec> spec = host.sensors().stream().filter(SensorSpec::isBluetooth).findAny();
         return spec.map(each -> each.source() + (each.argument().isEmpty() ? "" : ":" + each.argument())).orElse("");
     }
 
-    /** Whether the line, which may be null, has this source. No other is taken from it, since that could run a command. */
+    /**
+     * Returns whether the join line, which may be null, has a Bluetooth source. Any other source in that variable is ignored, because it
+     * could run a command.
+     */
     static boolean isOn(JoinLine line) {
         return line != null && line.options().getOrDefault(ON_JOIN_LINE, "").matches("bluetooth(:.*)?");
     }
 
-    /** Returns whether the source was added. Enter declines, since a Raspberry Pi has an adapter also in a lab with only wired probes. */
+    /**
+     * Offers to add the Bluetooth source, and returns whether it was added. The default is no, because a Raspberry Pi has an adapter even
+     * in a lab with only wired probes.
+     */
     boolean offer() throws IOException {
         boolean canOffer = prompter.isOnTerminal() && radio.hasAdapter() && source(options).isEmpty();
         if (!canOffer || !prompter.agrees("This host has Bluetooth. Record the Bluetooth thermometers in range?", false)) {
@@ -32,7 +38,10 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
         return true;
     }
 
-    /** Says what this host's source still needs, and takes that of the join line, which may be null, if it can run here. */
+    /**
+     * Warns about problems with this host's Bluetooth source. Then adopts the source from the join line, which may be null, if this host
+     * already uses Bluetooth or is able to.
+     */
     void settle(JoinLine pasted) throws IOException {
         boolean hasSource = !source(options).isEmpty();
         if (hasSource) {
@@ -50,13 +59,13 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
         }
     }
 
-    /** Returns the problems that remain. */
+    /** Offers to unblock the radio if rfkill blocks it, and returns the problems that remain. */
     private List<String> prepare() throws IOException {
         if (radio.isBlocked() && prompter.isOnTerminal() && prompter.agrees("Bluetooth is switched off (rfkill). Switch it on?", true)) {
             try {
                 radio.unblock();
             } catch (IOException e) {
-                prompter.say("Switching Bluetooth on requires root."); // the check gives the command
+                prompter.say("Switching Bluetooth on requires root."); // The check below reports the command to run.
             }
         }
         BluetoothRadio.Check check = radio.check();

@@ -27,10 +27,13 @@ import sensornet.sensor.program.BluetoothRadio;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
-/** {@code setup}: asks first, then writes the files, and only then starts the peer. So Ctrl-C at a question leaves the old files. */
+/**
+ * The {@code setup} command. It asks its questions, then writes the files, and only then starts the peer, so Ctrl-C during those questions
+ * leaves the old files unchanged.
+ */
 @Internal
 public final class SetupCommand implements Subcommand {
-    /** The service has another working directory. */
+    /** The options whose paths are made absolute, because the service has a different working directory. */
     private static final Set<Opt> PATHS = EnumSet.of(Opt.ARCHIVE, Opt.DATA_DIR, Opt.LOG_DIR, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE,
             Opt.HTTP_TOKEN_FILE);
 
@@ -89,7 +92,8 @@ public final class SetupCommand implements Subcommand {
                 new GroupListeners(options, prompter).takeListeners(pasted);
             }
             new SetupBluetooth(options, prompter, new BluetoothRadio(sysfs)).settle(pasted);
-            if (!options.all(Opt.SENSOR).equals(before.all(Opt.SENSOR))) { // only now is the host's name settled
+            // Source ids depend on the host's name, which is not final before this point.
+            if (!options.all(Opt.SENSOR).equals(before.all(Opt.SENSOR))) {
                 SourceIds.write(options, true);
             }
             options.tokens().guardListeners();
@@ -116,7 +120,7 @@ public final class SetupCommand implements Subcommand {
         } finally {
             showJoinLine(hasNewJoinLine, questions.answers(), options, prompter);
         }
-        if (prompter.isOnTerminal()) { // a script takes the last line for the join line
+        if (prompter.isOnTerminal()) { // Scripts expect the join line to be the last line of output.
             prompter.say("\n" + start.ending(runs, hasNewJoinLine));
         }
         return OK;
@@ -133,9 +137,9 @@ public final class SetupCommand implements Subcommand {
     }
 
     /**
-     * Returns whether a phone is to be shown the way.
+     * Applies the command line and asks the questions. Returns whether setup should go on to connect and test a phone.
      *
-     * @param pasted null unless it joins
+     * @param pasted the join line, or null without {@code --join}
      */
     private boolean ask(ParseResult line, JoinLine pasted, HostOptions options, Prompter prompter, SetupQuestions questions)
             throws UsageException, IOException {
@@ -170,14 +174,14 @@ public final class SetupCommand implements Subcommand {
         return questions.changeOneThing();
     }
 
-    /** Sensors without an id of their own are called after the host, so a new --peer-id would change their ids. */
+    /** Prepares sensor ids for a new {@code --peer-id}, which would otherwise change the ids derived from the host's name. */
     private static void prepareRename(ParseResult line, HostOptions options, boolean hasRecorded) throws UsageException, IOException {
         boolean keepsName = HostOptions.given(line, Opt.PEER_ID).stream().allMatch(options.peerId()::equals);
         if (keepsName) {
             return;
         }
         if (hasRecorded) {
-            options.removeSensors(List.of()); // writes their ids out, so that they keep their names and rules
+            options.removeSensors(List.of()); // This only makes the ids explicit, so sensors keep their names and rules.
         } else {
             SourceIds.write(options, false);
         }
@@ -186,22 +190,23 @@ public final class SetupCommand implements Subcommand {
     /** Asks all questions, and adds the options that a service needs. */
     private static void askFirstTime(JoinLine pasted, HostOptions options, SetupQuestions questions) throws UsageException, IOException {
         if (options.has(Opt.SENSOR) || !options.has(Opt.SENSOR_OPTION)) {
-            options.check(); // or every later answer would be refused for a fault that is not its own
+            options.check(); // Fail early, or an invalid option would cause every later answer to be rejected.
         }
         questions.firstTime(pasted);
         if (!options.dataDir().isAbsolute() && !options.path().startsWith(SystemService.CONFIG)) {
-            // Or a later run in another directory would see no record to warn about, and a peer would begin a new one.
+            // With a relative path, a later run from another directory would not find the history. Setup could not warn about losing it,
+            // and the peer would start a new one.
             options.set(Opt.DATA_DIR, options.dataDir().toAbsolutePath().toString());
         }
         options.set(Opt.KEEP_DATA, options.get(Opt.KEEP_DATA, "true"));
-        if (!Interfaces.isThisMachineOnly(options.get(Opt.BIND, ""))) { // a bookmark and a firewall need fixed ports
+        if (!Interfaces.isThisMachineOnly(options.get(Opt.BIND, ""))) { // Bookmarks and firewall rules need fixed ports.
             options.set(Opt.PORT, options.get(Opt.PORT, "4711"));
             options.set(Opt.HTTP_PORT, options.get(Opt.HTTP_PORT, "8080"));
             options.set(Opt.MDNS, options.get(Opt.MDNS, "true"));
         }
     }
 
-    /** Returns whether there were any. */
+    /** Applies the peer options from the command line, and returns whether there were any. */
     private boolean takeOptions(ParseResult line, HostOptions options, Prompter prompter) throws UsageException, IOException {
         List<Opt> given = Arrays.stream(Opt.values()).filter(opt -> line.hasMatchedOption(opt.flag)).toList();
         for (Opt opt : given) {
@@ -218,7 +223,8 @@ public final class SetupCommand implements Subcommand {
             } else if (opt == Opt.PEER_ID) {
                 options.rename(last);
             } else if (opt == Opt.KEY_FILE) {
-                options.useKeys(GroupKey.read(PathText.of(opt.flag + " " + last, last))); // a copy that the service can read
+                // Copy the keys, so that the service can read them.
+                options.useKeys(GroupKey.read(PathText.of(opt.flag + " " + last, last)));
             } else if (PATHS.contains(opt) && !last.isBlank()) {
                 options.set(opt, PathText.of(opt.flag + " " + last, last).toAbsolutePath().toString());
             } else {
@@ -253,7 +259,7 @@ public final class SetupCommand implements Subcommand {
             SetupPeople.warnOfQuota(before, options, prompter);
             SetupPing.advise(before, options, prompter);
         }
-        if (!answers.addsPerson()) { // she reads the screen, and is not to see the token of devices
+        if (!answers.addsPerson()) { // The person being added can see the screen, and the URLs contain the device token.
             new GroupListeners(options, prompter).showUrls();
         }
     }

@@ -12,7 +12,7 @@ final class SetupDrill {
     private SetupDrill() {
     }
 
-    /** Returns the command that sets it. A script expects no question. */
+    /** Returns the command that schedules the drill, if the user wants one. Asks only at a terminal, so as not to break scripts. */
     static Optional<List<String>> offer(HostOptions options, Prompter prompter) throws IOException {
         boolean hasButtons = HostChannels.all(options).stream().anyMatch(channel -> channel.sender().traits().hasButtons());
         if (!hasButtons || !prompter.isOnTerminal() || !prompter.agrees(QUESTION, true)) {

@@ -9,7 +9,7 @@ import sensornet.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 
-/** The last lines of setup at a terminal: what the running group protects, and the one next step. */
+/** The summary that ends an interactive setup: which sensors are monitored, who is notified, and what to do next. */
 record SetupEnding(List<String> watched, List<String> told, List<Finding> findings) {
     static SetupEnding of(PeerClient peer) throws IOException {
         List<String> watched = peer.sensors().stream().filter(sensor -> List.of("ok", "past_limit", "alarm").contains(sensor.state()))

@@ -16,18 +16,21 @@ import sensornet.cli.RawOptions;
 import sensornet.notify.channel.NotificationService;
 import sensornet.tls.GroupKey;
 
-/** Which group a host belongs to: the one that it has, a new one, or that of a join line. */
+/** Sets up a host's group membership: it keeps the current group, creates a new one, or joins a group with a join line. */
 final class SetupGroup {
-    /** Besides the channels: what has to be, or should be, the same on all hosts. */
+    /** The options that must or should be the same on all hosts. Channels are handled separately. */
     private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
             Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
-    /** The handshake compares these, so a host must also take over that one is not set. */
+    /** The options that the handshake compares. If the join line leaves one unset, the joining host must unset it too. */
     static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
-    /** Without them a further host may reach no channel. */
+    /** The proxy variables. The join line carries them, because a joining host may need them to reach any channel. */
     private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy");
-    /** By these fingerprints a host tells a new key of its own group from the key of another. */
+    /**
+     * The join line variable with the fingerprints of the group's earlier keys. It lets a host distinguish a key rotation in its own group
+     * from the key of another group.
+     */
     private static final String FORMER_KEYS = "FORMER_KEYS";
-    /** People type these on a phone, so none looks like another. */
+    /** The alphabet for random words. It omits look-alike characters, because people type these words on a phone. */
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -44,7 +47,7 @@ final class SetupGroup {
     }
 
     /**
-     * Makes a key and a name, unless that would cut the host off from a group that it has.
+     * Generates a group key and name if the host has none, unless that would cut the host off from its existing group.
      *
      * @param hasRecorded whether the host has run with these options
      */
@@ -61,7 +64,7 @@ final class SetupGroup {
                     + " if this is the only host, run 'peer key --output " + options.keyFile() + "'");
         }
         if (keys.isEmpty() && !options.has(Opt.GROUP)) {
-            options.set(Opt.GROUP, "sensors-" + randomWord(4)); // the lab next door must not answer for the same name
+            options.set(Opt.GROUP, "sensors-" + randomWord(4)); // The suffix avoids a name clash with a neighbouring lab.
         }
         options.useKeys(keys.isEmpty() ? List.of(GroupKey.random()) : keys);
     }
@@ -93,7 +96,8 @@ final class SetupGroup {
         List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
         SavedLogbook logbook = new SavedLogbook(options.peerDir());
         for (String url : urls(kept)) {
-            // What the other host has had was removed there on purpose. After a new key, any old channel may be that of somebody who left.
+            // By default, keep only a channel that the other host never had, since otherwise it was removed there on purpose. After a key
+            // rotation, the default is to drop that too, because it may belong to someone who has left.
             boolean isOwn = !isRenewed
                     && HostChannels.destinations(url).stream().map(HostChannels::target)
                             .allMatch(target -> logbook.hasNeverHad(line.host(), target));
@@ -105,7 +109,7 @@ final class SetupGroup {
         options.set(Opt.NOTIFY, kept);
     }
 
-    /** A host in another network may need a proxy of its own. */
+    /** Adopts the join line's proxy settings. A host with its own settings may keep them, since it may be in another network. */
     private void takeProxy(JoinLine line) throws IOException {
         Map<String, String> own = proxy(options.variables());
         Map<String, String> theirs = proxy(line.options());
@@ -120,7 +124,7 @@ final class SetupGroup {
         }
     }
 
-    /** As the peer reads them: small letters win over capitals. */
+    /** Returns the non-empty proxy variables. As in the peer, a lowercase name takes precedence over the uppercase one. */
     static Map<String, String> proxy(Map<String, String> variables) {
         Map<String, String> proxy = new HashMap<>();
         PROXY.forEach(name -> proxy.put(name, variables.getOrDefault(name, variables.getOrDefault(name.toUpperCase(Locale.ROOT), ""))));
@@ -136,13 +140,13 @@ final class SetupGroup {
         return line == null ? List.of() : urls(values(line, Opt.NOTIFY));
     }
 
-    /** A command belongs to its host, and pasting a line must never run one. */
+    /** Drops channels that run a command. Commands are specific to their host, and pasting a join line must never run one. */
     private static List<String> urls(List<String> channels) {
         String command = "(?is)([^=:/]*=)?" + NotificationService.anyCommandPrefix() + ".*";
         return channels.stream().filter(channel -> !channel.matches(command)).toList();
     }
 
-    /** The fingerprints of the keys that setup has put aside. */
+    /** Returns the fingerprints of replaced keys, taken from the names of the backups that setup keeps beside the key file. */
     private List<String> formerKeys() throws IOException {
         String prefix = options.keyFile().getFileName() + ".";
         try (Stream<Path> files = Files.list(options.keyFile().toAbsolutePath().resolveSibling(""))) {
@@ -161,12 +165,12 @@ final class SetupGroup {
         prompter.say(joinLine().text());
     }
 
-    /** Ask before the files are written, since {@code before} reads its key from them. */
+    /** Returns whether the join line has changed. Call it before saving, because {@code before} reads its key from disk. */
     boolean hasNewJoinLine(HostOptions before) {
         try {
             return !joinLine().text().equals(new SetupGroup(before, prompter).joinLine().text());
         } catch (IOException | IllegalArgumentException e) {
-            return true; // there were no files yet, or this run mends them
+            return true; // The old files are missing or invalid.
         }
     }
 

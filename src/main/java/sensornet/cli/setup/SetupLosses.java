@@ -31,11 +31,14 @@ import sensornet.sensor.text.FieldOption;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
 
-/** What new options would delete or leave unwatched. It compares the results, so options, the menu and a join line are judged alike. */
+/**
+ * Finds what a change of options would delete or leave unmonitored. It compares the options before and after, so changes from the command
+ * line, the menu and a join line all get the same checks.
+ */
 final class SetupLosses {
-    /** Counting a record of years would take minutes on a small host. */
+    /** The number of expiring rows at which counting stops. Counting years of history would take minutes on a small host. */
     private static final long MOST_COUNTED = 1_000_000;
-    /** With fewer values than this, a freezer can thaw between two of them. */
+    /** Setup warns about a sensor interval this long or longer, because a freezer can thaw between two readings. */
     private static final Duration RARE = Duration.ofHours(1);
 
     private final HostOptions before;
@@ -56,15 +59,15 @@ final class SetupLosses {
     }
 
     /**
-     * One sentence for each; on a host without a record, only for what would cost the record to come.
+     * Returns a warning for each loss. On a host without a history, only the retention period is checked.
      *
-     * @param replaced the ids of sensors that get a successor
-     * @param joins whether the options of the group come from a join line
+     * @param replaced the ids of sensors that are being replaced
+     * @param joins whether the group's options come from a join line
      */
     static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, boolean joins) throws IOException {
         SetupLosses found = new SetupLosses(before, after);
         if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
-            if (!joins) { // otherwise the group has decided
+            if (!joins) { // A joining host must accept the group's retention period.
                 found.expiry();
             }
             return found.losses;
@@ -80,7 +83,7 @@ final class SetupLosses {
         return found.losses;
     }
 
-    /** Those that record with this one now. In doubt there are none, and this host has the only record. */
+    /** Returns the other hosts in the current view. If the peer cannot be queried, assumes that this host has the only history. */
     private List<String> otherHosts() {
         try {
             Optional<PeerClient> peer = RunningPeer.in(before.peerDir(), next.isNamedByCertificate() ? next.tls() : null);
@@ -109,7 +112,8 @@ final class SetupLosses {
                     + (isShort ? " (a year is 365d)" : "") + ". It permanently deletes all older readings"
                     + firstToGo(rows, limit)
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
-        } else if (logbook.hasImportBefore(limit.toEpochMilli())) { // those stand after young rows, and were not counted
+        } else if (logbook.hasImportBefore(limit.toEpochMilli())) {
+            // Imported rows follow newer rows in the files, so rowsBefore() can miss them.
             losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
                     + limit.truncatedTo(ChronoUnit.SECONDS) + " expire too.");
         }
@@ -123,7 +127,10 @@ final class SetupLosses {
                 + limit.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Readings expire from the head of a file, so it is read up to the first block without an old one. */
+    /**
+     * Counts the rows older than {@code limit} (epoch milliseconds). Rows expire from the start of a file, so each file is read only up to
+     * the first block without an old row.
+     */
     private static long rowsBefore(long limit, Path peerDir) throws IOException {
         LongSummaryStatistics old = new LongSummaryStatistics();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(peerDir, "*" + CsvName.SUFFIX)) {
@@ -164,7 +171,7 @@ final class SetupLosses {
         try {
             known = before.sensors();
         } catch (IllegalArgumentException e) {
-            return; // no peer has run with these, and this run mends them
+            return; // The old sensor options are invalid, so no peer has run with them.
         }
         List<SensorSpec> kept = after.sensors();
         for (SensorSpec old : known) {
@@ -187,7 +194,10 @@ final class SetupLosses {
                 .forEach(option -> losses.add("No rule can monitor the values that --sensor-option " + option + " leaves out."));
     }
 
-    /** A list of addresses replaces the one before, so an owner who gives only the new address would lose the others. */
+    /**
+     * Warns about monitored Bluetooth thermometers that the new address list omits. The list replaces the old one, so a user who gives only
+     * a new address would lose the other thermometers.
+     */
     private void thermometers(List<SensorSpec> known, List<SensorSpec> kept) throws IOException {
         if (kept.stream().noneMatch(SensorSpec::isBluetooth) || !PeerDirectories.isOfPeer(before.peerDir())) {
             return;
@@ -204,7 +214,10 @@ final class SetupLosses {
         return sources.stream().anyMatch(spec -> spec.isBluetooth() && BluetoothIds.isAmong(id, spec.argument()));
     }
 
-    /** The ids of a stream are not known here, nor those of a program that has never printed its own. */
+    /**
+     * Returns whether a rule may cover one of the source's sensors. Any rule counts if the sensor ids are unknown, as for a stream or for a
+     * program that has never reported under the source's id.
+     */
     private boolean mayBeWatched(SensorSpec spec) {
         boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())
                 || (spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id()))));
@@ -243,7 +256,7 @@ final class SetupLosses {
     }
 
     private void group() throws IOException {
-        // A stopped peer cannot say who runs, and the others may well do.
+        // A stopped peer has no view, so assume that the other hosts in the logbook are still running.
         List<String> parted = DataDirectory.isInUse(before.peerDir()) ? others
                 : logbook.hosts().stream().filter(host -> !host.equals(before.peerId())).toList();
         if (parted.isEmpty()) {

@@ -17,15 +17,15 @@ import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Person;
 
 /**
- * Adds and removes people with {@code peer person}. Where the group cannot take that, as while the peer is stopped, a person becomes a
- * value of {@code --notify} with her name.
+ * Adds and removes people with {@code peer person}. If the group cannot add a person, for example while the peer is stopped, the person is
+ * added as a named {@code --notify} channel instead.
  */
 record SetupPeople(HostOptions options, Prompter prompter) {
     static final String COMMAND = "person";
 
-    /** @param after how long she leaves an alarm to the others; zero if she is told at once */
+    /** @param after how long an alarm must stay unacknowledged before this person is notified; zero means immediately */
     record Newcomer(String name, Duration after) {
-        /** Her value of {@code --notify}. */
+        /** Returns the {@code --notify} value that notifies this person at the URL. */
         String channel(String url) {
             String withButtons = NtfyTopic.in(url).isEmpty() ? url : HostChannels.with(url, "reply", "yes");
             return name + "=" + (after.isZero() ? withButtons : HostChannels.with(withButtons, "after", delay()));
@@ -39,12 +39,15 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     Newcomer ask() throws IOException {
         String name = askName("Name of the person", "");
         prompter.say(name + " can be notified immediately, or only if nobody has acknowledged an alarm after some time.");
-        String offered = prompter.isOnTerminal() ? "30m" : "now"; // the empty line of a script keeps its meaning
+        String offered = prompter.isOnTerminal() ? "30m" : "now"; // Existing scripts rely on an empty answer meaning "now".
         return new Newcomer(name, prompter.ask("When to notify " + name + ": now, or after a delay such as 30m", offered,
                 PersonText::delay));
     }
 
-    /** The command that adds her; empty if the group cannot take it. A script is not asked for the base, since it expects no question. */
+    /**
+     * Returns the command that adds the person, or empty if the group cannot add people. Also returns empty if a script would have to
+     * choose the base channel that the new topic derives from, since scripts do not expect that question.
+     */
     Optional<List<String>> command(Newcomer person) throws IOException {
         List<String> bases = bases();
         if (bases.isEmpty() || (bases.size() > 1 && !prompter.isOnTerminal())) {
@@ -67,7 +70,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
             }
             return peer.get().get("/people", answer -> answer.text("obstacle").isEmpty() ? answer.texts("bases") : List.of());
         } catch (IOException e) {
-            return List.of(); // as with a peer of an older release
+            return List.of(); // The peer may run an older release that has no /people route.
         }
     }
 
@@ -75,7 +78,10 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         return new SavedLogbook(options.peerDir()).people().stream().map(Person::name).distinct().sorted().toList();
     }
 
-    /** Hosts stand in for each other on channels with one name, so a name that is taken would send her alarms to another phone. */
+    /**
+     * Asks for an unused name. Hosts treat channels with the same name as interchangeable, so a duplicate name would send this person's
+     * alarms to another phone.
+     */
     String askName(String question, String offered) throws IOException {
         List<String> taken = Stream.concat(options.check().notifySettings().specs().stream().map(ChannelSpec::name),
                 new SavedLogbook(options.peerDir()).channelNamesBeside(options.peerId()).stream()).toList();
@@ -100,7 +106,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         }
     }
 
-    /** A new key does not touch them. */
+    /** Reminds the user that the group's people are still notified after the key is replaced. */
     void sayWhoStays() {
         List<String> people = namesInGroup();
         if (!people.isEmpty()) {
@@ -109,7 +115,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         }
     }
 
-    /** Removes the chosen options, and returns the commands that remove the chosen people of the group. */
+    /** Asks whom to remove. Deletes their {@code --notify} values, and returns commands to remove people stored in the logbook. */
     List<List<String>> remove() throws IOException {
         List<String> channels = options.all(Opt.NOTIFY);
         List<String> ofOptions = channels.stream().filter(HostChannels::isReadByPeople).map(SetupPeople::nameOf)

@@ -9,12 +9,12 @@ import java.util.List;
 import sensornet.notify.channel.NtfyTopic;
 
 /**
- * Shows a phone the way to the page and to its topics. The methods that run a command return whether it succeeded.
+ * Helps the user connect a phone to the dashboard and the ntfy topics. Methods that run a command return whether it succeeded.
  *
- * @param groupName from before the restart
+ * @param groupName the group's mDNS name from before the peer was restarted
  */
 record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String groupName) {
-    /** For the way of a tap through the server. */
+    /** How long to wait for a button tap to reach the peer through the ntfy server. */
     private static final Duration TAP_LIMIT = Duration.ofSeconds(3);
 
     boolean showTheWay(SetupQuestions.Answers answers, List<String> channels) throws IOException {
@@ -26,7 +26,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         return hasLink;
     }
 
-    /** For a person whose code {@code person add} has just shown. */
+    /** After {@code person add} has shown a QR code, tests that person's phone (at a terminal) and shows the dashboard link. */
     boolean welcome(SetupQuestions.Answers answers) throws IOException {
         boolean hasRung = true;
         if (prompter.isOnTerminal()) {
@@ -40,7 +40,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         return showLink(answers) && hasRung;
     }
 
-    /** Call it after a test of the channels with these ids. A phone that is not at hand is no reason to stop. */
+    /** Asks the user to confirm the test just sent to these channels. Setup continues either way, as the phone may be elsewhere. */
     void askForTap(List<String> ids) throws IOException {
         if (!prompter.isOnTerminal() || unconfirmed(ids).isEmpty()) {
             return;
@@ -69,7 +69,10 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         return answers.hasNewKey() ? showLinkOfAll() : peer.run(List.of("link", "--change"), out);
     }
 
-    /** Hosts with the old key are strangers, and keep the group's name. The name that this one takes meanwhile ends when they join. */
+    /**
+     * Shows the dashboard link with the group's original mDNS name. After a key change, hosts with the old key keep that name, so this host
+     * uses a temporary name until they rejoin.
+     */
     private boolean showLinkOfAll() {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         if (!peer.run(List.of("link", "--change"), new PrintStream(said, true, StandardCharsets.UTF_8))) {
@@ -82,7 +85,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         return true;
     }
 
-    /** Returns whether there are any. */
+    /** Prints subscription instructions for each ntfy topic in the channels, and returns whether there were any topics. */
     boolean showTopics(List<String> channels) {
         List<NtfyTopic> topics = channels.stream().flatMap(channel -> NtfyTopic.in(channel).stream()).distinct().toList();
         topics.forEach(topic -> QrPicture.printTopic(topic, out));

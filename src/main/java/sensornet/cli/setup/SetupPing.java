@@ -8,9 +8,9 @@ import sensornet.base.text.DurationText;
 import sensornet.cli.Durations;
 import sensornet.cli.Opt;
 
-/** Offers {@code --ping}: when the uplink is gone, only a service outside can tell within minutes. */
+/** Offers {@code --ping}. If the Internet connection fails, only an external service can notify the user within minutes. */
 final class SetupPing {
-    /** Outlasts a restart, and the change to another host when one dies. */
+    /** The grace time to recommend for the ping service. It covers a restart, or a takeover by another host after a failure. */
     private static final long GRACE_MS = 3 * 60_000;
     private static final String KEEP = "keep";
 
@@ -30,11 +30,11 @@ final class SetupPing {
                 return answer;
             }));
         } catch (EOFException e) {
-            prompter.say(""); // a script for release 0.5.0 has no answer to this last question
+            prompter.say(""); // A script written for release 0.5.0 has no answer for this last question.
         }
     }
 
-    /** The service's own default is a day. */
+    /** Recommends {@code --ping}, or explains how to set the check's period at the ping service, whose default is a whole day. */
     static void advise(HostOptions before, HostOptions options, Prompter prompter) {
         if (!options.has(Opt.PING)) {
             prompter.say("To be notified within five minutes when the power or the Internet fails, create a check at a service such as"

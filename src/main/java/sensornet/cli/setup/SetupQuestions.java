@@ -27,9 +27,9 @@ import sensornet.tls.GroupKey;
 
 /** The questions of setup. The answers change the options in memory: nothing is written or sent here. */
 final class SetupQuestions {
-    /** Sources whose readings bring ids of their own, which are known only when the peer runs. */
+    /** The source types whose readings carry their own sensor ids, which are unknown until the peer runs. */
     static final Set<String> STREAMS = Set.of("serial", "follow", "bluetooth", "listen", "stdin");
-    /** About 99 bits. */
+    /** The number of random characters in a new ntfy topic, which gives about 99 bits of entropy. */
     private static final int TOPIC_LENGTH = 20;
 
     private final HostOptions options;
@@ -47,20 +47,20 @@ final class SetupQuestions {
     private boolean wantsJoinLine;
 
     /**
-     * What is left for the running peer.
+     * The answers that setup acts on after writing the files, mostly through the running peer.
      *
-     * @param commands the arguments of {@code peer} that set the group's title, add a summary or a drill, or add or remove a person
-     * @param reviewsSensors whether to offer the group's sensors for names and limits
+     * @param commands the {@code peer} commands that set the group's title, add a summary or a drill, or add or remove a person
+     * @param reviewsSensors whether to list the group's sensors so that the user can set names and limits
      */
     record Answers(List<SensorSettings> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
             boolean wantsJoinLine) {
-        /** The name in its first command about a person. */
+        /** Returns the name of the first person whom the commands add to or remove from the group, if any. */
         Optional<String> personOfGroup() {
             return commands.stream().filter(words -> words.get(0).equals(SetupPeople.COMMAND)).map(words -> words.get(2)).findFirst();
         }
     }
 
-    /** @param celsius null unless setup could read it */
+    /** @param celsius the sensor's current temperature, or null if setup could not read one */
     private record NewSensor(String label, Double celsius) {
     }
 
@@ -77,12 +77,16 @@ final class SetupQuestions {
                 wantsJoinLine);
     }
 
-    /** The ids of the sensors whose names go to a new one. */
+    /** Returns the ids of the probes that the user chose to replace. */
     List<String> replaced() {
         return List.copyOf(replaced);
     }
 
-    /** @param taken the id of the host that printed the join line, or empty. Fresh Raspberry Pis all have the same host name */
+    /**
+     * Asks for a unique host name, because freshly installed Raspberry Pis all have the same name.
+     *
+     * @param taken the id of the host that printed the join line, or empty
+     */
     void hostName(String taken) throws IOException {
         String offered = options.peerId() + (options.peerId().equalsIgnoreCase(taken) ? "-" + SetupGroup.randomWord(3) : "");
         options.rename(prompter.<String>ask("Unique name for this host", offered, answer -> {
@@ -93,7 +97,7 @@ final class SetupQuestions {
         }));
     }
 
-    /** Asks for what no option has settled. The join line is null on the first host. */
+    /** Asks the first-run questions that the options have not already answered. The join line is null on the first host. */
     void firstTime(JoinLine pasted) throws IOException {
         hadSeveral = pasted != null
                 && List.of(pasted.options().getOrDefault(SourceIds.HOSTS_WITH_SEVERAL, "").split(",")).contains(options.peerId());
@@ -127,7 +131,7 @@ final class SetupQuestions {
         }
     }
 
-    /** Returns whether a phone is to be added. */
+    /** Shows the menu and runs the chosen item. Returns whether setup should go on to connect a phone. */
     boolean changeOneThing() throws IOException {
         String heading = options.peerId() + " is set up, in the group " + options.get(Opt.GROUP, Opt.GROUP.byDefault) + ".";
         MenuItem item = MenuItem.ask(heading, prompter);
@@ -151,7 +155,7 @@ final class SetupQuestions {
 
     private void title() throws IOException {
         String title = prompter.ask("The lab's title for the dashboard and reports, such as Virology (Enter to skip)", "", answer -> {
-            // This refuses what the peer would refuse.
+            // This throws if the peer would reject the title.
             new CatalogDesk(Catalog.EMPTY, Set.of()).set(GroupSetting.TITLE.key(), answer.isEmpty() ? null : answer);
             return answer;
         });
@@ -177,7 +181,7 @@ final class SetupQuestions {
         }
     }
 
-    /** Shows those that none of these options reads. */
+    /** Prints and returns the attached sensors that none of the given sources reads. */
     private List<AttachedSensor> unused(List<SensorSpec> used) throws IOException {
         List<AttachedSensor> found = Hardware.sensors(sysfs).stream().filter(sensor -> used.stream().noneMatch(sensor::isReadBy)).toList();
         prompter.list(found.isEmpty()
@@ -186,7 +190,7 @@ final class SetupQuestions {
         return found;
     }
 
-    /** Returns them by their ids. */
+    /** Adds the sensors that the answer selects, by list numbers or as a source, and returns them keyed by id. */
     private Map<String, NewSensor> addSensors(String answer, List<AttachedSensor> found) {
         if (answer.matches("[\\d,\\s]+")) {
             Map<String, NewSensor> added = new HashMap<>();
@@ -224,7 +228,7 @@ final class SetupQuestions {
         }
     }
 
-    /** The new probe gets an id of its own, so that the old calibration stays behind, and the old name, so that the rules go on. */
+    /** Gives the new probe its own id, so that the old calibration does not apply, and the old name, so that the rules do. */
     private void replaceProbe() throws IOException {
         Catalog names = new SavedLogbook(options.peerDir()).names();
         List<SensorSpec> sensors = listSensors(names);
@@ -245,7 +249,10 @@ final class SetupQuestions {
         }
     }
 
-    /** Who has a link can change things, and who knows a topic can read and acknowledge alarms. */
+    /**
+     * Replaces the group key and offers to replace each ntfy topic. Both grant access: a dashboard link can allow changes, and anyone who
+     * knows a topic can read and acknowledge alarms.
+     */
     private void lockOut() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
             throw new IllegalArgumentException("this group has no key that setup could change: see reference/security.md");
@@ -309,7 +316,7 @@ final class SetupQuestions {
         offerExtras(askChannel(url -> url));
     }
 
-    /** Adds the channel that {@code completed} makes of the answer, and returns it; empty for none. */
+    /** Asks for a channel URL, passes it through {@code completed}, and adds the result. Returns the channel, or "" if declined. */
     private String askChannel(UnaryOperator<String> completed) throws IOException {
         prompter.say("\nAlarms reach a phone through the ntfy app, without an account. Its public server, ntfy.sh, is an external"
                 + "\nservice: it would see the messages, with your sensors' names and values.");
@@ -322,7 +329,7 @@ final class SetupQuestions {
                 answer -> answer.equals("none") ? "" : addChannel(answer, completed));
     }
 
-    /** A bare server gets a new topic. */
+    /** Adds and returns the channel for the answer. A server URL without a path gets a new random ntfy topic. */
     private String addChannel(String answer, UnaryOperator<String> completed) throws IOException {
         String url = answer.replaceFirst("^(?:http|ntfy(?=s?://.*[.:]))(s?://[^/?]+)/?$", "ntfy$1/" + newTopic());
         String channel = completed.apply(loud(url));
@@ -333,7 +340,7 @@ final class SetupQuestions {
         });
     }
 
-    /** Gives an ntfy URL that names no priority the only one that can pass Do Not Disturb. */
+    /** Adds {@code priority=5} to an ntfy URL that has no priority. Only that priority can override Do Not Disturb. */
     static String loud(String channel) {
         return channel.matches("(?is)\\s*([^=:/]*=)?ntfys?://.*") ? HostChannels.with(channel, "priority", "5") : channel;
     }
@@ -344,7 +351,7 @@ final class SetupQuestions {
         }
         String withButtons = offer(named(channel), "reply", "yes",
                 "Add buttons to acknowledge alarms from anywhere? Anyone who knows the topic can use them.");
-        // The renewals for one topic take 96 of the 250 messages that ntfy.sh allows a whole site in a day.
+        // Offer dark= for one topic only: renewing its scheduled message uses 96 of the 250 daily messages that ntfy.sh allows a site.
         boolean isOnlyOne = NtfyTopic.in(channel).size() == 1
                 && options.all(Opt.NOTIFY).stream().noneMatch(each -> HostChannels.has(each, "dark"));
         String whole = !isOnlyOne ? withButtons
@@ -352,7 +359,10 @@ final class SetupQuestions {
         options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
     }
 
-    /** Without a name, a report would say "acknowledged by ntfy-5844f3". A channel that may be in use keeps the name that is its id. */
+    /**
+     * Asks for the user's name and names the channel after it, so that reports do not say "acknowledged by ntfy-5844f3". A channel that may
+     * already be in use is left unchanged, because its name is its id.
+     */
     private String named(String channel) throws IOException {
         boolean mayBeInUse = hadChannels || !new SavedLogbook(options.peerDir()).hosts().isEmpty();
         if (mayBeInUse || !prompter.isOnTerminal() || !ChannelOption.parse(channel).name().isEmpty()) {

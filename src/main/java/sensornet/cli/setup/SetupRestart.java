@@ -11,11 +11,14 @@ import sensornet.base.Threads;
 import sensornet.cli.Opt;
 import sensornet.cli.PeerDirectories;
 
-/** One start of the service with new options. They stay only if the peer runs with them, also when setup is stopped meanwhile. */
+/**
+ * Restarts the service with new options. If the peer fails to start or setup is interrupted, it restores the options that the host
+ * previously ran with, if any.
+ */
 final class SetupRestart {
     private static final long LAST_WORDS_MS = 10_000;
 
-    /** Something that talks to the peer or reads files. */
+    /** An action that may fail with an I/O error, such as querying the peer or reading files. */
     @FunctionalInterface
     interface Step {
         void run() throws IOException;
@@ -27,13 +30,13 @@ final class SetupRestart {
     private final boolean canGoBack;
     private final boolean isRenamed;
     private final Step wayForward;
-    /** Of the old files, for the owner: after a power cut nothing is left to put them back. */
+    /** Backups of the old files, keyed by backup path. They let the user roll back manually if a power failure interrupts setup. */
     private final Map<Path, byte[]> copies = new TreeMap<>();
     private volatile boolean isSettled;
-    /** Guarded by this. */
+    /** The failure to report, or null if there is none. Guarded by {@code this}. */
     private IOException outcome;
 
-    /** @param wayForward says what is left to do if the new options stay although the peer does not run */
+    /** @param wayForward prints the remaining manual steps if the peer does not start and no rollback is possible */
     SetupRestart(HostOptions before, HostOptions options, Prompter prompter, boolean hasChanged, Step wayForward) {
         this.before = before;
         this.options = options;
@@ -47,9 +50,9 @@ final class SetupRestart {
         }
     }
 
-    /** @param proof fails unless the peer works */
+    /** @param proof a check that runs after the restart and throws if the peer is not working */
     void run(Step proof, PrintStream err) throws IOException {
-        // Ctrl-C, or a lost connection. It also ends systemctl, so both threads may come to settle.
+        // The hook handles Ctrl-C or a lost terminal. Those also kill systemctl, so both this thread and the hook may call settle().
         Thread stopped = new Thread(() -> {
             if (settle(new IOException("setup was stopped before the peer had started")) != null) {
                 err.println("peer: " + settle(null).getMessage());
@@ -67,12 +70,13 @@ final class SetupRestart {
         try {
             Runtime.getRuntime().removeShutdownHook(stopped);
         } catch (IllegalStateException e) {
-            Threads.sleep(LAST_WORDS_MS); // the process ends when the hook has told the outcome
+            Threads.sleep(LAST_WORDS_MS); // The JVM is shutting down, and exits once the hook has reported the outcome.
         }
         if (failure != null) {
             throw failure;
         }
-        if (isRenamed) { // in a group that never knew that host, the command would retire its first sensor, which has the same id
+        // Only suggest the command. If the group never knew the old host, it would retire the first sensor, which has the same id.
+        if (isRenamed) {
             prompter.say("If the group reports that host " + before.peerId() + " is missing, run: sudo peer retire " + before.peerId());
         }
     }
@@ -85,7 +89,7 @@ final class SetupRestart {
                     + copies.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
         }
         if (isRenamed) {
-            new SystemService(before.peerId()).disable(); // it would hold the ports and the sensors
+            new SystemService(before.peerId()).disable(); // The old unit would keep the ports and sensors in use.
         }
         prompter.say("Starting " + service.unit() + ". That takes a while on a small host.");
         if (!isSettled) {
@@ -93,7 +97,10 @@ final class SetupRestart {
         }
     }
 
-    /** The first call decides. Returns what to tell; null if the peer runs with the new options. */
+    /**
+     * Commits the change, or abandons it if {@code failure} is not null. Only the first call has an effect. Every call returns the error to
+     * report, or null on success.
+     */
     private synchronized IOException settle(IOException failure) {
         if (!isSettled) {
             isSettled = true;
@@ -109,7 +116,7 @@ final class SetupRestart {
         return outcome;
     }
 
-    /** A host that measured must not be left stopped. Returns the first half of what to tell. */
+    /** Restarts with the old options if possible, so that the host keeps measuring. Returns the start of the error message. */
     private String giveUp() throws IOException {
         if (!canGoBack) {
             wayForward.run();

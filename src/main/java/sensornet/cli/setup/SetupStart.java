@@ -30,11 +30,14 @@ import sensornet.notify.NotifySettings;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.store.DataDirectory;
 
-/** The part of setup after the files are written. It changes the group by the commands that the owner could type. */
+/**
+ * The phase of setup after the files are written. It starts the peer, and applies the answers with the same {@code peer} commands that the
+ * user could type.
+ */
 @Internal
 public final class SetupStart {
     private static final Duration PEER_LIMIT = Duration.ofMinutes(3);
-    /** For a first reading, and for the other hosts. */
+    /** How long to wait for first readings, for other hosts, or for the group to list this host's channels. */
     private static final Duration NEWS_LIMIT = Duration.ofMinutes(1);
 
     /** Runs another command of the program, and returns its exit code. */
@@ -52,9 +55,9 @@ public final class SetupStart {
     private final PrintStream err;
     private final PeerConfig config;
     private final SetupPhone phone;
-    /** The serial numbers of the probes whose ids the group may correct, by the ids that the questions have used. */
+    /** Maps each provisional probe id used in the questions to the probe's serial number. The group may assign a different id. */
     private final Map<String, String> unsettled = new HashMap<>();
-    /** Until when all sensors together are waited for, in {@link System#nanoTime}. */
+    /** The deadline for first values, shared by all sensors, on the {@link System#nanoTime} clock. */
     private long valuesDueAt;
     private final boolean isNewCard;
     private boolean hasStarted;
@@ -76,7 +79,7 @@ public final class SetupStart {
                 .forEach(spec -> unsettled.put(spec.id(), spec.argument()));
     }
 
-    /** For a peer that setup does not start: says what is left to do, so that no answer is lost. */
+    /** Prints the commands that start the peer and apply the answers, for when setup does not start the peer itself. */
     void explain(SetupQuestions.Answers answers, List<String> rung, boolean joins) {
         if (!joins) {
             phone.showTopics(rung);
@@ -106,7 +109,7 @@ public final class SetupStart {
                 + command.stream().map(EnvFile::quote).collect(Collectors.joining(" ")));
     }
 
-    /** Returns false if no service reads these options. A peer that runs with them already is left alone. */
+    /** Restarts the service unless the peer already runs with these options. Returns false if there is no service to start. */
     boolean start(boolean hasChanged, SetupQuestions.Answers answers, boolean joins) throws IOException {
         if (!hasChanged && DataDirectory.isInUse(options.peerDir())) {
             return true;
@@ -130,8 +133,8 @@ public final class SetupStart {
     }
 
     /**
-     * Takes the message of {@code dark=} back from the topics that this host has lost, since no peer can without the URL. While
-     * another host has such a channel, the message is still true.
+     * Cancels the scheduled outage message ({@code dark=}) on each topic removed from this host, which a peer cannot do without the URL.
+     * The message stays scheduled if another running host still has that channel.
      */
     void unschedule() {
         SavedLogbook logbook = new SavedLogbook(before.peerDir());
@@ -148,9 +151,10 @@ public final class SetupStart {
     }
 
     /**
-     * Whether other running hosts have each of these channels.
+     * Returns whether each of these channels is on some other running host, or false if the peer cannot be queried.
      *
-     * @param isRemoved a name that this host still has stands for another destination now, and so tells nothing
+     * @param isRemoved true if the channels were removed from this host; an id that this host still uses then does not count, because it
+     *     refers to a different destination
      */
     private boolean isOnOtherHosts(List<String> ids, boolean isRemoved) {
         try {
@@ -167,15 +171,15 @@ public final class SetupStart {
     }
 
     /**
-     * The channels to ring after a change: of the hosts that get the same new one, only the first rings it.
+     * Returns the added channels that need a test. If several hosts get the same new channel, only the first host tests it.
      *
-     * @param pasted those of the join line
+     * @param pasted the channels from the join line, which are not tested
      */
     List<String> newToGroup(List<String> pasted) {
         List<String> added = options.all(Opt.NOTIFY).stream()
                 .filter(channel -> !before.all(Opt.NOTIFY).contains(channel) && !pasted.contains(channel)).toList();
         List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
-        if (fresh.size() < added.size()) { // a host that still has the old URL might send the test
+        if (fresh.size() < added.size()) { // Such channels are not tested, because a host that still has the old URL might send the test.
             prompter.say("No test is sent to a channel that other hosts already have. Once all hosts have the change, run:"
                     + " sudo peer alarm test");
         }
@@ -183,10 +187,10 @@ public final class SetupStart {
     }
 
     /**
-     * Returns whether all went well.
+     * Applies the answers to the running peer, and tests channels and new sources. Returns false if a step failed.
      *
-     * @param showsPage whether a phone is to be shown the way; then all channels are rung
-     * @param rung the channels that are to get a test
+     * @param showsPage whether to help the user connect a phone, in which case all channels are tested
+     * @param rung the channels that need a test message
      */
     boolean finish(SetupQuestions.Answers answers, boolean joins, boolean showsPage, List<String> rung) throws IOException {
         if (config.httpPort() < 0) {
@@ -196,7 +200,7 @@ public final class SetupStart {
         if (joins) {
             awaitOtherHosts();
         }
-        if (joins && isNewCard) { // This precedes the questions, since a rerun after Ctrl-C would find an existing host.
+        if (joins && isNewCard) { // Do this before any more questions, because a rerun after Ctrl-C would no longer treat the host as new.
             hasFailed |= !new NewHost(peer, prompter).undoRetirement(out);
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer.client().status().view().ids()));
@@ -215,7 +219,7 @@ public final class SetupStart {
         if (!joins) {
             showPhoneTheWay(answers, showsPage, rung);
         }
-        if (answers.hasNewKey()) { // a test would fail for the old channels of the hosts that cannot be reached now
+        if (answers.hasNewKey()) { // A test would fail for the channels of hosts that still have the old key.
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, send a test: sudo peer alarm test");
         } else if (!rung.isEmpty()) {
             ServicePeer.await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer.client().alarms()).isEmpty());
@@ -243,10 +247,11 @@ public final class SetupStart {
             return "Next: run the commands above, so that this takes effect.";
         }
         try {
-            List<String> known = new SavedLogbook(options.peerDir()).hosts(); // also those that are off, or that a new key cuts off
+            // Unlike the view, the logbook includes hosts that are offline or still have the old key.
+            List<String> known = new SavedLogbook(options.peerDir()).hosts();
             boolean hasOtherHosts = known.size() > 1 || peer.client().status().view().ids().size() > 1;
             return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);
-        } catch (IOException e) { // as with --http-port off
+        } catch (IOException e) { // This happens with --http-port off, for example.
             return "Next: run 'sudo peer doctor', since setup could not ask this peer what it monitors.";
         }
     }
@@ -299,7 +304,10 @@ public final class SetupStart {
         return sensor.name() + (sensor.temperature() == null ? "" : " (" + sensor.temperature() + " °C" + model + ")");
     }
 
-    /** A name or rule for an id that was only guessed would later pass to the probe that has it. */
+    /**
+     * Waits until the group has assigned the probe's id, and then applies the settings. A name or rule set for a guessed id could end up on
+     * a different probe.
+     */
     private void grantToProbe(SensorSettings wish, String serial, boolean joins) throws IOException {
         Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
                 .filter(held -> held.isSure() || !joins);
@@ -315,7 +323,10 @@ public final class SetupStart {
         grant(wish.forId(id));
     }
 
-    /** Only the peer knows the names on other hosts and the quantities of the sensor, so what it refuses is asked again. */
+    /**
+     * Waits for the sensor's first value, and then applies its name and limits. Asks again if they are rejected, since only the running
+     * peer knows the names on other hosts and the sensor's quantities.
+     */
     private void grant(SensorSettings first) throws IOException {
         String id = first.id();
         if (first.commands().isEmpty()) {
@@ -361,12 +372,12 @@ public final class SetupStart {
         return prompter.agrees("Does " + wish.id() + " measure " + wish.name() + " too?", false);
     }
 
-    /** A new name for only one id would part a sensor from the probe that has replaced that id. */
+    /** Makes a {@code name} command apply to all of the sensor's ids. Renaming only one id would split the sensor in two. */
     private static List<String> forAllIds(List<String> command, SensorStatus sensor) {
         return command.get(0).equals("name") && sensor.ids().size() > 1 ? List.of("name", sensor.name(), command.get(2)) : command;
     }
 
-    /** Returns whether it succeeded; if not, it has said why. */
+    /** Runs a {@code peer} subcommand. On failure, prints the reason and returns false. */
     private boolean run(List<String> command) {
         return peer.run(command, out);
     }

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.alarm.Condition;
 
-/** Puts limits as a freezer's label has them, such as -15 or 2-8, into the words of a rule. The parser of rules reads the numbers. */
+/** Expands shorthand limits into rule syntax, such as "-15" into "above -15" or "2-8" into "outside 2..8". */
 final class ShortLimits {
-    /** In °C. A warmer limit may as well guard a fridge or a greenhouse against frost. */
+    /** The highest bare limit, in °C, that by itself implies a freezer. A higher one could be a lower limit against frost. */
     private static final double WARMEST_OF_FREEZER = -10;
     private static final String AMOUNT = "[-+]?\\d+(?:[.,]\\d+)?(?:°?[CF]|°)?";
     private static final Pattern RANGE = Pattern.compile(
@@ -16,7 +16,11 @@ final class ShortLimits {
     private ShortLimits() {
     }
 
-    /** Refuses what can mean two things, and returns any other text as it is. The sensor's present {@code celsius} may be null. */
+    /**
+     * Expands a shorthand answer, throws if it is ambiguous, and returns any other text unchanged.
+     *
+     * @param celsius the sensor's current temperature, or null if unknown
+     */
     static String expand(String answer, Number celsius) {
         String plain = answer.replaceAll("[−–]", "-").replaceAll("\\h+", " ").replaceAll("(?i) (?=°|[CF]\\b)", "");
         Matcher range = RANGE.matcher(plain);
@@ -34,7 +38,7 @@ final class ShortLimits {
             throw new IllegalArgumentException("the dash before " + to + " could be a minus sign: type '" + from + " to -" + to + "' or '"
                     + from + " to " + to + "'");
         }
-        String unit = "(?i)[°CF]"; // often only one of the two has it
+        String unit = "(?i)[°CF]"; // Compare without units, because often only one bound has a unit.
         boolean rises = inCelsius(from.replaceAll(unit, "")) <= inCelsius(to.replaceAll(unit, ""));
         return "outside " + (rises ? from + ".." + to : to + ".." + from);
     }
@@ -47,7 +51,10 @@ final class ShortLimits {
         return (side.equals("<") ? "below " : "above ") + limit;
     }
 
-    /** A warm probe tells nothing, since it often still lies on the desk. */
+    /**
+     * Returns whether a bare limit is evidently a freezer's upper limit. A reading of 0 °C or more is ignored, because the probe is often
+     * still on the desk during setup.
+     */
     private static boolean isUpperOfFreezer(double limit, Number celsius) {
         if (celsius == null || celsius.doubleValue() >= 0) {
             return limit <= WARMEST_OF_FREEZER;

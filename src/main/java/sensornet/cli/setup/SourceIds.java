@@ -18,23 +18,29 @@ import sensornet.sensor.source.SensorIds;
  * id it is named by its place in the list, and another order would give it the id of another sensor.
  */
 final class SourceIds {
-    /** In the join line, since a new card learns what the group knows only when it records already. */
+    /**
+     * The join line variable that lists hosts known to have several sensors. A reinstalled host would otherwise learn this from the group
+     * only after it has started recording.
+     */
     static final String HOSTS_WITH_SEVERAL = "HOSTS_WITH_SEVERAL";
     private static final String UNNAMED = "(?s)(?:exec|follow|serial):.*";
-    /** A terminal cuts a long line. Radio sensors have ids that end in a number too, but longer ones. */
+    /**
+     * Limits the hosts listed in the join line, because terminals truncate long input. Shorter names are kept first, since longer ones tend
+     * to come from radio sensors, whose ids can also end in a number.
+     */
     private static final int MOST_HOSTS = 30;
 
     private SourceIds() {
     }
 
-    /** The names that the record has with the number of a further sensor behind them, with commas between them. */
+    /** Returns the hosts that appear to have several sensors, separated by commas. For example, the id "lab-2" yields "lab". */
     static String hostsWithSeveral(HostOptions options) throws IOException {
         return !Files.isReadable(options.peerDir()) ? "" : new RecordedIds(options.peerDir()).list().stream()
                 .filter(id -> id.matches(".+-[2-9]")).map(id -> id.substring(0, id.length() - 2)).distinct().sorted()
                 .sorted(Comparator.comparingInt(String::length)).limit(MOST_HOSTS).collect(Collectors.joining(","));
     }
 
-    /** For a host that had several sensors. Returns the sensor's id, and asks for it if only the order has given it. */
+    /** Returns a sensor's id on a host that previously had several sensors. Asks the user if only the option order determines it. */
     static String ask(SensorSpec spec, HostOptions options, Prompter prompter) throws IOException {
         String source = spec.source() + ':' + spec.argument();
         List<String> values = new ArrayList<>(options.all(Opt.SENSOR));
@@ -60,7 +66,7 @@ final class SourceIds {
         return id;
     }
 
-    /** @param isWritten false takes out the ids that only repeat the order, so that they follow a new name of the host */
+    /** @param isWritten true to write position-based ids explicitly; false to remove them, so that they follow a host rename */
     static void write(HostOptions options, boolean isWritten) {
         List<String> values = options.all(Opt.SENSOR);
         options.set(Opt.SENSOR, IntStream.range(0, values.size()).mapToObj(i -> {

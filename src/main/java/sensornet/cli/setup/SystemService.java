@@ -9,25 +9,25 @@ import sensornet.base.host.ToolOutput;
 record SystemService(String peerId) {
     static final Path CONFIG = Path.of("/etc/sensornet");
     static final String USER = "sensornet";
-    /** A start may repair the record first, which takes minutes on a slow host. */
+    /** The timeout for controlling the unit. At startup a peer may repair its history, which takes minutes on a slow host. */
     private static final Duration START = Duration.ofMinutes(15);
 
     String unit() {
         return "sensornet-peer@" + peerId;
     }
 
-    /** Whether systemd runs here, and this unit takes its options from that file. */
+    /** Returns whether systemd is running and this unit reads its options from the given file. */
     boolean reads(Path options) {
         ToolOutput files = ToolOutput.of("systemctl", "show", "--property=EnvironmentFiles", unit());
         return files.succeeded() && files.text().contains(options.toString());
     }
 
-    /** Whether the unit has that setting, with all that the owner has added to it. */
+    /** Returns whether the unit's effective setting, including the user's overrides, has the given value. */
     boolean has(String setting, String value) {
         return ToolOutput.of("systemctl", "show", "--property=" + setting, unit()).text().equals(setting + "=" + value);
     }
 
-    /** False if that cannot be tried, as without root or without that user. */
+    /** Returns true if the service's user cannot read the file. Returns false if that cannot be tested, such as without root. */
     boolean mayNotRead(String file) {
         return !ToolOutput.of("runuser", "-u", USER, "--", "test", "-r", file).succeeded()
                 && ToolOutput.of("runuser", "-u", USER, "--", "true").succeeded() && has("User", USER);
@@ -37,7 +37,7 @@ record SystemService(String peerId) {
         return ToolOutput.of("systemctl", "is-enabled", unit()).succeeded();
     }
 
-    /** Starts it anew, and at each boot. */
+    /** Enables the unit to start at boot, and restarts it. */
     void restart() throws IOException {
         control("enable");
         control("restart");
