@@ -15,7 +15,7 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.channel.Problems;
 import sensornet.notify.delivery.ChannelSpec;
 
-/** What keeps the group's messages from reaching somebody. */
+/** Builds the findings about notification channels that are missing, failing or not configured on every host. */
 @Internal
 public final class ChannelFindings {
     private ChannelFindings() {
@@ -37,7 +37,10 @@ public final class ChannelFindings {
         return found;
     }
 
-    /** A working SMS channel needs no second host, as long as another channel tells at once that its host has died. */
+    /**
+     * Returns whether this is a working SMS channel on a single host that needs no warning. That is the case if another channel, on several
+     * hosts and without a delay, would report that host's failure.
+     */
     public static boolean isSpareModem(ChannelHealth channel, List<ChannelHealth> all) {
         boolean works = !isDown(channel) && channel.problem().isEmpty();
         boolean isBacked = all.stream().anyMatch(other -> !isPing(other) && other.afterMs() == 0 && other.hosts().size() > 1);
@@ -45,9 +48,9 @@ public final class ChannelFindings {
     }
 
     /**
-     * One finding stands for all servers that no host reaches. Its text names only the first, and so stays when a further one fails.
+     * Returns one finding for all servers that no host can reach. The text names only the first, so it is stable if later ones fail too.
      *
-     * @param cutOff people's channels come first
+     * @param cutOff the unreachable channels, with ping channels last
      */
     private static Finding ofCutOff(List<ChannelHealth> cutOff, String consequence) {
         ChannelHealth first = cutOff.get(0);
@@ -58,7 +61,10 @@ public final class ChannelFindings {
         return Finding.trouble("channel_failing", first.name(), text, checkTheWay(cutOff)).withCommand(TEST_COMMAND);
     }
 
-    /** A cut uplink shows host by host and channel by channel. If each step were a trouble, one cause would get several headlines. */
+    /**
+     * Returns mere advice while the hosts are still checking a channel. An Internet outage is detected one host and channel at a time, so
+     * reporting each step as trouble would produce several headlines for one cause.
+     */
     private static Finding beingChecked(ChannelHealth channel) {
         return Finding.advice("channel_checking", channel.name(), server(channel) + " has just failed to answer",
                 "wait while the hosts check their channels, or try it with " + TEST_COMMAND).withCommand(TEST_COMMAND);
@@ -70,7 +76,7 @@ public final class ChannelFindings {
         return "check the server, the router and the Internet connection (" + problems + "), and then try it with " + TEST_COMMAND;
     }
 
-    /** One cause is one line: a host's own fault is listed only if the finding about the whole channel does not cover it. */
+    /** Returns one channel's findings. A host's failure is listed only if the finding for the whole channel does not cover it. */
     private static List<Finding> ofOne(ChannelHealth channel, boolean reachesNobody) {
         List<Finding> found = new ArrayList<>(channel.finding().stream().toList());
         if (isDown(channel) && !channel.hosts().isEmpty()) {
@@ -100,7 +106,7 @@ public final class ChannelFindings {
         return found;
     }
 
-    /** Whether something fails, and each failure is a missing answer rather than a refusal. */
+    /** Returns whether the channel has failures, and all of them are unanswered requests rather than rejections. */
     private static boolean onlyLacksAnswers(ChannelHealth channel) {
         List<String> problems = Stream.concat(Stream.of(channel.problem()), channel.faults().values().stream())
                 .filter(problem -> !problem.isEmpty()).toList();
@@ -115,7 +121,7 @@ public final class ChannelFindings {
         return !channel.hosts().isEmpty() && isDown(channel) && channel.faults().values().stream().allMatch(Problems::isUnreached);
     }
 
-    /** As its owner knows it, who has never seen a name such as {@code ntfy-618df2}. */
+    /** Returns a description such as "the ntfy server", since users would not recognize a channel name such as {@code ntfy-618df2}. */
     private static String server(ChannelHealth channel) {
         if (isPing(channel)) {
             return channel.receiver();
@@ -123,14 +129,17 @@ public final class ChannelFindings {
         return "the " + channel.kind() + " server";
     }
 
-    /** Channels are options of each host, so one that has missed a change rings other phones. A command belongs to its host. */
+    /**
+     * Adds a finding for each channel that only some members have. Channels are configured per host, so a host that missed a change
+     * notifies different phones. Ignores command, SMS and person channels, which the join line does not carry.
+     */
     public static FindingList withDifferences(FindingList group, List<String> members, AlarmStatus alarms) {
         List<Finding> found = new ArrayList<>(group.all());
         for (AlarmStatus.Channel channel : alarms.channels()) {
             List<String> without = members.stream().filter(id -> !channel.hosts().contains(id) && !alarms.retired().contains(id)).toList();
             boolean isInJoinLine = !channel.isPerson() && !List.of("run", "text").contains(channel.kind());
             if (!without.isEmpty() && !channel.hosts().isEmpty() && isInJoinLine) {
-                // That advice would be to spread a channel which may just have been removed.
+                // Drop the advice to add the channel to more hosts, since the user may just have removed it from them.
                 found.removeIf(each -> each.kind().equals(Finding.CHANNEL_ON_ONE_HOST) && each.subject().equals(channel.name()));
                 found.add(ofDifference(channel, without));
             }
@@ -146,7 +155,10 @@ public final class ChannelFindings {
                 .meaning("not every host can send messages to " + ChannelSpec.spoken(name));
     }
 
-    /** A group without rules only records, and needs no channel. */
+    /**
+     * Returns the findings for having no channel, and for having no notification when all hosts are down. Without rules, a missing channel
+     * is only advice, because a group that only records needs none.
+     */
     public static List<Finding> ofLack(String who, boolean hasRules, boolean hasChannel, boolean tellsOfDarkness) {
         List<Finding> found = new ArrayList<>();
         if (!hasChannel) {

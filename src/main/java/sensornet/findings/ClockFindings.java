@@ -9,27 +9,28 @@ import sensornet.base.Internal;
 import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 
-/** Names the clocks that disagree with most others. Members do not tell each other the time, so whoever asks them compares it. */
+/** Reports hosts whose clocks differ from the median. The caller collects the times, since the protocol does not share them. */
 @Internal
 public final class ClockFindings {
-    /** More than a slow peer takes to answer. */
+    /** The largest clock difference that is not reported. It exceeds a slow peer's response time. */
     public static final int TOLERATED_SECONDS = 60;
 
-    /** What the clock of a host says now. */
+    /** A host's current wall-clock time. */
     public record HostTime(String host, Instant time) {
     }
 
     private ClockFindings() {
     }
 
-    /** @param here the time on the machine that asks */
+    /** @param here the current time on the machine that queried the peers */
     public static List<Finding> of(List<HostTime> peers, Instant here) {
         List<HostTime> all = new ArrayList<>(peers);
-        if (peers.stream().allMatch(peer -> differ(peer.time(), here))) { // otherwise it may be one of them, and would count twice
+        // If this machine agrees with a peer, it may be that peer, and must not count twice.
+        if (peers.stream().allMatch(peer -> differ(peer.time(), here))) {
             all.add(new HostTime("this machine", here));
         }
         all.sort(Comparator.comparing(HostTime::time));
-        HostTime usual = all.get(all.size() / 2); // of two, the later: a clock without a battery falls behind
+        HostTime usual = all.get(all.size() / 2); // Of two middle clocks, trust the later: a clock without a battery falls behind.
         return all.stream().filter(each -> differ(each.time(), usual.time())).map(each -> Finding.advice("clock_differs", each.host(),
                 "The clock of " + each.host() + " is " + DurationText.words(Duration.between(each.time(), usual.time()).abs().toMillis())
                         + (each.time().isBefore(usual.time()) ? " behind" : " ahead of") + " that of " + usual.host(),

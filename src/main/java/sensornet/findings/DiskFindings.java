@@ -10,16 +10,19 @@ import java.util.function.LongSupplier;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
-/** What a host says of its own card or disk. Any thread. */
+/** Reports damage and slow writes on this host's SD card or disk. Thread-safe. */
 @Internal
 public final class DiskFindings {
-    /** Long enough for a daily summary to name it. A repaired disk is no lasting trouble. */
+    /** How long damage is reported: long enough to appear in a daily summary, but not forever, since it has been repaired. */
     static final Duration TOLD_FOR = Duration.ofHours(25);
 
     private final String host;
     private final BooleanSupplier isSlow;
     private final LongSupplier nanos;
-    /** When each was last told. There are only a few texts, and a mild one must not hide a loss. Guarded by this. */
+    /**
+     * The last {@link #nanos} time of each damage message. There are only a few distinct messages, and each is kept so that minor damage
+     * cannot hide a data loss. Guarded by {@code this}.
+     */
     private final Map<String, Long> damages = new LinkedHashMap<>();
 
     public DiskFindings(String host, BooleanSupplier isSlow, LongSupplier nanos) {
@@ -28,7 +31,7 @@ public final class DiskFindings {
         this.nanos = nanos;
     }
 
-    /** @param what goes on after the host's name, as in "repaired a damaged part of its journal" */
+    /** @param what the text that follows the host's name, such as "repaired a damaged part of its journal" */
     public synchronized void onDamage(String what) {
         damages.put(what, nanos.getAsLong());
     }

@@ -7,7 +7,7 @@ import sensornet.internal.capacity.LogbookShare;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.LogbookState;
 
-/** Says in time that the logbook runs out of room. Hosts with the same events find the same, in the same words. */
+/** Warns when a part of the logbook is over 80 % full. Hosts with the same events produce identical findings. */
 @Internal
 public final class LogbookFindings {
     private static final int NEARLY_FULL_PERCENT = 80;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
-/** What is wrong with the computer itself. A running peer reports it, and {@code doctor} looks also where none runs. */
+/** Checks the computer's clock, power supply and backups. Used by a running peer, and by {@code doctor} even if no peer is running. */
 @Internal
 public final class MachineFindings {
     private static final Duration BACKUP_AGE = Duration.ofDays(3);
@@ -20,31 +20,31 @@ public final class MachineFindings {
     private MachineFindings() {
     }
 
-    /** @param built when this program was made; null if that is unknown */
+    /** Returns a finding if the clock is earlier than the program's build time. {@code built} is null if that time is unknown. */
     public static Optional<Finding> clock(String host, Instant now, Instant built) {
         return built == null || !now.isBefore(built) ? Optional.empty() : Optional.of(Finding.trouble("clock_unset", host,
                 "its clock says " + LocalDate.ofInstant(now, ZoneOffset.UTC) + ", which is before this program was built",
                 "run sudo timedatectl set-ntp true").meaning(host + " records its readings with the wrong date"));
     }
 
-    /** A single look; a peer keeps its {@link VoltageWatch}. */
+    /** Checks once for undervoltage. A running peer instead keeps one {@link VoltageWatch} across checks. */
     public static Optional<Finding> power(String host, Path sysfs) {
         return new VoltageWatch(host, sysfs).look();
     }
 
     /**
-     * By the files of {@code sensornet-backup.service}, neither of which the peer has to read. Its options count as the wish for a
-     * backup, so a timer that never fires is found too.
+     * Returns a finding if a backup is configured but has not succeeded in the last three days, even if its timer has never fired. Uses
+     * only the metadata of the files of {@code sensornet-backup.service}, so the peer needs no permission to read them.
      *
-     * @param root of the file system
+     * @param root the root of the file system
      */
     public static Optional<Finding> backup(String host, Path root, Instant now) {
         if (!Files.exists(root.resolve("etc/sensornet/backup.conf"))) {
             return Optional.empty();
         }
-        long succeeded = root.resolve("var/lib/sensornet-backup/succeeded").toFile().lastModified(); // 0 if there is none
+        long succeeded = root.resolve("var/lib/sensornet-backup/succeeded").toFile().lastModified(); // This is 0 if the file is missing.
         Instant last = Instant.ofEpochMilli(succeeded);
-        // In both directions, or a success under a clock that was years ahead would hide every failure until then.
+        // Use the absolute age. Otherwise a success dated years ahead by a wrong clock would hide every failure until that date.
         if (succeeded != 0 && Duration.between(last, now).abs().compareTo(BACKUP_AGE) < 0) {
             return Optional.empty();
         }
@@ -63,7 +63,7 @@ public final class MachineFindings {
         return "the backup has not succeeded since " + day;
     }
 
-    /** Of sysfs; empty if there is none. */
+    /** Returns the trimmed contents of a sysfs attribute file, or "" if it is missing or unreadable. */
     public static String attribute(Path file) {
         try {
             return Files.readString(file).strip();

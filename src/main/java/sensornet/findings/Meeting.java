@@ -6,14 +6,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import sensornet.base.Internal;
 
 /**
- * Explains why this host has not found another host, and says what to do. It goes by the network's counters of the last half minute:
- * refused handshakes, for example, mean that the two have different keys. Any thread.
+ * Explains why this host has not found another host, and says what to do. The diagnosis uses the network error counters that rose in the
+ * last 30 seconds. For example, refused handshakes mean that the hosts have different keys. Thread-safe.
  */
 @Internal
 public final class Meeting {
-    /** How a remedy begins if no other host is known. No advice for a host that has just joined. */
+    /** The start of the remedy if no other host was detected. Setup replaces this text, since it does not suit a host that just joined. */
     public static final String ADD_ONE = "add one with peer setup --join";
-    /** Several times the pause between two calls of a host that seeks others. */
+    /** How long a symptom counts as recent. It spans several of a host's attempts to discover others. */
     private static final long LATELY_MS = 30_000;
 
     private enum Sign {
@@ -35,7 +35,7 @@ public final class Meeting {
     private final Map<Sign, Seen> seen = new ConcurrentHashMap<>();
     private volatile Map<String, Long> lastCounters = Map.of();
 
-    /** @param now steady milliseconds, as for {@link #remedy} */
+    /** Records which error counters have risen. {@code now} is the steady time in milliseconds, as for {@link #remedy}. */
     public void look(Map<String, Long> counters, long now) {
         if (counters.equals(lastCounters)) {
             return;
@@ -54,10 +54,11 @@ public final class Meeting {
     }
 
     /**
-     * A host that hears nothing cannot tell lost broadcasts from its own firewall. The other host can, since broadcasts still go out.
+     * Returns advice on connecting this host to others. A host that receives nothing cannot distinguish dropped broadcasts from its own
+     * firewall, so the advice names both. The other host can distinguish them, since a firewall still lets broadcasts out.
      *
-     * @param address of this host, with its port
-     * @param firewall what it has to let in
+     * @param address this host's address and port
+     * @param firewall the advice text that says which firewall ports to open
      */
     public String remedy(String address, String firewall, long now) {
         if (has(Sign.CERTIFICATE, now)) {

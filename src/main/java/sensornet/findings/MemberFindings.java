@@ -16,7 +16,7 @@ import sensornet.sensor.program.BluetoothRadio;
 import sensornet.status.Snapshot;
 import sensornet.status.StatusSource;
 
-/** What is wrong with the group's view, and what a member knows about itself. */
+/** Builds the findings about the group's membership and about the state of individual members. */
 @Internal
 public final class MemberFindings {
     public static final String ALONE = "one_host";
@@ -27,9 +27,9 @@ public final class MemberFindings {
     }
 
     /**
-     * The same on all members that have caught up.
+     * Returns the findings about the current membership view. They are the same on all members that have caught up.
      *
-     * @param toMeet what lets this host meet others
+     * @param toMeet advice on connecting this host to others, shown if it is alone
      */
     public static List<Finding> ofView(Snapshot state, Roster roster, boolean hasRules, String toMeet) {
         String self = state.self().id();
@@ -59,25 +59,26 @@ public final class MemberFindings {
         return found;
     }
 
-    /** A report in the name of any other member is from before its downgrade. */
+    /** Returns whether the member's release reports findings. If not, any stored report from that member predates a downgrade. */
     public static boolean reports(Member member) {
         return member.identity().reads(WireVersion.FINDINGS);
     }
 
-    /** What only this member knows. */
+    /** Returns the findings that other members may not know: this host's unreachability, its valueless sensors, and missing hosts. */
     public static List<Finding> ofSelf(String self, StatusSource.Troubles state, Catalog names) {
         List<Finding> found = new ArrayList<>();
         if (state.unreachable() != null) {
             found.add(unreachable(self, state.unreachable()));
         }
-        // Without the reason: that may quote a program's output, with a password in it, and a report is kept and sent to phones.
+        // Omit the reason: it may quote a program's output that contains a password, and findings are stored and sent to phones.
         state.silent().stream().filter(sensor -> !names.isHidden(sensor.id()))
                 .forEach(sensor -> found.add(valueless(self, new SilentSensor(sensor.id(), sensor.source(), null), names::name)));
-        state.missing().forEach(host -> found.add(Finding.hostMissing(host))); // one that has joined since does not know
+        // Report missing hosts too, because a member that joined after they left does not know about them.
+        state.missing().forEach(host -> found.add(Finding.hostMissing(host)));
         return found;
     }
 
-    /** The troubles that {@code /status} has always shown, and for which {@code status} exits with 3. Missing hosts are not among them. */
+    /** Returns the problems in a {@code /status} response that make {@code peer status} exit with 3. Does not include missing hosts. */
     public static List<Finding> ofStatus(PeerStatus status) {
         String id = status.peer().id();
         List<Finding> found = new ArrayList<>();
@@ -89,17 +90,17 @@ public final class MemberFindings {
         return found;
     }
 
-    /** Its sensors that have never given a value, with the reasons that the group's list leaves out. */
+    /** Returns a finding for each of the peer's sensors that never reported a value, with the reason that the group's list omits. */
     public static List<Finding> withReasons(PeerStatus status) {
         return withReasons(status, id -> id);
     }
 
-    /** @param names by id */
+    /** @param names maps a sensor id to its display name */
     public static List<Finding> withReasons(PeerStatus status, UnaryOperator<String> names) {
         return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor, names)).toList();
     }
 
-    /** In place of the list of a peer that has none, from its {@code /status} and the group's {@code /alarms}. */
+    /** Derives findings from {@code /status} and {@code /alarms}, for a peer whose release is too old to provide a findings list. */
     public static List<Finding> ofOlderPeer(PeerStatus status, AlarmStatus alarms) {
         String id = status.peer().id();
         List<Finding> found = ofStatus(status);
@@ -115,7 +116,7 @@ public final class MemberFindings {
                 "upgrade it, since that release reports no findings to the group");
     }
 
-    /** The host cannot evaluate all of its rules. */
+    /** Returns the finding for a host that cannot evaluate all of its rules. */
     public static Finding cannotJudge(String host, String why, String remedy) {
         return Finding.trouble("cannot_judge", host, why, remedy).meaning(host + " may miss an alarm");
     }

@@ -22,26 +22,26 @@ import sensornet.internal.quantity.WatchedColumns;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
-/** What only a person can settle after probes were replaced or mixed up. */
+/** Builds the findings about replaced or mixed-up probes, which the user has to resolve. */
 @Internal
 public final class ProbeFindings {
-    /** Long enough for a daily summary. */
+    /** How long a probe mix-up is reported: long enough to appear in a daily summary. */
     private static final Duration MISTAKE_SHOWN = Duration.ofHours(25);
-    /** The first reading is older than its claim by the time that the host has waited for a logbook. */
+    /** How much older a probe's first reading can be than the claim to its id, since the host first waits for the logbook. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(20);
 
-    /** The column of a probe that came later than the others of its device, which is named after its serial number. */
+    /** Matches the column of a probe that was added to a device later. Group 1 is the probe's serial number. */
     private static final Pattern NEW_PROBE = Pattern.compile("probe_(\\p{XDigit}[\\p{XDigit}_]{5,22})_temp(?:erature)?(?:_c)?");
     private static final String MAIN = "temperature_c";
 
     private ProbeFindings() {
     }
 
-    /** @param isWatched whether a rule selects that id */
+    /** @param isWatched tests whether any rule selects a sensor id */
     public static List<Finding> of(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, Predicate<String> isWatched,
             Instant now) {
         ProbeIds probes = new ProbeIds(logbook.all(ProbeClaim.KIND));
-        // A sensor with one reading has no usual interval, and so would never count as quiet.
+        // Require a usual interval: a sensor with only one reading has none, and so would never count as quiet.
         Set<String> speaking = sensors.stream().filter(sensor -> sensor.pace().usualMillis() >= 0 && sensor.quietSince(now) == null)
                 .map(SensorTable.Last::id).collect(Collectors.toSet());
         List<ProbeClaim> holding = probes.claims().stream()
@@ -58,7 +58,7 @@ public final class ProbeFindings {
             String older = missed.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
             if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
-                // The id stays in the text, since the page has a remedy of its own, and she has to find that tile.
+                // The text includes the id so that the user can find the probe's tile, since the dashboard shows a different remedy.
                 found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unmonitored. No rule monitors the new"
                         + " probe " + claim.id() + " on " + claim.host() + ", which may have replaced the old probe",
                         "if so, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));
@@ -70,10 +70,11 @@ public final class ProbeFindings {
     }
 
     /**
-     * For a device that sends several probes in one message, as Tasmota does: a new probe reports unwatched while a watched one is gone.
+     * Returns a finding if a device has a new, unmonitored probe while a monitored probe is missing. This applies to devices that send
+     * several probes in one message, such as Tasmota.
      *
-     * @param ruled the quantities of the rules that select the sensor
-     * @param reports whether its newest reading has a value in that column
+     * @param ruled supplies the quantities of the rules that select the sensor
+     * @param reports tests whether the sensor's newest reading has a value in a column
      */
     public static List<Finding> ofDevice(SensorTable.Last sensor, String name, Supplier<List<String>> ruled, Predicate<String> reports) {
         List<Finding> found = new ArrayList<>();
@@ -96,7 +97,10 @@ public final class ProbeFindings {
         return found;
     }
 
-    /** The value of {@code map}. A device that is set to °F has {@code _c} behind its columns, and its values must still be converted. */
+    /**
+     * Returns the {@code map} option value that records the new probe in the missing probe's column. If the device sends °F, the column's
+     * {@code _c} suffix is not part of the field name that it sends, and the mapped values must still be converted.
+     */
     private static String takeover(String column, String gone) {
         String field = column.replaceFirst("(?<=_temperature)_c$", "");
         boolean isAsSent = field.equals(column);

@@ -19,7 +19,7 @@ import sensornet.internal.series.UsualInterval;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
-/** Sensors that need a person soon: weak batteries, and calibrations that are due. */
+/** Builds the findings about sensor maintenance: weak batteries and calibrations that are due. */
 @Internal
 public final class SensorFindings {
     private static final double WEAK_PERCENT = 20;
@@ -29,7 +29,7 @@ public final class SensorFindings {
     private SensorFindings() {
     }
 
-    /** The ids of those that give a temperature. */
+    /** Returns the ids of the sensors that report a temperature. */
     public static Set<String> thermometers(List<SensorTable.Last> sensors) {
         Set<String> ids = new HashSet<>();
         sensors.forEach(sensor -> sensor.forEach((column, value) -> {
@@ -40,7 +40,10 @@ public final class SensorFindings {
         return ids;
     }
 
-    /** By the newest value, since the battery may have been changed. Many radio sensors then get a new id, and the old one falls quiet. */
+    /**
+     * Returns a finding for each sensor whose newest battery value is weak. Ignores sensors that have been silent for over two days, since
+     * many radio sensors get a new id when their battery is changed.
+     */
     public static List<Finding> ofBatteries(List<SensorTable.Last> sensors, Catalog names, Instant now) {
         List<Finding> found = new ArrayList<>();
         for (SensorTable.Last sensor : sensors) {
@@ -57,10 +60,13 @@ public final class SensorFindings {
         return found;
     }
 
-    /** A voltage says nothing without the kind of cell. A bare "battery" is mostly percent, but may be volts or a flag. */
+    /**
+     * Returns whether a battery column's value means a weak battery. Voltages are ignored, since the cell type is unknown. A plain
+     * "battery" column may hold volts or a flag, so only whole numbers above 4 are read as percentages.
+     */
     static boolean isWeak(String column, double value) {
         if (column.endsWith("_ok")) {
-            return value * 100 <= WEAK_PERCENT; // rtl_433 gives a level from 0 to 1
+            return value * 100 <= WEAK_PERCENT; // rtl_433 reports battery_ok as a level from 0 to 1.
         }
         if (column.contains("low")) {
             return value == 1;
@@ -70,7 +76,7 @@ public final class SensorFindings {
         return isPercent && value <= WEAK_PERCENT;
     }
 
-    /** A probe that was replaced is not due any more. Of two that report under one name, the earlier day counts. */
+    /** Returns findings for due calibrations, ignoring replaced probes. A sensor with two active probes uses the earlier due date. */
     public static List<Finding> ofCalibrations(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, LocalDate today) {
         Map<String, Long> heard = new HashMap<>();
         Map<String, Long> expected = new HashMap<>();

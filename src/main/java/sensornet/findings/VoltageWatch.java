@@ -11,24 +11,24 @@ import sensornet.base.host.ToolOutput;
 import sensornet.internal.health.Finding;
 
 /**
- * Remembers that a Raspberry Pi has had too little voltage. One thread only.
+ * Detects undervoltage on a Raspberry Pi, and remembers it. Not thread-safe.
  *
- * <p>The kernel's driver {@code raspberrypi-hwmon} fetches and clears the firmware's flag every two seconds, so sysfs shows each dip,
- * but only for that long. The kernel's log and {@code vcgencmd} remember it. The service's sandbox admits neither, and the device of
- * {@code vcgencmd} would open the whole firmware to the peer.
+ * <p>The kernel driver {@code raspberrypi-hwmon} reads and clears the firmware's flag every two seconds, so sysfs shows a dip only for that
+ * long and must be polled. The kernel log and {@code vcgencmd} remember dips, but the service's sandbox blocks both. Allowing the device
+ * that {@code vcgencmd} uses would give the peer full access to the firmware.
  */
 @Internal
 public final class VoltageWatch {
-    /** Half the time for which the kernel shows a dip. */
+    /** The polling interval, which is half the time for which sysfs shows a voltage dip. */
     public static final long LOOK_MS = 1_000;
-    /** Bits of the firmware: too little voltage now, and at some earlier time. */
+    /** The firmware's flag bits for current undervoltage (0x1) and earlier undervoltage (0x10000). */
     private static final long UNDERVOLTAGE = 0x1 | 0x10000;
 
     private final String host;
     private final Optional<Path> flag;
     private boolean wasLow;
 
-    /** Asks the firmware for earlier dips, as far as this user may. That runs a program. */
+    /** Queries the firmware for earlier voltage dips, if this user has permission. This may run {@code vcgencmd}. */
     public VoltageWatch(String host, Path sysfs) {
         this.host = host;
         flag = Stream.ofNullable(sysfs.resolve("class/hwmon").toFile().listFiles()).flatMap(Arrays::stream)
@@ -38,17 +38,17 @@ public final class VoltageWatch {
         wasLow = hex.matches("\\p{XDigit}{1,8}") && (Long.parseLong(hex, 16) & UNDERVOLTAGE) != 0;
     }
 
-    /** In hexadecimal digits; any other text if the firmware cannot be asked. */
+    /** Returns the firmware's throttling flags in hexadecimal, or other text if the firmware cannot be queried. */
     private String firmwareFlags(Path sysfs) {
         if (flag.isPresent()) {
             return ToolOutput.of("vcgencmd", "get_throttled").text().replace("throttled=0x", "");
         }
-        // The file is for kernels without that driver. Later ones log a stack trace when it is read.
-        Path board = sysfs.resolve("devices/platform/soc"); // asked first, since Windows refuses a path with a colon
+        // Read get_throttled only on kernels without raspberrypi-hwmon. Newer kernels log a stack trace when it is read.
+        Path board = sysfs.resolve("devices/platform/soc"); // Check this first, since Windows rejects the colon in the full path.
         return board.toFile().isDirectory() ? attribute(board.resolve("soc:firmware/get_throttled")) : "";
     }
 
-    /** If so, {@link #look} has to be called every {@link #LOOK_MS}. */
+    /** Returns whether sysfs has the undervoltage flag. If so, call {@link #look} every {@link #LOOK_MS}. */
     public boolean hasFlag() {
         return flag.isPresent();
     }

@@ -22,7 +22,9 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 
-/** The answers of {@link AlarmRoutes}. Times are ISO-8601 UTC, durations seconds. See docs/reference/http-api.md. */
+/**
+ * Builds the JSON responses of {@link AlarmRoutes}, with times in ISO-8601 UTC and durations in seconds. See docs/reference/http-api.md.
+ */
 final class AlarmJson {
     private AlarmJson() {
     }
@@ -91,12 +93,12 @@ final class AlarmJson {
         return json.member("for_seconds", rule.forMs() / 1000.0);
     }
 
-    /** Its text so that it means the same when it is sent back from a page in that scale. */
+    /** Adds explicit units to a rule's text for a dashboard that shows °F, so that the rule keeps its meaning when it is sent back. */
     private static String editable(String text, TemperatureScale scale) {
         try {
             return scale == TemperatureScale.C ? text : RuleParser.parse(text, TemperatureScale.C).text();
         } catch (RuleException e) {
-            return text; // too long with its units, and so it will be refused with any
+            return text; // Adding units makes the rule too long, so sending it back will be rejected rather than misread.
         }
     }
 
@@ -115,7 +117,7 @@ final class AlarmJson {
             Rule rule = RuleParser.parse(one.rule(), TemperatureScale.C);
             return condition(json.member("rule_text", Sentences.describe(rule, one.name(), scale)), rule);
         } catch (RuleException e) {
-            return json.member("rule_text", one.rule()); // adding it will be refused, and say why
+            return json.member("rule_text", one.rule()); // If the user adds this invalid rule, that request will report the error.
         }
     }
 
@@ -131,7 +133,7 @@ final class AlarmJson {
             acknowledgement(json, open.acknowledgement());
         }
         json.name("told").beginArray();
-        // These times come from a monotonic clock, and their last digits would differ with each answer.
+        // Round down to seconds: these times are converted from a monotonic clock, so the milliseconds would vary between responses.
         told.forEach(one -> json.beginObject().member("channel", one.channel()).member("state", one.state().word())
                 .member("at", one.at() == 0 ? null : time(one.at() / 1_000 * 1_000)).endObject());
         json.endArray().endObject();

@@ -11,7 +11,7 @@ import sensornet.alarm.Alarm;
 import sensornet.alarm.AlarmBoard;
 import sensornet.notify.ChannelHealth;
 
-/** The alarms in {@code /metrics}. Every member shows those of the whole group. */
+/** Adds the alarm gauges to {@code /metrics}. Every member reports the alarms of the whole group. */
 final class AlarmMetrics {
     private AlarmMetrics() {
     }

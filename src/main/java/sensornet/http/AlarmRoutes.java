@@ -14,7 +14,7 @@ import sensornet.catalog.Catalog;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonWriter;
 
-/** {@code /alarms}, {@code /retire}, and the paths below them. */
+/** Handles the HTTP routes {@code /alarms} and {@code /retire}, and the paths below them. */
 public final class AlarmRoutes {
     private static final int MOST_SENSORS = 100;
     private static final int HISTORY = 100;
@@ -22,7 +22,7 @@ public final class AlarmRoutes {
 
     private final AlarmService alarms;
     private final Supplier<Catalog> catalog;
-    /** A trial and the history read whole files, and anybody who sees the page may ask for them. */
+    /** Limits concurrent history queries, rule trials and suggestions. They read whole files, and need only read access to request. */
     private final Semaphore readers = new Semaphore(2);
 
     private AlarmRoutes(AlarmService alarms, Supplier<Catalog> catalog) {
@@ -30,7 +30,7 @@ public final class AlarmRoutes {
         this.catalog = catalog;
     }
 
-    /** @param front not started yet */
+    /** Registers the routes. Call this before {@code front} is started. */
     public static void serve(HttpFront front, AlarmService alarms) {
         serve(front, alarms, () -> Catalog.EMPTY);
     }
@@ -64,7 +64,7 @@ public final class AlarmRoutes {
             }
             return routes.change(request, (desk, now) -> desk.snooze(subject, length, comment, now));
         });
-        // A route of its own, since an earlier release would overlook a further member and make a plain snooze.
+        // This is a separate route because an older release would ignore an extra JSON member and create a plain snooze.
         front.serveChange("/alarms/defrost", request -> {
             String sensors = request.text("sensor");
             String length = request.text("for");
@@ -105,7 +105,7 @@ public final class AlarmRoutes {
         return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, seen, now));
     }
 
-    /** Returns null if the request names no unit. */
+    /** Returns the temperature scale in the request's {@code unit} member, or null if there is none. */
     private static TemperatureScale seenScale(ChangeRequest request) throws ChangeRefused {
         String unit = request.text("unit", "");
         return unit.isEmpty() ? null

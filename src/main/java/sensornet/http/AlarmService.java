@@ -21,9 +21,9 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 
-/** A running peer's alarms, as {@link AlarmRoutes} needs them. Any thread; each call may block for a bounded time. */
+/** Gives {@link AlarmRoutes} access to a running peer's alarms. Thread-safe; each call may block for a bounded time. */
 public interface AlarmService {
-    /** Something that a person wants changed. */
+    /** A change that a user has requested, such as a new rule or an acknowledgement. */
     @FunctionalInterface
     interface Request {
         AlarmDesk.Accepted put(AlarmDesk desk, Now now) throws RuleException;
@@ -33,40 +33,40 @@ public interface AlarmService {
 
     List<ChannelHealth> channels();
 
-    /** For each of these sensor ids, the rules that name it; without any, for all that are watched. */
+    /** Returns the rules that apply to each given sensor id, or to every monitored id if the list is empty. */
     Map<String, List<Rule>> limits(List<String> sensors);
 
     /**
-     * The last {@code most} alarms, the oldest first.
+     * Returns up to {@code most} of the latest alarms, oldest first.
      *
-     * @param sensor an id; null for all alarms
+     * @param sensor a sensor id to filter by, or null for all alarms
      */
     List<AlarmRecords.PastAlarm> history(String sensor, int most);
 
-    /** @param from milliseconds since 1970 */
+    /** Tests which alarms the rule would have raised on the history since {@code from}, in milliseconds since 1970. */
     RuleTrial.Result trial(Rule rule, long from) throws RuleException;
 
     /**
-     * Returns the answer for people when every member has the change on disk.
+     * Applies a change, waits until every member has it on disk, and returns the response text for the user.
      *
-     * @throws ChangeRefused it is refused, or not confirmed
+     * @throws ChangeRefused if the change is rejected or not confirmed
      */
     String change(String author, Request request) throws IOException;
 
-    /** Sends a message through every channel, and says what has become of it. */
+    /** Sends a test message through every channel, and returns the delivery results. */
     List<Receipt> test(String author) throws IOException;
 
-    /** @param to the only channels that get it, with commas between them; empty for all */
+    /** @param to a comma-separated list of the channels to test, or empty to test all */
     default List<Receipt> test(String author, String to) throws IOException {
         return test(author);
     }
 
-    /** In which the group shows temperatures. */
+    /** Returns the scale in which the group displays temperatures. */
     default TemperatureScale scale() {
         return TemperatureScale.C;
     }
 
-    /** @param sensor an id, a name or a pattern */
+    /** Suggests rules for the sensors that match {@code sensor}, which is an id, a name or a pattern. */
     default List<RuleSuggestion> suggest(String sensor, TemperatureScale scale) throws RuleException {
         throw new RuleException("this peer cannot suggest rules: try another peer");
     }
@@ -77,25 +77,28 @@ public interface AlarmService {
         return Optional.empty();
     }
 
-    /** By the id of each open alarm that has a message. */
+    /** Returns each channel's notification state, by alarm id, for the open alarms that have a message. */
     @Internal
     default Map<String, List<Told>> told() {
         return Map.of();
     }
 
-    /** By name, of the watched sensors; empty while this host cannot judge. */
+    /** Returns each monitored sensor's current state by name, or an empty map while this host cannot evaluate rules. */
     @Internal
     default Map<String, PresentState> states() {
         return Map.of();
     }
 
-    /** By id, of the watched probes; empty while this host cannot judge. */
+    /** Returns each monitored probe's role by id, or an empty map while this host cannot evaluate rules. */
     @Internal
     default Map<String, ProbeRole> roles() {
         return Map.of();
     }
 
-    /** The milliseconds of a pause that is a gap, as of a minute ago; 0 if that sensor is not watched. It does not block. */
+    /**
+     * Returns how many milliseconds without a reading count as a gap, or 0 if the sensor is not monitored. Does not block, and the result
+     * may be a minute old.
+     */
     default long silenceLimit(String id) {
         return 0;
     }

@@ -28,10 +28,10 @@ import sensornet.payload.Ids;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
-/** {@code GET /calibrations} and {@code POST /calibrate}. */
+/** Serves {@code GET /calibrations} and {@code POST /calibrate}. */
 final class CalibrationRoutes {
     private static final int LONGEST_NAME = 100;
-    /** A larger offset, in °C, is probably the reading of the reference thermometer. */
+    /** A larger offset, in °C, gets a warning: the user probably typed the reference thermometer's reading instead. */
     private static final int LARGEST_USUAL_OFFSET = 5;
 
     private final LiveCatalog catalog;
@@ -61,7 +61,8 @@ final class CalibrationRoutes {
         CalibrationChange change = change(request);
         LogbookChanges.awaitCatchUp(logbook);
         String id = id(UserText.line(request.text("sensor")));
-        String sensor = catalog.name(id) + (catalog.get().ids(id).size() > 1 ? " (" + id + ")" : ""); // which of its probes
+        // The id says which probe is calibrated if the sensor has several.
+        String sensor = catalog.name(id) + (catalog.get().ids(id).size() > 1 ? " (" + id + ")" : "");
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
         if (change.isEmpty() || (before.isRemoved() && after.isRemoved())) {
@@ -110,7 +111,7 @@ final class CalibrationRoutes {
         return lines;
     }
 
-    /** Returns the probe's temperatures that have a limit, or none if the corrected column is among them. */
+    /** Returns the probe's temperature columns that have a limit, or an empty list if the corrected column has a limit. */
     private List<String> monitoredInstead(String id, String corrected, List<String> recorded) {
         List<String> monitored = AlarmRecords.limitedColumns(AlarmRecords.rules(logbook), id, recorded, catalog);
         return monitored.contains(corrected) ? List.of() : monitored.stream().filter(CalibrationRoutes::mayBeProbe).toList();
@@ -127,7 +128,10 @@ final class CalibrationRoutes {
                 && Stream.of(Derived.values()).map(Derived::quantity).noneMatch(column::equals);
     }
 
-    /** The one that a rule on its temperature watches. An offset that corrects nothing must not stand beside a certificate. */
+    /**
+     * Returns the column that an offset corrects, which is the column that a temperature rule would monitor. Refuses a probe with none or
+     * several, because a certificate must not appear beside an offset that has no effect.
+     */
     private String column(Calibration before, String sensor) throws ChangeRefused, IOException {
         List<String> given = recordedColumns(before.id());
         List<String> meant = given.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, given);
@@ -149,10 +153,14 @@ final class CalibrationRoutes {
         return request.flag("undo") ? CalibrationChange.UNDO : given;
     }
 
-    /** A name with several ids means the probe that was heard last, also if it is the id of an earlier one. */
+    /**
+     * Resolves a sensor name or id to one probe's id. For a name with several probes, returns the probe that reported last, preferring
+     * probes that are not retired. This holds even if the name is also the id of an earlier probe.
+     */
     private String id(String sensor) throws IOException {
         Map<String, Long> heard = RecordedSensors.lastHeard(sensors, history);
-        Calibration.all(logbook).forEach(each -> heard.putIfAbsent(each.id(), Long.MIN_VALUE)); // its rows may have expired
+        // Calibrated probes count even if all their rows have expired.
+        Calibration.all(logbook).forEach(each -> heard.putIfAbsent(each.id(), Long.MIN_VALUE));
         if (heard.containsKey(sensor) && !catalog.name(sensor).equals(sensor)) {
             return sensor;
         }

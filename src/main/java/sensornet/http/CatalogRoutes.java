@@ -24,7 +24,7 @@ import sensornet.query.Moments;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
-/** {@code GET /catalog}, and {@code /name}, {@code /place}, {@code /instruct}, {@code /set}, {@code /hide} and {@code /note}. */
+/** Serves {@code GET /catalog}, and the POST routes that change names, places, instructions, settings, hiding and notes. */
 public final class CatalogRoutes {
     private static final long SUGGEST_NANOS = 200_000_000;
 
@@ -36,7 +36,7 @@ public final class CatalogRoutes {
     private final Logbook logbook;
     private final SensorTable sensors;
     private final SensorHistory history;
-    /** Null if a program serves these routes without alarms. */
+    /** The alarm service, or null if a program serves these routes without alarms. */
     private final AlarmService alarms;
 
     private CatalogRoutes(LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history, AlarmService alarms) {
@@ -47,7 +47,7 @@ public final class CatalogRoutes {
         this.history = history;
     }
 
-    /** @deprecated as in release 0.4.0; {@link PeerPages} lists all routes */
+    /** @deprecated kept for compatibility with release 0.4.0; {@link PeerPages} lists all routes */
     @Deprecated
     public static void serve(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history) {
         ShareRoutes.serve(front, logbook);
@@ -55,7 +55,7 @@ public final class CatalogRoutes {
         serveOwn(front, catalog, logbook, sensors, history, null);
     }
 
-    /** @param front not started yet */
+    /** Registers the catalog routes. Call it before {@code front} is started. */
     static void serveOwn(HttpFront front, LiveCatalog catalog, Logbook logbook, SensorTable sensors, SensorHistory history,
             AlarmService alarms) {
         CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history, alarms);
@@ -79,7 +79,7 @@ public final class CatalogRoutes {
         return text == null ? null : Moments.parse(name, text).toEpochMilli();
     }
 
-    /** Only for the wording of the answer, so a zone that is newer than this Java does not stop the change. */
+    /** Returns the time zone for the response text. A zone unknown to this JVM falls back to UTC, so the change still succeeds. */
     private static ZoneId zone(ChangeRequest request) throws ChangeRefused {
         try {
             return ZoneId.of(request.text("answer_zone", "UTC"));
@@ -96,7 +96,7 @@ public final class CatalogRoutes {
         return response(decision.text());
     }
 
-    /** Names and hiding decide which rules and snoozes apply to a sensor. */
+    /** Applies a change and warns of its effect on monitoring, since names and hiding decide which rules and snoozes apply. */
     private String changeChecked(ChangeRequest request, Request what) throws IOException {
         if (alarms == null) {
             return change(request, what);
@@ -106,7 +106,7 @@ public final class CatalogRoutes {
         return response(CheckedChange.apply(logbook, catalog, alarms::coverage, request.author(), change).awaitResponse());
     }
 
-    @SuppressWarnings("deprecation") // Without alarms there is no coverage to compare, so the desk has to warn by itself.
+    @SuppressWarnings("deprecation") // Without alarms there is no coverage to compare, so CatalogDesk must warn by itself.
     private CatalogDesk.Decision decide(ChangeRequest request, Request what) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         Set<String> recorded = RecordedSensors.lastHeard(sensors, history).keySet();
@@ -148,7 +148,7 @@ public final class CatalogRoutes {
         Answers.json(exchange, json.endObject().toString());
     }
 
-    /** A file that cannot be read at once is long, and so not that of a new id. */
+    /** Returns the time of the id's first reading, or 0 on an error or timeout. A file that is slow to read is too long for a new id. */
     private long firstHeard(String id, long deadline) {
         try {
             return history.earliest(id, 0, deadline);
@@ -157,7 +157,7 @@ public final class CatalogRoutes {
         }
     }
 
-    /** Writes an array. */
+    /** Writes the notes as a JSON array. */
     static void notes(JsonWriter json, List<Note> notes) {
         json.beginArray();
         for (Note note : notes) {

@@ -2,7 +2,7 @@ package sensornet.http;
 
 import java.io.IOException;
 
-/** Why a {@link Change} is not done, in one line for the user. With status 400 a command ends with 2, otherwise with 1. */
+/** Tells the user in one line why a {@link Change} failed. A command exits with code 2 for HTTP status 400, otherwise with 1. */
 public final class ChangeRefused extends IOException {
     private static final long serialVersionUID = 1;
 

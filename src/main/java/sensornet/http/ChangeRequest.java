@@ -9,11 +9,11 @@ import java.util.Map;
 import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
 
-/** The body of a POST and who sent it. The body is a JSON object, unless the route reads its bytes. One thread. */
+/** The body and author of a POST. The body is a JSON object, unless the route reads the raw bytes. Not thread-safe. */
 public final class ChangeRequest {
-    /** Bytes of a body. */
+    /** The maximum size of a request body, in bytes. */
     public static final int MAX_BODY = 4 << 20;
-    /** Bytes of a body that is read as JSON, which takes many times its size in memory. */
+    /** The maximum size of a JSON body, in bytes. Parsed JSON takes many times its size in memory. */
     private static final int MAX_JSON = 64 << 10;
     private static final int MAX_AUTHOR = 80;
 
@@ -47,7 +47,7 @@ public final class ChangeRequest {
         }
     }
 
-    /** As the sender calls itself. The token proves the right to change, not the name. */
+    /** Returns the sender's self-reported name. It is unverified: the token only proves the right to make changes. */
     public String author() {
         return author;
     }
@@ -56,7 +56,7 @@ public final class ChangeRequest {
         return body;
     }
 
-    /** @throws ChangeRefused the member is missing */
+    /** Returns a required JSON member as text, or throws {@link ChangeRefused} if it is missing. */
     public String text(String name) throws ChangeRefused {
         String text = text(name, null);
         if (text == null) {
@@ -65,7 +65,7 @@ public final class ChangeRequest {
         return text;
     }
 
-    /** A number is taken as its text. */
+    /** Returns a string or number member of the JSON body as text, or {@code byDefault} if it is missing. */
     public String text(String name, String byDefault) throws ChangeRefused {
         Object value = members().get(name);
         if (value != null && !(value instanceof String) && !(value instanceof Number)) {
@@ -74,7 +74,7 @@ public final class ChangeRequest {
         return value == null ? byDefault : value.toString();
     }
 
-    /** False if the member is missing. */
+    /** Returns a boolean JSON member, or false if it is missing. */
     public boolean flag(String name) throws ChangeRefused {
         Object value = members().get(name);
         if (value != null && !(value instanceof Boolean)) {

@@ -20,9 +20,9 @@ public record CheckedChange(String text, String warnings, CompletableFuture<Logb
             + " does not respond. Check it with peer alarm list on another host.";
 
     /**
-     * Appends the change, and compares what is monitored before and after it.
+     * Appends the change to the logbook, and compares what is monitored before and after it.
      *
-     * @param snapshots returns nothing if the alarm thread is stalled
+     * @param snapshots supplies a snapshot of what is monitored, or an empty result if the alarm thread is stalled
      */
     public static CheckedChange apply(Logbook logbook, LiveCatalog catalog, Supplier<Optional<Coverage>> snapshots, String author,
             AlarmDesk.Accepted change) throws ChangeRefused {

@@ -25,17 +25,17 @@ import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
 import sensornet.status.DiskSpace;
 
-/** {@code /export} and {@code /report}. Their parameters are the options of the commands with these names. */
+/** Serves {@code /export} and {@code /report}. Their query parameters are the options of the commands with the same names. */
 public final class ExportRoutes {
     public static final String EXPORT = "/export";
     public static final String REPORT = "/report";
-    /** Each takes a processor, and up to a quarter of the smallest heap. */
+    /** Each running export or report uses one CPU core, and up to a quarter of the minimum heap size. */
     private static final int AT_ONCE = 2;
     private static final long WAIT_MS = 10_000;
     private static final byte[] NOTHING = {};
     private static final String CSV = "text/csv; charset=utf-8";
     private static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-    /** The report carries its own style, and may load and run nothing. */
+    /** The report's Content-Security-Policy, which allows inline styles, but no scripts or external resources. */
     private static final String REPORT_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -49,8 +49,8 @@ public final class ExportRoutes {
     private final Semaphore free = new Semaphore(AT_ONCE, true);
 
     /**
-     * @param directory of the peer's data
-     * @param delivered the number of the last row in the CSV files
+     * @param directory the peer's data directory
+     * @param delivered supplies the sequence number of the last row in the CSV files
      */
     public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LiveCatalog catalog, LongSupplier delivered,
             Supplier<DiskSpace.Held> held) {
@@ -74,7 +74,7 @@ public final class ExportRoutes {
             return;
         }
         try {
-            // Only a few may wait, because each holds one of the front's threads.
+            // Only a few requests may wait, because each one blocks an HTTP thread.
             if (!free.tryAcquire(free.getQueueLength() < AT_ONCE ? WAIT_MS : 0, TimeUnit.MILLISECONDS)) {
                 Answers.busy(exchange, "the peer is busy with " + AT_ONCE + " other exports or reports");
                 return;
@@ -118,7 +118,7 @@ public final class ExportRoutes {
         return new RequestOptions(values);
     }
 
-    /** An empty write tells the front that the answer is being worked on, so that it does not end it as stalled. */
+    /** Returns a view of the history whose heartbeat is an empty write, so that the server does not abort the response as stalled. */
     private RecordView record(HttpExchange exchange) {
         return new RecordView(history, delivered.getAsLong(), catalog.get(), () -> exchange.getResponseBody().write(NOTHING));
     }

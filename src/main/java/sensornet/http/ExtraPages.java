@@ -13,12 +13,12 @@ import sensornet.base.Threads;
 import sensornet.client.HttpText;
 import sensornet.net.BindAddress;
 
-/** Serves the page at further addresses or interfaces. A VPN comes and goes, so a missing one is waited for, and stops nothing. */
+/** Serves the dashboard on additional addresses or interfaces. An unavailable one, such as a VPN that is down, is retried. */
 final class ExtraPages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExtraPages.class);
     private static final long LOOK_EVERY_MS = 5_000;
 
-    /** Binds a page, and starts it. */
+    /** Binds an HTTP server to an address, and starts it. */
     @FunctionalInterface
     interface Opener {
         HttpFront open(InetAddress at) throws IOException;
@@ -27,11 +27,11 @@ final class ExtraPages implements AutoCloseable {
     private final InetAddress main;
     private final Opener opener;
     private final Map<String, HttpFront> pages = new HashMap<>();
-    /** Those that the log has named. Only the thread uses it. */
+    /** The addresses or interfaces already logged as unavailable. Only the {@code http-places} thread uses this set. */
     private final Set<String> missing = new HashSet<>();
     private volatile boolean isClosed;
 
-    /** @param main where the page listens already */
+    /** @param main the address on which the dashboard already listens */
     ExtraPages(InetAddress main, Opener opener) {
         this.main = main;
         this.opener = opener;
@@ -51,7 +51,7 @@ final class ExtraPages implements AutoCloseable {
         try {
             serve(place, BindAddress.find(place).address());
             missing.remove(place);
-        } catch (IOException | OutOfMemoryError e) { // there may be no thread for it
+        } catch (IOException | OutOfMemoryError e) { // The JVM throws OutOfMemoryError if it cannot create a thread.
             if (missing.add(place)) {
                 LOG.warn("The page is not on {} for now, and keeps trying: {}", place, e.getMessage());
             }

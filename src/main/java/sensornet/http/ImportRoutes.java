@@ -18,12 +18,12 @@ public final class ImportRoutes {
     private ImportRoutes() {
     }
 
-    /** For imports that cannot be undone. */
+    /** Registers the import routes without support for undo. */
     public static void serve(HttpFront http, ImportDesk desk) {
         serve(http, desk::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS));
     }
 
-    /** @deprecated as in release 0.5.0 */
+    /** @deprecated kept for compatibility with release 0.5.0 */
     @Deprecated
     public static void serve(HttpFront http, sensornet.internal.undo.UndoableImports imports, Logbook logbook) {
         serve(http, (ImportUndo) imports, logbook);

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * The body of an answer that begins only when much of it is written. Until then, a damaged file can still be refused with its reason;
- * afterwards the answer can only be broken off. Not thread-safe.
+ * A response stream that buffers up to 256 KiB before it sends the headers. Until then, a damaged file can still produce an error response
+ * with the reason. Afterwards the response can only be aborted. Not thread-safe.
  */
 final class LateAnswer extends OutputStream {
     private static final int MOST_HELD = 256 * 1024;
@@ -19,7 +19,7 @@ final class LateAnswer extends OutputStream {
 
     private final HttpExchange exchange;
     private final String type;
-    /** Null once the answer has begun. */
+    /** The buffered start of the body, or null once the headers are sent. */
     private ByteArrayOutputStream held = new ByteArrayOutputStream();
 
     private LateAnswer(HttpExchange exchange, String type) {

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The token of a link that a phone has opened, and the cookie in which the browser keeps it for the rest of the page. */
+/** Reads the access token from a dashboard link, and stores it in a cookie for the browser's later requests. */
 final class LinkToken {
     private static final Pattern PARAMETER = Pattern.compile("(?:^|&)token=([^&]+)");
-    /** Browsers keep no cookie longer. */
+    /** Browsers limit a cookie's lifetime to 400 days. */
     private static final int MAX_AGE_SECONDS = 400 * 24 * 3_600;
 
     private LinkToken() {
     }
 
-    /** Null if there is none. */
+    /** Returns the token from the URL's query, or null if there is none. */
     static String inLink(HttpExchange exchange) {
         String query = exchange.getRequestURI().getRawQuery();
         Matcher found = PARAMETER.matcher(query == null ? "" : query);
         return found.find() ? decoded(found.group(1)) : null;
     }
 
-    /** Null if there is none. */
+    /** Returns the token from the request's cookie, or null if there is none. */
     static String inCookie(HttpExchange exchange) {
         String start = cookieName(exchange) + "=";
         return exchange.getRequestHeaders().getOrDefault("Cookie", List.of()).stream().flatMap(Pattern.compile("; *")::splitAsStream)
@@ -32,13 +32,13 @@ final class LinkToken {
                 .findFirst().orElse(null);
     }
 
-    /** Lax, so that a link in a message opens the page. A cookie never allows a change. */
+    /** Stores the token in a cookie. SameSite=Lax lets a link in a message open the dashboard. A cookie never authorizes a change. */
     static void remember(HttpExchange exchange, String token) {
         exchange.getResponseHeaders().set("Set-Cookie", cookieName(exchange) + "=" + URLEncoder.encode(token, StandardCharsets.UTF_8)
                 + "; Path=/; Max-Age=" + MAX_AGE_SECONDS + "; HttpOnly; SameSite=Lax");
     }
 
-    /** Browsers do not tell ports apart, and one host may have peers of several groups. */
+    /** The name includes the port, because browsers share cookies between ports, and one host may run peers of several groups. */
     private static String cookieName(HttpExchange exchange) {
         String host = exchange.getRequestHeaders().getFirst("Host");
         return "sensornet" + (host != null && host.matches(".*:\\d{1,5}") ? "-" + host.substring(host.lastIndexOf(':') + 1) : "");

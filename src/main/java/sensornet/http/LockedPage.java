@@ -9,19 +9,22 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What a browser without a valid token gets in place of the page: whom to ask for the link, and a field to paste it. The browser's own box
- * would ask for a user and a password, which nobody was given. The answer tells nothing about the group.
+ * The page shown to a browser without a valid token. It says whom to ask for the dashboard link, has a field to paste it, and reveals
+ * nothing about the group. The browser's own login dialog would ask for a user name and password, which nobody was given.
  */
 final class LockedPage {
     private static final Set<String> PATHS = Set.of("/", "/index.html");
-    /** Style and script stand in the answer, since every other file needs the token too. */
+    /** The Content-Security-Policy. The style and script are inline, because separate files would need the token too. */
     private static final String POLICY = "default-src 'none'; script-src 'nonce-{nonce}'; style-src 'nonce-{nonce}'; img-src data:;"
             + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private LockedPage() {
     }
 
-    /** Whether a browser asks for the page. Java's own client asks for HTML too, but sends its password only after a challenge. */
+    /**
+     * Returns whether a browser is requesting the dashboard. Java's HTTP client also accepts HTML, but is excluded because it sends its
+     * password only after an authentication challenge.
+     */
     static boolean suits(HttpExchange exchange) {
         boolean isBrowser = header(exchange, "Accept").contains("text/html") && !header(exchange, "User-Agent").startsWith("Java");
         return isBrowser && PATHS.contains(exchange.getRequestURI().getPath());

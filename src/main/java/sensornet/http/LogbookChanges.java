@@ -8,7 +8,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
 
-/** The two waits of a {@link Change} that goes into the logbook. Together they stay below the time after which an answer is ended. */
+/** Writes a {@link Change} to the logbook. The waits for catch-up and confirmation together stay below the response timeout. */
 public final class LogbookChanges {
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
     private static final long LOOK_EVERY_MS = 20;
@@ -17,7 +17,7 @@ public final class LogbookChanges {
     private LogbookChanges() {
     }
 
-    /** A peer that has just started would refuse what the group knows well, such as a rule to remove. */
+    /** Waits up to 3 s for the logbook to catch up. A newly started peer might otherwise refuse to remove a rule it has not seen yet. */
     public static void awaitCatchUp(Logbook logbook) {
         long began = System.nanoTime();
         boolean goesOn = true;
@@ -26,7 +26,7 @@ public final class LogbookChanges {
         }
     }
 
-    /** Appends, and returns what {@link #awaitConfirmed} waits for. Does not block. */
+    /** Appends the edits without blocking, and returns the future to pass to {@link #awaitConfirmed}. */
     public static CompletableFuture<Logbook.Outcome> append(Logbook logbook, String author, List<Edit> edits) throws ChangeRefused {
         CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
         if (edits.isEmpty()) {

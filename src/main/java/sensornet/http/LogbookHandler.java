@@ -21,7 +21,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** {@code /logbook?kind=KIND&last=N&news}: the events in the order of their arrival, as a JSON array with one on each line. */
+/** Serves {@code /logbook?kind=KIND&last=N&news}: a JSON array of events in order of arrival, one per line. */
 public final class LogbookHandler implements HttpHandler {
     public static final String PATH = "/logbook";
     public static final int MAX_LAST = 500;
@@ -53,13 +53,13 @@ public final class LogbookHandler implements HttpHandler {
         });
     }
 
-    /** What a person did, the beginning and end of an alarm, and the end of a snooze. The rest is the hosts' bookkeeping. */
+    /** Returns whether the event is a user's action, the start or end of an alarm, or the end of a snooze, rather than bookkeeping. */
     private static boolean isNews(LogbookEvent event) {
         boolean isAlarm = ALARMS.contains(event.kind()) && event.action() != Edit.Action.REMOVE;
         return !event.field(Edit.SUMMARY).isEmpty() && (!event.author().isEmpty() || isAlarm || event.kind().equals("alarm.snooze"));
     }
 
-    /** An event is held back until the next one shows whether a comma follows. After a failure the array stays open. */
+    /** Writes the events as a JSON array, left unclosed on failure. Each event is held back until it is known whether a comma follows. */
     private void write(Predicate<LogbookEvent> wanted, int last, Writer out) throws IOException {
         Deque<LogbookEvent> held = new ArrayDeque<>();
         out.write("[\n");

@@ -8,8 +8,8 @@ import sensornet.internal.series.Gaps;
 import sensornet.query.SensorHistory;
 
 /**
- * Collects the parts of a history, and passes on an empty one only where the sensor had an outage. A chart breaks its line at each
- * empty part, so a sensor that reports less often than the parts are long would be drawn as loose dots. Not thread-safe.
+ * Collects the time buckets (parts) of a history query, and forwards an empty bucket only where the sensor had an outage. A chart breaks
+ * its line at each empty bucket, so a sensor that reports less than once per bucket would otherwise appear as dots. Not thread-safe.
  */
 final class OutageParts implements SensorHistory.Sink {
     private record Part(long time, long count, double mean, double min, double max) {

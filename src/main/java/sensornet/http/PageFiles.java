@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 
-/** The page's own files, compressed. They hold no data, so a browser may keep them, and asks at each visit whether they have changed. */
+/** Serves the dashboard's static files. They contain no user data, so a browser may cache them, and revalidates at each visit. */
 final class PageFiles {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8", "svg", "image/svg+xml", "png", "image/png");
-    /** No slash or second dot in a row, so nothing outside their directory can be named. */
+    /** Matches valid file paths. It allows no second slash and no "..", which prevents path traversal. */
     private static final Pattern NAMES = Pattern.compile("/(\\w{1,32}\\.){1,3}(html|js|css|svg|png)");
-    /** A weight of zero refuses it. */
+    /** Matches an Accept-Encoding entry that allows gzip, which {@code gzip;q=0} does not. */
     private static final Pattern GZIP = Pattern.compile("gzip(\\s*;\\s*q=(1|0\\.0*[1-9]).*)?", Pattern.CASE_INSENSITIVE);
-    /** It is never kept, because its address and its cookie may hold a token. */
+    /** The index page is never cached, because its URL and its cookie may contain a token. */
     private static final String INDEX = "/index.html";
 
     private PageFiles() {
@@ -51,7 +51,7 @@ final class PageFiles {
         }
         String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
         if (listed(exchange, "If-None-Match").anyMatch(tag::equals)) {
-            headers.remove("Content-Security-Policy"); // the browser has kept it, and it is more than half of this answer
+            headers.remove("Content-Security-Policy"); // The browser has cached this header, which would be more than half of the response.
             exchange.sendResponseHeaders(304, -1);
         } else if (listed(exchange, "Accept-Encoding").anyMatch(GZIP.asMatchPredicate())) {
             headers.set("Content-Encoding", "gzip");
@@ -61,7 +61,10 @@ final class PageFiles {
         }
     }
 
-    /** From the content, since the group's name leads to any host, whatever its release. It is weak: it fits both encodings. */
+    /**
+     * Returns an ETag computed from the content, because the group's name may resolve to hosts with different releases. The tag is weak,
+     * since the plain and gzip encodings share it.
+     */
     private static String tagOf(byte[] content) {
         CRC32 sum = new CRC32();
         sum.update(content);

@@ -19,30 +19,33 @@ import sensornet.net.NoAddressYet;
 import sensornet.tls.GroupKey;
 import sensornet.tls.Tls;
 
-/** Keeps a peer's HTTP port at the right address, and its change token in the data directory. Idle with {@code --http-port off}. */
+/**
+ * Keeps a peer's HTTP server bound to the right address, and writes its change token to the data directory. Does nothing with
+ * {@code --http-port off}.
+ */
 @Internal
 public final class PageServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
 
     /**
-     * @param port 0 for any free one, -1 for no page
-     * @param bind as {@code --http-bind}, or null
-     * @param tls null without TLS
-     * @param token allows viewing the page without a client certificate; may be null
-     * @param mdns whether this peer answers for the name of the group
-     * @param directory of the peer's data
+     * @param port the HTTP port: 0 for any free port, or -1 to turn HTTP off
+     * @param bind the value of {@code --http-bind}, or null
+     * @param tls the TLS settings, or null without TLS
+     * @param token allows viewing the dashboard without a client certificate; may be null
+     * @param mdns whether this peer answers mDNS queries for the group's name
+     * @param directory the peer's data directory
      */
     public record Options(int port, String bind, Tls tls, HttpToken token, String group, boolean mdns, int broadcastPort, Path directory) {
     }
 
     private final Options options;
     private final Counters counters;
-    /** Null while there is no page. */
+    /** The main HTTP server, or null if HTTP is off or the port is not bound yet. */
     private volatile HttpFront http;
     private volatile Consumer<HttpFront> routes;
-    /** Null before the start. */
+    /** The servers on additional addresses, or null before {@link #start}. */
     private volatile ExtraPages extra;
-    /** For which this peer answers by mDNS; null if for none. */
+    /** The mDNS name that this peer answers for, or null if there is none. */
     private volatile String groupName;
 
     public PageServer(Options options, Counters counters) {
@@ -51,7 +54,7 @@ public final class PageServer implements AutoCloseable {
         groupName = options.mdns() ? GroupName.of(options.group()) : null;
     }
 
-    /** Takes the port, before the start changes any file. */
+    /** Binds the HTTP port. Call it before startup changes any file. */
     public void bind(BindAddress address) throws IOException {
         if (options.port() >= 0) {
             http = front(host(address));
@@ -62,26 +65,29 @@ public final class PageServer implements AutoCloseable {
         return http != null;
     }
 
-    /** @param addRoutes called now, and after each move */
+    /** @param addRoutes registers the routes on each server, including the new server after an address change */
     public void start(Consumer<HttpFront> addRoutes) {
         routes = addRoutes;
         serve();
     }
 
-    /** As peers announce it; empty without a page. */
+    /** Returns the HTTP address that this peer announces, or an empty string if HTTP is off. */
     public String address() {
         return http == null ? "" : http.address();
     }
 
-    /** For the links in messages; empty without a page. */
+    /** Returns the address for dashboard links in messages, or an empty string if HTTP is off. */
     public String linkAddress() {
         return http == null ? "" : http.linkAddress();
     }
 
-    /** A page whose address stays is not touched: its port is in use, and perhaps fixed. */
+    /**
+     * Rebinds the server after the peer's address changes. If the server's own address is unchanged, it keeps running, because its port is
+     * in use and may be fixed.
+     */
     public void move(BindAddress next) throws IOException {
         if (http != null && !http.host().equals(host(next))) {
-            extra.close(); // it may have that address already
+            extra.close(); // An additional server may already be bound to the new address.
             HttpFront moved = front(host(next));
             http.close();
             http = moved;
@@ -89,7 +95,7 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    /** The group's name has changed, because of a conflict. */
+    /** Switches to the group's new mDNS name after a name conflict. */
     public void answerAs(String name) {
         groupName = name;
         if (http != null) {
@@ -97,7 +103,7 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    /** The parts of {@code --http-bind}. The first is the one that others are told. */
+    /** Returns the addresses or interfaces listed in {@code --http-bind}. The first one is announced to others. */
     private List<String> places() {
         return Stream.of(options.bind().split(",", -1)).map(String::strip).toList();
     }
@@ -106,7 +112,7 @@ public final class PageServer implements AutoCloseable {
         if (options.bind() != null) {
             return places();
         }
-        // A key moves the page to the network. Grafana or a tunnel on this host still look for it where it is without one.
+        // With a group key, the server listens on the network address. Grafana or a tunnel on this host still expects 127.0.0.1.
         return key() != null && options.port() > 0 && !http.host().isLoopbackAddress() ? List.of("127.0.0.1") : List.of();
     }
 
@@ -119,7 +125,7 @@ public final class PageServer implements AutoCloseable {
         return front;
     }
 
-    /** Where the page listens while the peer has that address. */
+    /** Returns the address on which the HTTP server should listen while the peer is bound to {@code bind}. */
     private InetAddress host(BindAddress bind) throws IOException {
         if (options.bind() == null) {
             return HttpFront.usually(bind.address(), options.tls() != null);
@@ -128,7 +134,7 @@ public final class PageServer implements AutoCloseable {
             return BindAddress.find(places().get(0)).address();
         } catch (NetException e) {
             if (e instanceof NoAddressYet || bind == BindAddress.NOWHERE || extra != null) {
-                return InetAddress.getLoopbackAddress(); // ExtraPages says so, and waits for the address
+                return InetAddress.getLoopbackAddress(); // ExtraPages logs that the address is missing, and keeps trying it.
             }
             throw new IOException("--http-bind " + options.bind() + ": " + e.getMessage(), e);
         }
@@ -153,12 +159,12 @@ public final class PageServer implements AutoCloseable {
         return front;
     }
 
-    /** Null if the group has none. */
+    /** Returns the first group key, or null if the group has none. */
     private GroupKey key() {
         return options.tls() == null || options.tls().keys().isEmpty() ? null : options.tls().keys().get(0);
     }
 
-    /** A full disk must not keep the peer from starting: expiry may be about to free it. */
+    /** Writes the access file, and only logs a failure. A full disk must not prevent startup, since expiry may soon free space. */
     private void writeAccess(String token) {
         GroupKey key = key();
         try {

@@ -19,13 +19,13 @@ import sensornet.notify.Receipt;
 import sensornet.notify.delivery.Person;
 import sensornet.summary.DrillBook;
 
-/** {@code /people} and the paths below it. Whoever knows a topic can acknowledge alarms, so even {@code show} needs the change token. */
+/** Serves {@code /people} and its subpaths. Even {@code show} needs the change token: knowing a topic allows acknowledging alarms. */
 final class PeopleRoutes {
     private final PeopleDesk desk;
     private final Logbook logbook;
     private final AlarmService alarms;
     private final DrillBook drills;
-    /** Those of this host, which are fresh after a test. */
+    /** Supplies this host's channel findings, which are up to date right after a test message. */
     private final Supplier<List<Finding>> findings;
 
     @FunctionalInterface
@@ -94,7 +94,7 @@ final class PeopleRoutes {
     private String change(ChangeRequest request, Request what) throws ChangeRefused {
         PeopleDesk.Decision decision;
         CompletableFuture<Logbook.Outcome> outcome;
-        synchronized (this) { // or a request that comes twice would add her twice
+        synchronized (this) { // Without the lock, a duplicate request could add the same person twice.
             decision = what.decide();
             outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
         }
@@ -113,10 +113,11 @@ final class PeopleRoutes {
         return json.endObject().toString();
     }
 
-    /** A server with accounts may take the owner's topic and refuse hers, or only her buttons. */
+    /** Sends a person a test message. A server with accounts may accept the owner's topic but refuse this person's topic or buttons. */
     private String test(ChangeRequest request) throws IOException {
-        String name = desk.show(request.text("name")).name(); // refuses her if she is gone, or other phones would ring in her place
-        // A ping gets every test too, and says nothing about her phone.
+        // This call refuses an unknown person. Otherwise the test would go to other people's phones.
+        String name = desk.show(request.text("name")).name();
+        // Ping channels also get every test, but their receipts say nothing about this person's phone.
         List<Receipt> receipts = alarms.test(request.author(), name).stream()
                 .filter(receipt -> receipt.channel().equals(name) || receipt.channel().startsWith(name + "#")).toList();
         boolean isSent = receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.SENT);

@@ -9,14 +9,17 @@ import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 
 /**
- * The sensors that a change may name. The table of current values does not know them all: in a flood, such as an import, it is seconds
- * behind the files.
+ * Lists the sensors that a change request may refer to. It also reads the CSV files, because under heavy load, such as an import, the table
+ * of current values lags seconds behind them.
  */
 final class RecordedSensors {
     private RecordedSensors() {
     }
 
-    /** By id, the time of its current value, or else of its last row. A sensor that has only undone rows is left out. */
+    /**
+     * Maps each id to the time of its current value, or else of its last row, in epoch milliseconds. An id without a current value is
+     * omitted if its last row belongs to an undone import.
+     */
     static Map<String, Long> lastHeard(SensorTable table, SensorHistory history) throws IOException {
         Map<String, Long> heard = new HashMap<>();
         table.sensors().forEach(last -> heard.put(last.id(), SensorFile.millis(last.timestamp())));

@@ -29,7 +29,7 @@ final class SeriesHandler implements HttpHandler {
     private static final int NEWEST = 600;
     private static final int POINTS = 1_000;
 
-    /** One row, or the extremes of several with the time of the first. */
+    /** A chart point: either one row, or each quantity's minimum and maximum over several rows, at the time of the first row. */
     private record Point(long time, double[] min, double[] max) {
         static Point of(CsvRow row) {
             double[] values = IntStream.range(0, QUANTITIES.size()).mapToDouble(row::value).toArray();
@@ -44,7 +44,7 @@ final class SeriesHandler implements HttpHandler {
         }
     }
 
-    /** Points of equally many rows. When they are too many, each two become one. */
+    /** Downsamples rows into points that each cover the same number of rows. At the point limit, adjacent points merge in pairs. */
     private static final class Overview implements CsvBlocks.Sink {
         private final Deque<Point> points = new ArrayDeque<>();
         private long rows;

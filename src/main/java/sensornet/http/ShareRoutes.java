@@ -10,11 +10,11 @@ import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 
 /**
- * The routes that take the page to a colleague's phone, or to a home screen. Both hand back only the token of the asker's own cookie, so
- * nobody learns one here, and a cookie never holds the change token.
+ * Serves the link for sharing the dashboard, and the manifest for adding it to a home screen. Neither leaks a token: both return only the
+ * token from the requester's own cookie, and a cookie never holds the change token.
  */
 final class ShareRoutes {
-    /** Far below what a QR code holds. */
+    /** The maximum length of a link in characters, well below the capacity of a QR code. */
     private static final int MAX_LINK = 1_500;
 
     private ShareRoutes() {
@@ -25,7 +25,7 @@ final class ShareRoutes {
         front.serve("/manifest.webmanifest", exchange -> manifest(exchange, GroupSetting.TITLE.valueIn(logbook)));
     }
 
-    /** The browser says where the page is: behind a proxy or a VPN this peer cannot know. */
+    /** Sends the share link and its QR code. The browser supplies the address, which a peer behind a proxy or VPN cannot know. */
     private static void share(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "page");
         String page = query.text("page", "");
@@ -36,7 +36,7 @@ final class ShareRoutes {
         Answers.json(exchange, withCode(new JsonWriter().beginObject(), link).endObject().toString());
     }
 
-    /** Adds the link and the rows of its QR code to an object. */
+    /** Adds the link and the rows of its QR code to the open JSON object. */
     static JsonWriter withCode(JsonWriter json, String link) {
         QrCode code = QrCode.encodeText(link, QrCode.Ecc.LOW);
         json.member("link", link).name("rows").beginArray();
@@ -50,7 +50,7 @@ final class ShareRoutes {
         return json.endArray();
     }
 
-    /** The start has the token, since a page on a home screen may not get the browser's cookies. */
+    /** Sends the web app manifest. Its start URL includes the token, because a home screen app may not get the browser's cookies. */
     private static void manifest(HttpExchange exchange, String title) throws IOException {
         String json = new JsonWriter().beginObject().member("name", title.isEmpty() ? "Sensornet" : title).member("id", "./")
                 .member("start_url", "./" + tokenQuery(exchange)).member("display", "standalone").name("icons").beginArray()

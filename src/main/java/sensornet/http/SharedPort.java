@@ -16,15 +16,15 @@ import sensornet.base.Threads;
 import sensornet.tls.Tls;
 
 /**
- * One port for HTTP and HTTPS. In a group with a key, phones use HTTP, which needs no CA, and commands use TLS, so that no stranger
- * can pose as a peer and collect a token. A server of the JDK speaks only one of the two. So both listen on loopback, and this class
- * relays each connection to the one that its first byte asks for.
+ * Serves HTTP and HTTPS on one port. In a group with a key, phones use HTTP, which needs no CA, and commands use TLS, so that an attacker
+ * cannot pose as a peer and collect a token. A JDK server supports only one of the two protocols, so two servers listen on loopback. This
+ * class relays each connection to one of them, depending on whether its first byte starts a TLS handshake.
  */
 final class SharedPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
-    /** Each takes two threads. */
+    /** Connections are limited because each one uses two threads. */
     private static final int MAX_CONNECTIONS = 64;
-    /** So that one host cannot take them all. A browser opens six. */
+    /** Prevents one client from using all connections. A browser opens six. */
     private static final int MAX_PER_ADDRESS = 24;
     private static final int FIRST_BYTE_MS = 10_000;
     private static final long STALLED_NANOS = 30_000_000_000L;
@@ -32,7 +32,7 @@ final class SharedPort implements AutoCloseable {
 
     private final ServerSocket port;
     private final Counters counters;
-    /** The connection to a server for each client. */
+    /** Maps each client's socket to its connection to the loopback server. */
     private final Map<Socket, Socket> relayed = new ConcurrentHashMap<>();
 
     SharedPort(InetSocketAddress at, Counters counters) throws IOException {
@@ -51,13 +51,13 @@ final class SharedPort implements AutoCloseable {
                     admit(port.accept(), plain, secure);
                 } catch (IOException e) {
                     LOG.debug("accepting on {}: {}", port, e.toString());
-                    Threads.sleep(100); // probably no file descriptor is free
+                    Threads.sleep(100); // The process has probably run out of file descriptors.
                 }
             }
         });
     }
 
-    /** Who is behind a connection that a server has accepted. */
+    /** Returns the real client's address, given the remote address that a loopback server sees for a relayed connection. */
     InetAddress client(InetSocketAddress seen) {
         return relayed.entrySet().stream().filter(e -> seen.equals(e.getValue().getLocalSocketAddress()))
                 .map(e -> e.getKey().getInetAddress()).findFirst().orElse(seen.getAddress());
@@ -83,7 +83,7 @@ final class SharedPort implements AutoCloseable {
         });
     }
 
-    /** The server's own limits end the connection; only a client that stops reading needs one here. */
+    /** Copies bytes both ways. After the first byte, the server's timeouts apply; only a client that stops reading is timed out here. */
     private static void relay(Socket client, Socket server, InetSocketAddress plain, InetSocketAddress secure) throws IOException {
         client.setSoTimeout(FIRST_BYTE_MS);
         int first = client.getInputStream().read();

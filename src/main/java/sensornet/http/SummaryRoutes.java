@@ -12,7 +12,7 @@ import sensornet.summary.SummaryBook;
 import sensornet.summary.SummaryList;
 import sensornet.summary.SummaryText;
 
-/** {@code /summary}, {@code /drill} and the paths below them. */
+/** Serves {@code /summary}, {@code /drill} and their subpaths. */
 final class SummaryRoutes {
     @FunctionalInterface
     private interface Request {
@@ -21,7 +21,7 @@ final class SummaryRoutes {
 
     private final Summaries summaries;
     private final Logbook logbook;
-    /** The text reads a day of the record, and anybody who sees the page may ask for it. */
+    /** Limits concurrent summary texts, because each reads a day of history and any dashboard viewer may request one. */
     private final Semaphore readers = new Semaphore(2);
 
     SummaryRoutes(Summaries summaries) {

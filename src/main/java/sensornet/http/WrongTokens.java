@@ -8,19 +8,19 @@ import java.util.function.LongSupplier;
 import sensornet.base.BoundedMap;
 
 /**
- * Slows down guessing. After a few wrong tokens, an address may try four a second. The wait comes before the comparison, so a
- * quick answer tells nothing, and the right token still gets in. Any thread.
+ * Rate-limits token guessing. After a few wrong tokens, an address may try four per second. The delay comes before the comparison, so the
+ * response time reveals nothing, and the right token is still accepted. Thread-safe.
  */
 final class WrongTokens {
     static final long COST_NANOS = 250_000_000;
-    /** A browser with an old token asks for several files at once. */
+    /** The number of wrong tokens that cause no delay, since a browser with an outdated token requests several files at once. */
     static final int FREE = 8;
     private static final int MAX_ADDRESSES = 1_024;
     /** Each waiting request holds an HTTP thread. */
     private static final int MAX_WAITING = 2;
 
     private final LongSupplier nanos;
-    /** When the wrong tokens of an address will have been paid for. */
+    /** The time on the {@code nanos} clock at which each address's penalty ends. Every wrong token adds {@link #COST_NANOS}. */
     private final Map<InetAddress, Long> paidAt = BoundedMap.of(MAX_ADDRESSES);
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
@@ -28,7 +28,7 @@ final class WrongTokens {
         this.nanos = nanos;
     }
 
-    /** Waits until a token from that address may be compared. False if too many wait already. */
+    /** Waits until a token from the address may be checked. Returns false if too many requests are waiting, or on an interrupt. */
     boolean awaitTurn(InetAddress from) {
         long wait = waitNanos(from);
         if (wait == 0) {

@@ -1,5 +1,8 @@
 /**
- * What a peer serves over HTTP, on threads of its own: its page, its state, metrics, readings, and the routes that change the logbook. The
- * protocol calls nothing here. Start with {@link sensornet.http.PeerPages}.
+ * A peer's HTTP server: the dashboard, status, metrics, readings, and the routes that change the logbook. Start with
+ * {@link sensornet.http.PeerPages}, which lists all routes.
+ *
+ * <p>The server runs on its own threads, and the protocol never calls this package. {@link sensornet.http.HttpFront} bounds the number of
+ * connections, threads and waiting requests.
  */
 package sensornet.http;

@@ -14,11 +14,11 @@ import sensornet.internal.timeline.PastRules;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
 
-/** The limits of one quantity of a sensor in the course of a period. A value is out of range at once, whatever delay a rule has. */
+/** The limits of one sensor quantity over a report period. A value beyond a limit is out of range regardless of the rule's delay. */
 final class AllowedRange {
     private static final long MINUTE = 60_000;
 
-    /** @param during null: at all times */
+    /** An upper or lower limit. {@code during} is the daily window in which it applies, or null if it always applies. */
     record Bound(double value, boolean isUpper, DailyWindow during) {
         static Stream<Bound> of(Rule rule) {
             return !(rule.condition() instanceof Condition.Limits limits) ? Stream.empty()
@@ -28,7 +28,7 @@ final class AllowedRange {
 
         double excess(double reading) {
             double excess = isUpper ? reading - value : value - reading;
-            // The alarms decide what is still at a limit: 46 °F is recorded as 7.78 °C.
+            // Use the alarms' rounding tolerance: 46 °F is stored as 7.78 °C, which must not exceed a limit of 46 °F.
             return excess > 0 && new Condition.Limits(value, value, value, value).isBad(reading) ? excess : 0;
         }
     }
@@ -40,9 +40,9 @@ final class AllowedRange {
     }
 
     /**
-     * A part of the period with the same limits.
+     * A part of the period during which the limits do not change.
      *
-     * @param set when they were set; not before {@code to} for the time before the first rule
+     * @param set when the limits were set; at or after {@code to} if the first rule's limits are applied retroactively
      */
     record Term(long from, long to, List<Bound> bounds, long set, String by) {
         boolean isBeforeFirstRule() {
@@ -50,13 +50,13 @@ final class AllowedRange {
         }
     }
 
-    /** By their beginning. Together they cover the period. */
+    /** The terms, keyed by start time. Together they cover the report period. */
     private final NavigableMap<Long, Term> terms = new TreeMap<>();
     private final List<Breaches.InForce> inForce;
-    /** Nearly every question is about the same term as the one before. */
+    /** The term found last, cached because the next lookup nearly always needs the same term. */
     private Term last;
 
-    /** @param service outside it the sensor has no readings, so no limit begins or ends there */
+    /** @param service the spans in which the sensor was in service; it has no readings outside them, so no term begins there */
     AllowedRange(List<PastRules.Limit> rules, List<Span> service, ReportPeriod period) {
         List<Limit> limits = rules.stream()
                 .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.validity(), each.column())))
@@ -81,7 +81,8 @@ final class AllowedRange {
                     .filter(limit -> limit.isOnColumn(at)).map(Limit::bound));
             if (at == firstSet || !bounds.equals(term.bounds)) {
                 long set = bounds.isEmpty() ? at : Math.max(at, firstSet);
-                terms.put(term.from, new Term(term.from, at, term.bounds, term.set, term.by)); // the next replaces it if it is empty
+                // If this term has no duration, the next term overwrites it.
+                terms.put(term.from, new Term(term.from, at, term.bounds, term.set, term.by));
                 term = new Term(from, period.to(), bounds, set, changes.get(set));
             }
         }
@@ -89,7 +90,7 @@ final class AllowedRange {
         last = term;
     }
 
-    /** "above 8" and "below 2" that are typed one after the other are one first rule. */
+    /** Returns the sensor's initial limits. Rules entered in quick succession, such as "above 8" and "below 2", count together. */
     private static List<Limit> first(List<Limit> byTime) {
         List<Limit> found = new ArrayList<>();
         for (Limit next : byTime) {
@@ -117,7 +118,7 @@ final class AllowedRange {
         return List.copyOf(terms.values());
     }
 
-    /** Those that touch a part of the period. */
+    /** Returns the terms that overlap the given part of the period. */
     List<Term> terms(long from, long to) {
         return List.copyOf(terms.subMap(at(from).from, to).values());
     }
@@ -130,7 +131,7 @@ final class AllowedRange {
         return some.stream().anyMatch(term -> !term.bounds.isEmpty());
     }
 
-    /** @param time within the period */
+    /** Returns the term that contains the time, which must be within the report period. */
     Term at(long time) {
         if (time < last.from || time >= last.to) {
             last = terms.floorEntry(time).getValue();
@@ -149,7 +150,10 @@ final class AllowedRange {
         return excess;
     }
 
-    /** The first later time at which {@link #excess} of a value between these may be another. Windows begin and end on whole minutes. */
+    /**
+     * Returns the next time at which {@link #excess} may change for a value between {@code low} and {@code high}. Daily windows begin and
+     * end on whole minutes.
+     */
     long nextChange(double low, double high, long time) {
         Term term = at(time);
         for (Bound bound : term.bounds) {

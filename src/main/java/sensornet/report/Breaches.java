@@ -14,16 +14,16 @@ import sensornet.internal.series.HeldState;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
-/** Asks the judge of the alarms when one quantity broke a rule in a period. A door that is open for a minute does not. */
+/** Finds when one quantity broke a rule in a period, using the alarm engine, so that a briefly opened door does not count. */
 final class Breaches {
-    /** A rule, and the time in which it judges the quantity, or a part of that in which it was broken. The end is exclusive. */
+    /** A rule with a time span: either when the rule applied or when it was broken. {@code to} is exclusive. */
     record InForce(Rule rule, long from, long to) {
     }
 
     private final List<InForce> rules;
     private final LongFunction<SilenceLimit.Terms> terms;
     private final ReportPeriod period;
-    /** By id, so that a cold probe cannot cancel a warm one. */
+    /** One judge per rule for each probe id. Probes are evaluated separately, so that a cold probe cannot mask a warm one. */
     private final Map<String, List<SeriesJudge>> judges = new HashMap<>();
     private final Map<String, HeldState> states = new HashMap<>();
     private final ColumnMeaning meaning;
@@ -36,7 +36,7 @@ final class Breaches {
         this.period = period;
     }
 
-    /** @param given NaN for a reading that lacks the quantity, and may confirm a state */
+    /** @param given the value, or NaN if the reading lacks the quantity; such a reading may still confirm an on/off state */
     void add(String id, long time, double given, boolean isExcluded) {
         double value = rules.isEmpty() ? Double.NaN : states.computeIfAbsent(id, any -> new HeldState(meaning)).next(time, given);
         if (Double.isNaN(value)) {
@@ -57,13 +57,13 @@ final class Breaches {
             InForce breach = new InForce(each.rule, Math.max(episode.since(), each.from), Math.min(episode.until(), each.to));
             boolean isInPeriod = breach.from < period.to() && breach.to > Math.max(each.from, period.from());
             if (episode.kind() == Episode.Kind.BAD && episode.due() < each.to && isInPeriod) {
-                // One breach for the rule's whole time bounds the memory, and covers all further ones.
+                // To bound memory, breaches beyond the maximum collapse into one that spans the whole time the rule applied.
                 found.add(found.size() < Excursions.MOST_JUDGED ? breach : new InForce(each.rule, each.from, each.to));
             }
         });
     }
 
-    /** Returns the time of each alarm that would have rung, if the last values stand up to that time. */
+    /** Returns the span of each breach that would have raised an alarm, assuming that the last values hold until {@code time}. */
     List<InForce> finish(long time) {
         judges.values().forEach(own -> own.forEach(judge -> judge.finish(time, Long.MAX_VALUE)));
         judges.clear();

@@ -23,7 +23,10 @@ final class ChartBand {
         Arrays.fill(high, Float.NEGATIVE_INFINITY);
     }
 
-    /** @param from within the period, as is the exclusive {@code to}; not before the end of the last call */
+    /**
+     * Adds values that hold from {@code from} to {@code to} (exclusive). Spans must be within the period, in time order, and must not
+     * overlap.
+     */
     void add(long from, long to, double least, double mean, double greatest) {
         long at = from;
         while (at < to) {
@@ -49,7 +52,7 @@ final class ChartBand {
         return period.from() + (period.length() * part + PARTS - 1) / PARTS;
     }
 
-    /** Weighted by time. */
+    /** Returns the time-weighted mean of one part of the period. */
     double mean(int part) {
         double mean = weightedSum[part] / knownMs[part];
         return Double.isNaN(mean) ? low[part] : mean;

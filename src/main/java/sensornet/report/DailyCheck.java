@@ -13,9 +13,10 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Somebody has looked at the sensors. All checks share one key, so only the newest takes memory; the logbook's history has the others.
+ * A logbook entry confirming that a person checked the sensors. All checks share one key, so only the newest stays in memory; older checks
+ * are in the logbook's history.
  *
- * @param at milliseconds since 1970
+ * @param at the time of the check, in milliseconds since 1970
  */
 @Internal
 public record DailyCheck(long at, String by) {
@@ -27,7 +28,7 @@ public record DailyCheck(long at, String by) {
         return Edit.put(KIND, KEY, Map.of("at", Long.toString(at), "by", by, Edit.SUMMARY, "Checked by " + by));
     }
 
-    /** Empty for any other event. */
+    /** Parses a logbook event. Returns empty if the event is not a valid daily check. */
     public static Optional<DailyCheck> of(LogbookEvent event) {
         return event.kind().equals(KIND) && event.field("at").matches("\\d{1,15}")
                 ? Optional.of(new DailyCheck(Long.parseLong(event.field("at")), event.field("by"))) : Optional.empty();
@@ -37,7 +38,7 @@ public record DailyCheck(long at, String by) {
         return logbook.get(KIND, KEY).flatMap(DailyCheck::of);
     }
 
-    /** Those from {@code from} up to before {@code to}, oldest first. Reads the logbook's file. */
+    /** Reads the checks from {@code from} to {@code to} (exclusive) from the logbook's file, oldest first. */
     public static List<DailyCheck> between(Logbook logbook, long from, long to) {
         return Past.ask(logbook, past -> {
             List<DailyCheck> checks = new ArrayList<>();

@@ -13,7 +13,7 @@ import sensornet.export.table.Intervals;
 import sensornet.internal.series.Figures;
 import sensornet.report.HtmlTable.Column;
 
-/** The days of one quantity, with the statistics that fit its kind. */
+/** The report's table of daily statistics for one quantity. Gauges, counters and states get different columns. */
 record DayTable(QuantityText text, ReportPeriod period) {
     void writeTo(Writer out) throws IOException {
         QuantitySummary summary = text.summary();

@@ -9,18 +9,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import sensornet.internal.series.SilenceLimit;
 
-/** Joins the times beyond one limit into excursions. All are counted; if there are too many to list, the longest are kept. */
+/** Groups the time spent beyond one limit into excursions. Counts them all, but keeps only the longest if there are too many. */
 final class Excursions {
     /** Why an excursion is over, as far as the report can tell. */
     enum Ending { IN_RANGE, NO_DATA, EXCLUDED, LIMIT_CHANGED, PERIOD_OVER }
 
-    /** Times are milliseconds since 1970, and the end is exclusive. */
+    /** A period beyond a limit, which the peak passed by {@code excess}. Times are epoch milliseconds; the end is exclusive. */
     record Excursion(long start, long end, double peak, long peakTime, double excess, Ending ending) {
         long length() {
             return end - start;
         }
 
-        /** How bad it was, beside others of its quantity. */
+        /** Returns a score for ranking excursions of the same quantity. */
         double weight() {
             return excess * length();
         }
@@ -31,7 +31,7 @@ final class Excursions {
         }
     }
 
-    /** Those that broke a rule. If there were too many to judge, the count is cut. */
+    /** The excursions that broke a rule. {@code isCut} means that there were too many to evaluate, so the count is a lower bound. */
     record Broken(List<Excursion> worstFirst, int count, boolean isCut) {
     }
 
@@ -45,16 +45,16 @@ final class Excursions {
     private long end;
     private double peak;
     private long peakTime;
-    /** Of the open excursion; 0 if there is none. */
+    /** How far the open excursion's peak is beyond the limit, or 0 if no excursion is open. */
     private double peakExcess;
     private final Comparator<Excursion> badness;
-    /** The last one, joined with those from which only a short gap parts it; null once a reading was in range. */
+    /** The last excursion, merged with earlier ones across short data gaps. Null once anything other than a gap has ended it. */
     private Excursion joined;
     private Excursion worst;
-    /** The joined ones by their start, until they are judged. A thaw is one, also if a radio lost some readings of it. */
+    /** The merged excursions awaiting {@link #judge}, by start time. A thaw counts once, even if some of its readings were lost. */
     private final NavigableMap<Long, Excursion> unjudged = new TreeMap<>();
 
-    /** @param leastMs a shorter one may have the higher peak, as an open door has, but is not what broke a rule */
+    /** @param leastMs the shortest rule delay; a shorter excursion (an open door, say) ranks below longer ones, whatever its peak */
     Excursions(int most, long leastMs) {
         badness = Comparator.comparing((Excursion each) -> each.length() >= leastMs).thenComparingDouble(Excursion::weight);
         this.most = most;
@@ -73,7 +73,7 @@ final class Excursions {
         }
     }
 
-    /** Ends the open excursion, if there is one, for a reason that holds from that time on. */
+    /** Ends the open excursion, if any. If a data gap precedes {@code time}, the gap is recorded as the reason instead. */
     void end(long time, Ending reason) {
         if (peakExcess > 0) {
             count++;
@@ -92,7 +92,7 @@ final class Excursions {
         joined = reason == Ending.NO_DATA ? joined : null;
     }
 
-    /** To be asked once, after the last one has ended. */
+    /** Returns the excursions that caused the given breaches. Call it once, after the last excursion has ended. */
     Broken judge(List<Breaches.InForce> breaches) {
         Optional.ofNullable(worst).ifPresent(each -> unjudged.put(each.start, each));
         List<Excursion> all = breaches.stream().flatMap(this::causes).distinct()
@@ -102,7 +102,7 @@ final class Excursions {
         return broken;
     }
 
-    /** Short excursions can break a rule together. Then the worst stands for them all. */
+    /** Returns the excursions that caused a breach. If short excursions broke the rule only together, returns the worst of them. */
     private Stream<Excursion> causes(Breaches.InForce breach) {
         long first = Optional.ofNullable(unjudged.floorKey(breach.from())).orElse(breach.from());
         List<Excursion> during = unjudged.subMap(first, Math.max(first, breach.to())).values().stream()

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 
-/** Writes a table of the page row by row. Titles and cells are HTML. */
+/** Writes a table of the report row by row. Titles and cells must already be escaped HTML. */
 final class HtmlTable {
-    /** @param style the class of its cells: "text" is aligned left and wraps, "time" does not wrap, and "" is for numbers */
+    /** @param style the cells' CSS class: "text" is left-aligned and wraps, "time" does not wrap, and "" is for numbers */
     record Column(String title, String style) {
         static Column number(String title) {
             return new Column(title, "");
@@ -32,7 +32,7 @@ final class HtmlTable {
         out.write("</thead><tbody>\n");
     }
 
-    /** A whole table under a heading; nothing if it has no rows. */
+    /** Writes a heading and a whole table, or nothing if there are no rows. */
     static void titled(Writer out, String heading, List<Column> columns, List<List<String>> rows) throws IOException {
         if (!rows.isEmpty()) {
             out.write("<h2 class=\"front\">" + heading + "</h2>\n");

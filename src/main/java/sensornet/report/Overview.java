@@ -29,7 +29,7 @@ record Overview(Writer out, ReportPeriod period) {
     private static final List<Column> FINDINGS = List.of(Column.number("Excursions"), Column.number("Minutes<br>out of<br>range"),
             Column.number("Minutes<br>without<br>data"), Column.number("Minutes<br>excluded"));
 
-    /** @param anchors of the sensors' sections, by name */
+    /** Writes the tables of gauges, counters and states. {@code anchors} maps each sensor's name to its section's HTML id. */
     void measured(List<QuantityText> all, Map<String, String> anchors) throws IOException {
         List<List<String>> gauges = new ArrayList<>();
         List<List<String>> others = new ArrayList<>();
@@ -72,7 +72,7 @@ record Overview(Writer out, ReportPeriod period) {
                 Column.number("Max"), Column.number("Last"), Column.text("Limits"), Column.number("Minutes out of range")), rows);
     }
 
-    /** One sensor's step from one set of limits to the next. */
+    /** A change of a quantity's limits, as shown in one table row. */
     private record LimitChange(long at, String quantity, String before, String after, String by) {
     }
 
@@ -80,12 +80,15 @@ record Overview(Writer out, ReportPeriod period) {
         limitTable("Limit changes", all, false);
     }
 
-    /** A sensor's first rule also judges the time before it, so its limits never changed. That need not be on the first sheet. */
+    /**
+     * Lists when sensors got their first rule. A first rule applies retroactively, so it is not a limit change and need not be on the first
+     * page.
+     */
     void firstLimits(List<QuantityText> all) throws IOException {
         limitTable("First limits", all, true);
     }
 
-    /** A rule with a pattern changes many sensors at once, which share a line. */
+    /** Writes a table of limit changes. Sensors with the same change, such as from a rule with a pattern, share a row. */
     private void limitTable(String title, List<QuantityText> all, boolean ofFirstRules) throws IOException {
         Map<LimitChange, List<String>> sensors = new LinkedHashMap<>();
         for (QuantityText text : all) {
@@ -93,7 +96,7 @@ record Overview(Writer out, ReportPeriod period) {
             for (int i = 0; i < terms.size(); i++) {
                 AllowedRange.Term term = terms.get(i);
                 AllowedRange.Term earlier = terms.get(Math.max(0, i - 1));
-                // A first rule that came after the period has no term of its own.
+                // A first rule set after the period leaves a single term, but must still be listed.
                 boolean isChange = i > 0 || (terms.size() == 1 && term.isBeforeFirstRule());
                 if (isChange && earlier.isBeforeFirstRule() == ofFirstRules) {
                     String before = ofFirstRules ? "none; the first rule applies retroactively" : text.limits(earlier);
@@ -109,7 +112,7 @@ record Overview(Writer out, ReportPeriod period) {
                 Column.text("Before"), Column.text("After"), Column.text("By")), rows);
     }
 
-    /** Nothing for a site that records no checks. No check is missing before the first sensor was installed. */
+    /** Writes the table of daily checks, if there are any. Days before the first sensor was installed are not flagged as unchecked. */
     void checks(List<DailyCheck> checks, List<QuantityText> all) throws IOException {
         long since = all.stream().mapToLong(text -> text.summary().total().recordedSince().orElse(period.from())).min().orElse(0);
         List<List<String>> rows = new ArrayList<>();
@@ -124,7 +127,7 @@ record Overview(Writer out, ReportPeriod period) {
         HtmlTable.titled(out, "Daily checks", List.of(Column.time("Day"), Column.text("Checked")), rows);
     }
 
-    /** Their rows are in no figure, and who signs should know that. */
+    /** Lists the undone imports, so that whoever signs the report knows that the statistics omit their rows. */
     void undoneImports(List<PastImport> imports, List<NamedSensor> sensors) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         for (PastImport past : imports.stream().filter(each -> each.undone().isPresent()).toList()) {
@@ -147,7 +150,10 @@ record Overview(Writer out, ReportPeriod period) {
         return sensor.life().stints().stream().anyMatch(stint -> stint.id().equals(span.sensor()) && stint.overlaps(from, to));
     }
 
-    /** What makes this report differ from one that was printed when the period ended. First rules and undone imports have their tables. */
+    /**
+     * Lists the changes that make this report differ from one printed at the end of the period. First rules and undone imports have their
+     * own tables.
+     */
     void laterChanges(List<PastImport> imports, List<NamedSensor> sensors) throws IOException {
         record Change(long at, String sensors, String what, String by) {
         }

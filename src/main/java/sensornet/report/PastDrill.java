@@ -22,22 +22,25 @@ import sensornet.notify.delivery.PhoneAnswer;
 import sensornet.report.HtmlTable.Column;
 
 /**
- * One drill as the logbook's history has it, so that later changes of people do not alter it.
+ * An alarm drill, read from the logbook's history so that later changes to the recipients do not affect it.
  *
- * @param phones see {@link Drill#phones}
- * @param takenAt by target: when the server first took its message
- * @param tappedAt by target: when the button of this very drill was first tapped
+ * @param phones the recipients' names by target; see {@link Drill#phones}
+ * @param takenAt for each target, when the notification server first accepted the message
+ * @param tappedAt for each target, when the recipient first tapped this drill's button
  */
 record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt, Map<String, Long> tappedAt) {
     private static final Past.Index<Long> HELD = new Past.Index<>(Set.of(Drill.KIND),
             event -> Drill.of(event).filter(drill -> !drill.isPutOff()).map(Drill::at));
-    /** In these two, the outline is the id of the message. */
+    /** Indexes the sent drill messages by message id. {@link #ANSWERED} indexes the answers by the same id. */
     private static final Past.Index<String> ASKED = new Past.Index<>(Set.of(DrillSent.KIND),
             event -> DrillSent.of(event).map(DrillSent::drill));
     private static final Past.Index<String> ANSWERED = new Past.Index<>(Set.of(PhoneAnswer.KIND),
             event -> PhoneAnswer.of(event).map(answer -> answer.messages().get(0)));
 
-    /** Those from {@code from} up to before {@code to}, oldest first. Both sides of a cut may have written one. */
+    /**
+     * Returns the drills from {@code from} to {@code to} (exclusive), oldest first. If both sides of a network partition recorded the same
+     * drill, their entries are merged.
+     */
     static List<PastDrill> between(Logbook logbook, long from, long to) {
         return Past.ask(logbook, past -> {
             Map<String, PastDrill> byKey = new HashMap<>();
@@ -69,7 +72,7 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
                 drills.stream().map(drill -> List.of(period.moment(drill.at), drill.outcome())).toList());
     }
 
-    /** As HTML. */
+    /** Returns each recipient's name and response, as HTML. */
     String outcome() {
         return phones.entrySet().stream().sorted(Map.Entry.comparingByValue(String.CASE_INSENSITIVE_ORDER))
                 .map(phone -> isolated(phone.getValue()) + ": " + answerOf(phone.getKey())).collect(Collectors.joining("; "));
@@ -80,7 +83,7 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
             return marked(takenAt.containsKey(target) ? "no answer" : "could not be sent");
         }
         if (!takenAt.containsKey(target)) {
-            return "answered"; // its sender died before it had recorded the time
+            return "answered"; // The sending host failed before it recorded the send time.
         }
         long minutes = TimeUnit.MILLISECONDS.toMinutes(tappedAt.get(target) - takenAt.get(target));
         return minutes < 1 ? "within a minute" : "after " + DurationText.words(TimeUnit.MINUTES.toMillis(minutes));

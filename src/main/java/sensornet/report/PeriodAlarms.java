@@ -18,15 +18,15 @@ import sensornet.logbook.Logbook;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Excursion;
 
-/** The alarms that were open in a period: those of some sensors, and those of the hosts and the group that can silence them. */
+/** The alarms open during a report period: the selected sensors' alarms, and host or group outages that can explain gaps. */
 final class PeriodAlarms {
     static final int MAX_ALARMS = 4_000;
-    /** A host counts as missing only a little after its last reading. */
+    /** How long after the start of a gap an outage may begin and still explain it. A missing host is detected with some delay. */
     private static final long NOTICED_MS = 5 * 60_000;
 
     private final List<PastAlarm> alarms;
     private final boolean isCut;
-    /** Which host read which id at which time. It is read only if a host was missing. */
+    /** The history of which host read which sensor id. Loaded only if an alarm names a host. */
     private final List<ValidityPeriod> origins;
 
     PeriodAlarms(Logbook logbook, List<NamedSensor> sensors, ReportPeriod period, long now) {
@@ -40,12 +40,12 @@ final class PeriodAlarms {
         origins = namesHost ? ValidityPeriod.all(logbook, Set.of(SensorOrigins.MEMO), now) : List.of();
     }
 
-    /** Whether it says that a host was missing, or that the whole group recorded nothing. */
+    /** Returns whether the alarm reports a missing host, or that the whole group recorded nothing. */
     private static boolean isOutage(Alarm alarm) {
         return alarm.source().sensor().isEmpty() && alarm.source().kind() != Alarm.Kind.DISK;
     }
 
-    /** On the sensor's clock where that is known, as the readings are. */
+    /** Returns when the alarm's condition began. Limit alarms use the sensor's clock if possible, to line up with the readings. */
     static long start(Alarm alarm) {
         return alarm.source().kind() == Alarm.Kind.LIMIT && alarm.evidence().from() != 0 ? alarm.evidence().from() : alarm.since();
     }
@@ -54,7 +54,7 @@ final class PeriodAlarms {
         return past.ending() == null ? Long.MAX_VALUE : start(past.alarm()) + Math.max(1, past.ending().lastedMs());
     }
 
-    /** Whether there were more than are kept. */
+    /** Returns whether early alarms of the period may have been omitted because of {@link #MAX_ALARMS}. */
     boolean isCut() {
         return isCut;
     }
@@ -64,14 +64,14 @@ final class PeriodAlarms {
                 .equals(past.alarm().source().sensor()) && stint.overlaps(start(past.alarm()), end(past)))).toList();
     }
 
-    /** The sensor's own alarms that were about this gap. */
+    /** Returns the sensor's own silence alarms that overlap the gap. */
     List<PastAlarm> aboutSilence(NamedSensor sensor, Span gap) {
         return of(sensor).stream().filter(past -> overlapMs(past, gap) > 0)
                 .filter(past -> past.alarm().source().kind() == Alarm.Kind.SILENT || past.alarm().source().kind() == Alarm.Kind.QUIET)
                 .toList();
     }
 
-    /** The outage of the sensor's host or of the whole group that was there when the gap began, and covers at least half of it. */
+    /** Returns the outage of the sensor's host or of the group that was under way as the gap began and covers at least half of it. */
     Optional<PastAlarm> causeOf(NamedSensor sensor, Span gap) {
         Predicate<PastAlarm> coversGap =
                 past -> start(past.alarm()) <= gap.from() + NOTICED_MS && 2 * overlapMs(past, gap) >= Silences.length(gap);
@@ -90,7 +90,7 @@ final class PeriodAlarms {
         return Math.min(end(past), gap.to()) - Math.max(start(past.alarm()), gap.from());
     }
 
-    /** Those of a sensor's alarms that were about this excursion. */
+    /** Returns the limit alarms in {@code ofSensor} that overlap the excursion and concern its quantity. */
     static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion) throws IOException {
         PastRules watch = summary.sensor().life().rules();
         return ofSensor.stream().filter(past -> past.alarm().source().kind() == Alarm.Kind.LIMIT

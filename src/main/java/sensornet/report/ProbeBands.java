@@ -9,7 +9,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.SilenceLimit;
 
-/** The points of a chart for each probe of a sensor by itself, with that probe's own gaps. */
+/** Collects a separate chart band for each probe of a sensor, so that each probe shows its own gaps. */
 final class ProbeBands {
     private final ColumnMeaning meaning;
     private final LongFunction<SilenceLimit.Terms> terms;
@@ -23,7 +23,7 @@ final class ProbeBands {
         this.period = period;
     }
 
-    /** Takes the readings that no note excludes, in the order of time. */
+    /** Adds a reading. The caller must pass readings in time order, and omit any that a note excludes. */
     void add(String id, long time, double value) {
         held.computeIfAbsent(id, this::follow).add(time, value);
     }
@@ -43,7 +43,7 @@ final class ProbeBands {
         held.clear();
     }
 
-    /** Of the probes that have a value in the period. */
+    /** Returns the band of each probe that has a value in the period. */
     SortedMap<String, ChartBand> byId() {
         return bands;
     }

@@ -10,7 +10,7 @@ import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.past.ValidityPeriod;
 
-/** The serial numbers of the probes that measured in the period, by which an auditor finds their certificates. */
+/** Lists the serial numbers of the probes used in the period, so that an auditor can find their calibration certificates. */
 record ProbeSerials(ProbeIds probes, ReportPeriod period) {
     /** Reads the logbook's file, since a probe that was replaced later still belongs in the report. */
     static ProbeSerials of(ReportSource source, ReportPeriod period) {
@@ -18,7 +18,7 @@ record ProbeSerials(ProbeIds probes, ReportPeriod period) {
         return new ProbeSerials(new ProbeIds(claims.stream().map(ValidityPeriod::put).toList()), period);
     }
 
-    /** A paragraph for each of those ids whose probe has a serial number. */
+    /** Returns an HTML paragraph for each id whose probe has a serial number. */
     String paragraphs(List<String> ids) {
         return ids.stream().map(this::paragraph).collect(Collectors.joining());
     }
@@ -27,7 +27,7 @@ record ProbeSerials(ProbeIds probes, ReportPeriod period) {
         List<String> serials = new ArrayList<>();
         for (ProbeClaim claim : probes.succession(id)) {
             if (claim.since() <= period.from()) {
-                serials.clear(); // those before it were gone when the period began
+                serials.clear(); // The earlier probes had been replaced by the start of the period.
                 serials.add(claim.serial());
             } else if (claim.since() < period.to()) {
                 serials.add(claim.serial() + " (from " + period.moment(claim.since()) + ")");

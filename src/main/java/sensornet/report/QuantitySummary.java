@@ -27,7 +27,7 @@ import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
 
-/** Works out everything about one quantity of a sensor, from its readings in the order of time. */
+/** Computes the report's statistics, excursions, gaps and chart data for one sensor quantity, from readings in time order. */
 final class QuantitySummary {
     private static final Set<String> AT_REST = Set.of("closed", "contact", "OK");
 
@@ -39,7 +39,7 @@ final class QuantitySummary {
     private final Figures total;
     private final List<Figures> days;
     private final ChartBand chartBand;
-    /** Each limit has its own, so that a thaw cannot hide a frost. */
+    /** Low and high excursions are tracked separately, so that an excursion on one side cannot hide one on the other. */
     private final Excursions tooLow;
     private final Excursions tooHigh;
     private final HeldValues held;
@@ -48,12 +48,12 @@ final class QuantitySummary {
     private final Silences silences;
     private final Breaches breaches;
     private final KindEvidence evidence;
-    /** By id: another meter has another level. */
+    /** The counter growth for each probe id, kept separately because each meter has its own running total. */
     private final Map<String, CounterGrowth> counters = new HashMap<>();
     private final List<Span> service;
-    /** The value of a state that is counted: 1, unless that is its rest. */
+    /** The state value whose occurrences are counted: 1, or 0 if 1 means a resting state such as "closed". */
     private final int open;
-    /** Two of each, because the time that a reading holds is known only some readings later. */
+    /** Readings and their durations need separate exclusion cursors, because a duration is known only several readings later. */
     private final Exclusions excludedReadings;
     private final Exclusions excludedTime;
     private List<Excursions.Broken> broken = List.of();
@@ -93,13 +93,16 @@ final class QuantitySummary {
         excludedTime = new Exclusions(sensor);
     }
 
-    /** A probe that has become another sensor leaves no time without data behind. */
+    /** Returns how much of the span the sensor was in service. Time after its probe moved to another sensor is not missing data. */
     private long serviceMs(long from, long to) {
         return service.stream().filter(span -> span.from() < to && span.to() > from)
                 .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from())).sum();
     }
 
-    /** For a sensor that is new in the period. A device may send its quantities one after the other, which makes no gap either. */
+    /**
+     * Marks when a sensor installed during the period began recording, so that the time before is not a gap. A quantity may start slightly
+     * later than its sensor, because some devices send their quantities in turn.
+     */
     void beginRecording() {
         long since = firstTime < sensor.earliest() + SensorTimeline.AT_ONCE_MS ? firstTime : sensor.earliest();
         total.beginRecording(since, serviceMs(period.from(), since));
@@ -110,9 +113,9 @@ final class QuantitySummary {
     }
 
     /**
-     * Readings around the period are needed too: they tell the value at its beginning, and the sensor's pace.
+     * Adds the next reading. Pass the readings just outside the period too: they give the initial value and the usual interval.
      *
-     * @param value NaN if the reading lacks this quantity
+     * @param value the value, or NaN if the reading lacks this quantity
      */
     void add(Stint stint, long time, double value) {
         String id = stint.id();
@@ -169,10 +172,10 @@ final class QuantitySummary {
 
     /** Whether later readings can no longer change anything. */
     boolean isComplete() {
-        return readingsAfter > 2 * Gaps.NEIGHBOURS; // some may have one time
+        return readingsAfter > 2 * Gaps.NEIGHBOURS; // Doubled because some readings may share a timestamp.
     }
 
-    /** @param mayUpload see {@link HeldValues#finish} */
+    /** Completes the statistics after the last reading. See {@link HeldValues#finish} for {@code mayUpload}. */
     void finish(long now, boolean mayUpload) {
         held.finish(now, mayUpload);
         probeBands.finish(now);
@@ -187,7 +190,7 @@ final class QuantitySummary {
         broken = List.of(tooLow.judge(found), tooHigh.judge(found));
     }
 
-    /** Splits the time of a reading where the day, an exclusion or a limit changes. */
+    /** Accounts for the time during which a reading's value holds, split wherever the day, an exclusion or a limit changes. */
     private void hold(Held reading, long until) {
         boolean isExcluded = excludedTime.contains(reading.time());
         double rate = isTemperature ? Figures.rate(reading.mean()) : Double.NaN;
@@ -260,7 +263,7 @@ final class QuantitySummary {
         return states().word(open).orElseThrow();
     }
 
-    /** The last value in the period. */
+    /** Returns the last value in the period that is not excluded, or NaN if there is none. */
     double last() {
         return last;
     }
@@ -273,7 +276,7 @@ final class QuantitySummary {
         return total;
     }
 
-    /** One for each day of the period. */
+    /** Returns the statistics for each day of the period. */
     List<Figures> days() {
         return days;
     }
@@ -282,7 +285,7 @@ final class QuantitySummary {
         return chartBand;
     }
 
-    /** By id, if probes ran side by side; else empty. */
+    /** Returns a chart band for each probe id if several probes ran at the same time, or else an empty map. */
     Map<String, ChartBand> probeBands() {
         return standing.hasPair() && probeBands.byId().size() > 1 ? probeBands.byId() : Map.of();
     }
@@ -291,7 +294,7 @@ final class QuantitySummary {
         return silences;
     }
 
-    /** Whether the excursion was over before the sensor got its first rule. The report applies that rule to it, but no alarm could ring. */
+    /** Returns whether the excursion ended before the sensor got its first rule, so that it could not have raised an alarm. */
     boolean hadNoRuleDuring(Excursions.Excursion excursion) {
         return range.at(excursion.end() - 1).isBeforeFirstRule();
     }
@@ -309,7 +312,7 @@ final class QuantitySummary {
         return Stream.concat(tooLow.kept(), tooHigh.kept()).sorted(Comparator.comparingLong(Excursions.Excursion::start)).toList();
     }
 
-    /** How many the readings have. */
+    /** Returns the number of decimal places that the period's readings need. */
     int decimals() {
         return decimals;
     }

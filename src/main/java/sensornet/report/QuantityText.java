@@ -10,18 +10,18 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
 
-/** Writes the figures of one quantity for people: by its kind, and in their scale. Plain text. */
+/** Formats one quantity's statistics as plain text, according to its kind and the user's temperature scale. */
 record QuantityText(QuantitySummary summary, TemperatureScale scale) {
     private static final double TINY = 0.01;
 
-    /** Such as "temperature (°F)". */
+    /** Returns the quantity's label and unit, such as "temperature (°F)". */
     String title() {
         return parts().with("");
     }
 
     private QuantityTitle parts() {
         ColumnMeaning meaning = summary.meaning();
-        // "Mains power: on" would read as the state itself.
+        // Use "state" in place of a label such as "on", because "Mains power: on" would read as the current value.
         boolean isOnlyAState = meaning.states().isPresent() && meaning.topic().isEmpty();
         return new QuantityTitle(isOnlyAState ? "state" : meaning.label(), meaning.symbol(scale));
     }
@@ -30,18 +30,21 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         return summary.meaning().shown(recorded, scale);
     }
 
-    /** As on the page, by the largest value, so that a column has the same. Values that would all be 0 then keep their digits. */
+    /**
+     * Returns the decimal places for a whole column, chosen as on the dashboard for the largest magnitude. Tiny values, which would all
+     * round to 0, keep their recorded precision.
+     */
     private int decimals() {
         double size = Math.max(Math.abs(shown(summary.total().min())), Math.abs(shown(summary.total().max())));
         return size < TINY ? recordedDecimals() : Math.min(recordedDecimals(), summary.meaning().decimals(size, scale));
     }
 
-    /** A second decimal of °F would only show how the reading was rounded to °C. */
+    /** Returns the readings' decimal places. In °F the last of several is dropped, since it only shows rounding from storage in °C. */
     private int recordedDecimals() {
         return scale == TemperatureScale.F && summary.meaning().isCelsius() ? Math.max(1, summary.decimals() - 1) : summary.decimals();
     }
 
-    /** A value that is just beyond a limit gets the digits that show it: a peak of 8.0 under a limit of 8 would look like a mistake. */
+    /** Formats a value, with extra decimals if it is just beyond a limit: a peak of "8.0" for a limit of 8 would look like a mistake. */
     String number(double recorded) {
         return ReportText.fixed(shown(recorded), IntStream.range(decimals(), recordedDecimals())
                 .filter(digits -> !hidesExcess(recorded, digits)).findFirst().orElse(recordedDecimals()));
@@ -52,7 +55,7 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
                 && ReportText.fixed(shown(recorded), digits).equals(ReportText.fixed(shown(bound.value()), digits)));
     }
 
-    /** With its unit, or the word of a state. */
+    /** Formats a value with its unit, or as a word such as "open" if the quantity is a state. */
     String value(double recorded) {
         return Double.isNaN(recorded) ? ReportText.NONE
                 : summary.states().word(recorded).filter(word -> isState()).orElseGet(() -> parts().amount(number(recorded)));
@@ -70,7 +73,7 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         return ReportText.fixed(shown(summary.total().meanKineticTemperature()), 2);
     }
 
-    /** What a counter or a state came to in the period. */
+    /** Summarizes a counter or a state over the period, such as "open 3 times, for 12 min". */
     String result() {
         Figures total = summary.total();
         if (total.countedMs() == 0) {
@@ -80,14 +83,14 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
             return "amount: " + value(total.amount());
         }
         if (summary.countedState().equals("on")) {
-            // A pump rests while it is off, and mains power while it is on, so neither state is the one to count.
+            // Report both durations, because either state can be the normal one: off for a pump, on for mains power.
             return "on for " + DurationText.words(total.openMs()) + ", off for " + DurationText.words(total.countedMs() - total.openMs());
         }
         return summary.countedState() + " " + ReportText.count(total.openings(), "time") + ", for " + ReportText.minutes(total.openMs())
                 + " min";
     }
 
-    /** Such as "at most -15 °C", or "must be closed". */
+    /** Describes a limit, such as "at most -15 °C" or "must be closed". */
     String limit(AllowedRange.Bound bound) {
         String when = bound.during() == null ? "" : " during " + bound.during();
         boolean forbidsZero = bound.excess(0) > 0;
@@ -98,7 +101,7 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         return (bound.isUpper() ? "at most " : "at least ") + summary.meaning().amount(bound.value(), scale) + when;
     }
 
-    /** In their order; empty if none of the terms has limits. */
+    /** Describes the terms' successive limits, or returns an empty string if no term has limits. */
     String limits(List<AllowedRange.Term> terms) {
         return !AllowedRange.hasLimits(terms) ? "" : IntStream.range(0, terms.size())
                 .filter(i -> i == 0 || !terms.get(i).bounds().equals(terms.get(i - 1).bounds()))

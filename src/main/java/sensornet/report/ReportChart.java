@@ -10,7 +10,7 @@ import sensornet.catalog.Note;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.internal.series.Figures;
 
-/** Draws one quantity as SVG, with its limits, notes and excluded stretches. It can be read in black and white. */
+/** Draws one quantity as an SVG chart, with its limits, notes and excluded periods. The chart is legible in black and white. */
 final class ReportChart {
     private static final int WIDTH = 700;
     private static final int HEIGHT = 170;
@@ -22,11 +22,11 @@ final class ReportChart {
     private static final int VALUE_TICKS = 4;
     private static final int TIME_TICKS = 8;
     private static final double PADDING = 0.13;
-    /** About that of a letter, to tell whether a label fits. */
+    /** The approximate width of a letter in pixels, for estimating whether a label fits. */
     private static final int LETTER_WIDTH = 5;
-    /** How many styles the style sheet has for the lines of probes. */
+    /** The number of line styles that the style sheet defines for probes. */
     private static final int PROBE_STYLES = 3;
-    /** The room below the chart for the names of those lines, and the length of the sample of each. */
+    /** The height of the legend below the chart, which shows each probe's id beside a sample of its line. */
     private static final int LEGEND_HEIGHT = 14;
     private static final int SAMPLE_WIDTH = 22;
 
@@ -57,10 +57,7 @@ final class ReportChart {
         return Math.max(-Float.MAX_VALUE, Math.min(Float.MAX_VALUE, value));
     }
 
-    /**
-     * @param quantity has a reading
-     * @param notes numbered from 1 on
-     */
+    /** Returns the SVG of a quantity, which must have at least one reading. The notes are numbered from 1 in list order. */
     static String of(QuantityText quantity, ReportPeriod period, List<Note> notes) {
         ReportChart chart = new ReportChart(quantity, period);
         chart.notes(notes);
@@ -121,7 +118,7 @@ final class ReportChart {
         }
     }
 
-    /** The nearest of 1, 2, 5 and 10. */
+    /** Rounds to the nearest of 1, 2, 5 and 10. */
     private static int roundStep(double mantissa) {
         if (mantissa < 1.5) {
             return 1;
@@ -152,7 +149,7 @@ final class ReportChart {
         text("middle", x(time), BOTTOM + 14, label);
     }
 
-    /** The curve of a counter or a door says little about a month. */
+    /** Returns whether to draw daily bars. Over more than two days, they show a counter or a state better than a curve does. */
     private boolean hasBars() {
         return summary.kind() != ValueKind.GAUGE && period.days().size() > 2;
     }
@@ -191,7 +188,7 @@ final class ReportChart {
         }
     }
 
-    /** For each run of parts that have values a band, along the highest ones and back along the lowest, and a line for the mean. */
+    /** Draws the band from the lowest to the highest values and the line of the mean. Both are interrupted where data is missing. */
     private void values(ChartBand chartBand, String style) {
         StringBuilder band = new StringBuilder();
         StringBuilder line = new StringBuilder();
@@ -208,7 +205,7 @@ final class ReportChart {
                     band.append(' ').append(point(back, chartBand.low(back)));
                 }
                 band.append('z');
-                line.append("h0"); // a lone point is drawn only if it is a line
+                line.append("h0"); // A zero-length segment makes an isolated point visible.
             }
         }
         path("range" + style, band.toString());
@@ -219,7 +216,7 @@ final class ReportChart {
         return LEFT + part * PART_WIDTH + PART_WIDTH / 2 + " " + y(quantity.shown(recorded));
     }
 
-    /** Each for as long as it held. */
+    /** Draws each limit across the time in which it applied. */
     private void limits() {
         List<AllowedRange.Term> terms = summary.range().terms();
         Map<AllowedRange.Bound, Double> starts = new HashMap<>();

@@ -17,7 +17,7 @@ import sensornet.imports.undo.PastImport;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.quantity.TemperatureScale;
 
-/** A report as one HTML file that needs no other, and no script: the verdict, an overview, a section for each sensor, and the hash. */
+/** Writes a report as a self-contained HTML file without scripts: the verdict, an overview, a section per sensor, and the hash. */
 final class ReportPage {
     static final String NO_READINGS = "<p class=\"verdict\">No sensor has readings in or before this period.</p>\n";
     private static final String METHOD = """
@@ -38,7 +38,7 @@ final class ReportPage {
             <li>This report states what was recorded. It does not certify the sensors, or compliance with any regulation.</li>
             </ul>
             """;
-    /** It stands above the tables, so that it is on the first sheet however many sensors there are. */
+    /** The signature line. It goes above the tables, so that it is on the first printed page however many sensors there are. */
     private static final String SIGNATURE = "<p class=\"sign\"><span>Reviewed by</span> <span>Date</span> <span>Signature</span></p>\n";
 
     private final Writer out;
@@ -61,8 +61,8 @@ final class ReportPage {
     }
 
     /**
-     * @param sensors for each, the summaries of its quantities
-     * @param expiredBefore the time up to which readings have left the record
+     * @param sensors one list of quantity summaries for each sensor
+     * @param expiredBefore the time before which readings have expired, or {@code Long.MIN_VALUE} if none have
      */
     void write(List<List<QuantitySummary>> sensors, long expiredBefore, Fingerprint fingerprint) throws IOException {
         List<QuantityText> all = sensors.stream().flatMap(List::stream).map(summary -> new QuantityText(summary, scale)).toList();
@@ -104,18 +104,21 @@ final class ReportPage {
                 + html(fingerprint.check()) + " <code>" + html(fingerprint.command()) + "</code></p></footer>\n</body></html>\n");
     }
 
-    /** On a ship, the battery may be what the report is about. Then it is asked for by name. */
+    /**
+     * Returns whether the quantity gets its own page. Battery and signal levels do only if they were requested by name, as in a report on a
+     * ship's battery.
+     */
     private boolean hasSheet(QuantityText text) {
         return !text.summary().meaning().isHousekeeping() || request.choice().quantities().contains(text.summary().quantity());
     }
 
-    /** For a string of the style sheet, which a title must not be able to end. */
+    /** Escapes text for a CSS string, so that a user's title or sensor name cannot break out of the string. */
     private static String css(String text) {
         return text.codePoints().mapToObj(c -> Character.isLetterOrDigit(c) || " ,:".indexOf(c) >= 0 ? Character.toString(c)
                 : "\\" + Integer.toHexString(c) + " ").collect(Collectors.joining());
     }
 
-    /** The style sheet gets each sensor's name for the header of its tables, which a browser repeats on every sheet. */
+    /** Writes the HTML head and the title. Sensor names go into the CSS for the table headers, which repeat on each printed page. */
     private void head(Map<String, String> anchors) throws IOException {
         String names = anchors.keySet().stream().sorted().map(name -> "#" + anchors.get(name) + " { --sensor: \"" + css(name) + "\"; }\n")
                 .collect(Collectors.joining());

@@ -11,7 +11,7 @@ import sensornet.export.table.Intervals;
 /**
  * The time that a report covers, divided into local days. Times are milliseconds since 1970, and ends are exclusive.
  *
- * @param days the first and the last may be parts of a day
+ * @param days the days in order; the first and the last may be partial
  */
 record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
     record Day(LocalDate date, long from, long to) {
@@ -37,7 +37,7 @@ record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
         return time >= from && time < to;
     }
 
-    /** Such as "July 2026" or "July 2026 to September 2026"; empty if it begins or ends within a month. */
+    /** Returns a name such as "July 2026" or "July 2026 to September 2026", or empty if the period begins or ends mid-month. */
     Optional<String> wholeMonths() {
         if (!beginsMonth(from) || !beginsMonth(to)) {
             return Optional.empty();
@@ -55,7 +55,7 @@ record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
         return days.get(0).date().getYear() != days.get(days.size() - 1).date().getYear();
     }
 
-    /** With its year only where that is not plain. */
+    /** Formats a time. Includes the year if the time is outside the period, or if the period crosses a year boundary. */
     String moment(long time) {
         return ReportText.time(time, zone, contains(time) && !spansYears() ? ReportText.MOMENT : ReportText.FULL);
     }

@@ -11,11 +11,11 @@ import sensornet.export.table.RequestRefused;
 import sensornet.export.table.SensorChoice;
 
 /**
- * What {@code peer report} was asked for. Times are milliseconds since 1970.
+ * The options of a {@code peer report} request. Times are milliseconds since 1970.
  *
- * @param to exclusive
- * @param withFullHash whether to hash the whole record, however long that takes
- * @param fahrenheit empty: as the group has set it
+ * @param to the exclusive end of the period
+ * @param withFullHash whether to hash the whole history, however long that takes
+ * @param fahrenheit whether to show °F, or empty to use the group's setting
  */
 public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone, boolean isCsv, boolean withFullHash,
         Optional<Boolean> fahrenheit) {
@@ -27,7 +27,7 @@ public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone
         this(choice, from, to, zone, isCsv, withFullHash, Optional.empty());
     }
 
-    /** Without a period, the month before {@code now}; without an end, up to {@code now}. */
+    /** Parses the options. The period defaults to the previous calendar month; with only {@code --from}, it ends at {@code now}. */
     public static ReportRequest of(RequestOptions options, long now) throws RequestRefused {
         ZoneId zone = options.zone();
         if (options.has("month") && (options.has("from") || options.has("to"))) {

@@ -6,11 +6,11 @@ import sensornet.export.table.RecordView;
 import sensornet.logbook.Logbook;
 
 /**
- * What a report is made from.
+ * The data from which a report is generated.
  *
- * @param directory of the peer's data
- * @param firstSequence the first number that has not expired
- * @param now milliseconds since 1970
+ * @param directory the peer's data directory
+ * @param firstSequence the first sequence number that has not expired
+ * @param now the current time in milliseconds since 1970
  */
 public record ReportSource(String group, Path directory, RecordView record, long firstSequence, Logbook logbook, SensorNames names,
         long now) {

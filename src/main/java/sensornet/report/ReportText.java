@@ -11,7 +11,7 @@ import java.util.Locale;
 import sensornet.base.text.UserText;
 import sensornet.export.table.CellText;
 
-/** How a report writes numbers, times and users' text. */
+/** Formats numbers, times and user-supplied text for reports. */
 final class ReportText {
     static final String NONE = "–";
     static final DateTimeFormatter WEEKDAY = form("EEE d MMM");
@@ -31,19 +31,22 @@ final class ReportText {
         return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
     }
 
-    /** In the hour that the clocks show twice, with the offset. */
+    /** Formats a local time. Appends the UTC offset if the time is ambiguous, as in the hour when daylight saving time ends. */
     static String time(long time, ZoneId zone, DateTimeFormatter form) {
         ZonedDateTime local = Instant.ofEpochMilli(time).atZone(zone);
         boolean isTwice = zone.getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
         return form.format(local) + (isTwice ? " (" + local.getOffset() + ")" : "");
     }
 
-    /** To a tenth; 0 only if there was no time at all. */
+    /** Formats a duration in minutes, rounded to a tenth. A nonzero duration is shown as at least 0.1. */
     static String minutes(long ms) {
         return CellText.number(ms == 0 ? 0 : Math.max(1, Math.round(ms / 6_000.0)) / 10.0);
     }
 
-    /** With the same decimals as its neighbours in a column, unless that would make it 0. */
+    /**
+     * Formats a value with fixed decimals, so that a column lines up. Uses scientific notation for huge values, and for tiny values that
+     * need more than {@link #MAX_DECIMALS}.
+     */
     static String fixed(double value, int decimals) {
         if (!Double.isFinite(value)) {
             return NONE;
@@ -57,28 +60,28 @@ final class ReportText {
         return String.format(Locale.ENGLISH, "%,d", count);
     }
 
-    /** Such as "1 sensor" or "2 sensors". */
+    /** Formats a count with its noun, such as "1 sensor" or "2 sensors". */
     static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** Such as "a, b and c". */
+    /** Joins a non-empty list as in "a, b and c". */
     static String listed(List<String> items) {
         int last = items.size() - 1;
         return last == 0 ? items.get(0) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
-    /** Anything but 0 should catch the eye. */
+    /** Highlights the HTML as a problem, unless it is "0". */
     static String marked(String html) {
         return html.equals("0") ? html : "<b class=\"bad\">" + html + "</b>";
     }
 
-    /** For text and attributes. */
+    /** Escapes text for HTML content or a double-quoted attribute. */
     static String html(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }
 
-    /** Users' text may be written from right to left, and must not turn its neighbours around. */
+    /** Escapes user text and wraps it in {@code <bdi>}, so that right-to-left text cannot reorder the text around it. */
     static String isolated(String text) {
         return "<bdi>" + html(UserText.line(text)) + "</bdi>";
     }

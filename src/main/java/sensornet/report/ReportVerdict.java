@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import sensornet.internal.choice.BluetoothIds;
 
 /**
- * What stands on top of a report: lines for each sensor that broke a rule or fell silent, and the others in short. It never calls a sensor
- * good that was not measured or had no limits.
+ * The verdict at the top of a report: lines for the sensors that broke a rule or stopped reporting, then a short summary of the others. A
+ * sensor without readings or without limits is never described as within limits.
  */
 record ReportVerdict(VerdictLines lines) {
     private static final int MOST_NAMED = 2;
 
-    /** @param devices batteries and the like, which count only if they were beyond their limits */
+    /** Renders the verdict. {@code devices} holds battery and signal levels, which are mentioned only if they crossed a limit. */
     String html(List<QuantityText> measured, List<QuantityText> devices) throws IOException {
         List<VerdictLines.Line> excursions = lines.ofExcursions(measured);
         List<VerdictLines.Line> silences = lines.ofSilences(measured);
@@ -61,7 +61,7 @@ record ReportVerdict(VerdictLines lines) {
         List<String> limited = names(measured, each -> each.range().hasLimits());
         List<String> parts = new ArrayList<>();
         add(parts, unfinished, "had not come back within limits by the last reading");
-        // A door with a rule opens every day, and so does a freezer. Neither must bury a thaw in hundreds of excursions.
+        // Doors and freezers are opened daily. Their brief excursions share one sentence, so that a real thaw stands out.
         add(parts, without(Set.copyOf(unfinished), without(broken, out)), "crossed a limit, but never for long enough to break a rule");
         if (out.isEmpty() && silent.isEmpty()) {
             parts.add(within.isEmpty() ? "No limits could be checked"
@@ -79,7 +79,7 @@ record ReportVerdict(VerdictLines lines) {
         return parts.stream().map(part -> part + ".").collect(Collectors.joining(" "));
     }
 
-    /** The sensors that were installed on one day share a sentence, with the time of the last. */
+    /** Adds one sentence for each day on which sensors were installed, giving the time at which the last of them began recording. */
     private void addNewSensors(List<String> parts, List<QuantitySummary> measured) {
         for (ReportPeriod.Day day : lines.period().days()) {
             Predicate<QuantitySummary> isNew = each -> each.total().recordedSince().isPresent()

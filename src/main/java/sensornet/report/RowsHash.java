@@ -12,7 +12,10 @@ import sensornet.query.PassingDigest;
 import sensornet.query.RowDigest;
 import sensornet.query.TimeOrderedRows;
 
-/** The hash of a report's own rows. It takes whole minutes, so that awk can compare timestamps as text whatever digits they have. */
+/**
+ * Hashes only the rows that a report covers. The period is widened to whole minutes, so that the awk command that reproduces the hash can
+ * compare timestamps as text, whatever their precision.
+ */
 final class RowsHash {
     private static final long MINUTE = 60_000;
 
@@ -28,12 +31,12 @@ final class RowsHash {
         to = Math.floorDiv(period.to() + MINUTE - 1, MINUTE) * MINUTE;
     }
 
-    /** For the first id of the sensor that is added next. Most have only one. */
+    /** Starts hashing the rows of the sensor's first id, which is usually its only id. Pass the result to {@link #add} next. */
     PassingDigest begin(NamedSensor sensor) {
         return new PassingDigest(digest, record.history(), rowsOf(sensor.ids().get(0)));
     }
 
-    /** @param begun what {@link #begin} gave, whether a reader has fed it or not */
+    /** Hashes the rows of all the sensor's ids. {@code begun} is the result of {@link #begin}, whether or not a reader has fed it. */
     void add(NamedSensor sensor, PassingDigest begun) throws IOException {
         digest = begun.finish(record.heartbeat());
         for (String id : sensor.ids().subList(1, sensor.ids().size())) {
@@ -46,7 +49,7 @@ final class RowsHash {
         return new TimeOrderedRows.Question(id, List.of(), from, to, record.lastSequence());
     }
 
-    /** @param why this is not the hash of {@code verify} */
+    /** @param why the explanation, printed in the report, of why this hash differs from that of {@code peer verify} */
     Fingerprint fingerprint(String why) {
         return new Fingerprint("this report's rows up to sequence " + record.lastSequence(), HexFormat.of().formatHex(digest.digest()),
                 why + " In the data directory of any host of the group, or of a backup, this command prints the same hash:",

@@ -24,9 +24,12 @@ import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.PassingDigest;
 import sensornet.query.TimeOrderedRows;
 
-/** One report. The constructor refuses what cannot be done, so that a refusal never follows half a page. */
+/** Generates one report as HTML or CSV. The constructor validates the request, so that a refusal never follows partial output. */
 public final class SensorReport {
-    /** What is in memory at once: all sensors of a page, because it begins with their overview, or one sensor of a CSV file. */
+    /**
+     * These three maximums bound memory use. An HTML report holds all sensors in memory at once, because it begins with their overview. A
+     * CSV report holds one sensor at a time.
+     */
     private static final int MAX_CHARTS = 600;
     private static final int MAX_DAY_ROWS = 50_000;
     private static final int MAX_EXCURSIONS = 60_000;
@@ -40,7 +43,7 @@ public final class SensorReport {
     private final int charts;
     private final long expiredBefore;
 
-    /** @throws RequestRefused a sensor is unknown, the period has not begun, or the report is too large */
+    /** @throws RequestRefused if a sensor is unknown, the period has not begun, or the report is too large */
     public SensorReport(ReportRequest request, ReportSource source) throws IOException {
         this.request = request;
         this.source = source;
@@ -66,7 +69,10 @@ public final class SensorReport {
         }
     }
 
-    /** A second probe reports under its id for some minutes before it gets its sensor's name. Those rows are the room's. */
+    /**
+     * Returns whether the sensor is just a probe that briefly reported under its own id before it joined a named sensor. Such readings
+     * typically show the room temperature during setup.
+     */
     private static boolean isLeftOverFromSetup(NamedSensor sensor) throws IOException {
         PastRules rules = sensor.life().rules();
         boolean isNameless = sensor.life().probes().stream().allMatch(probe -> probe.stint().id().equals(sensor.name()));
@@ -76,17 +82,18 @@ public final class SensorReport {
                         .allMatch(column -> rules.watchedUntil(column, Long.MAX_VALUE) == Long.MIN_VALUE);
     }
 
-    /** Whether its very first reading lies in the period. */
+    /** Returns whether the sensor's first reading ever lies within the period. */
     private boolean isNew(NamedSensor sensor, List<QuantitySummary> summaries) {
         if (sensor.earliest() <= period.from() || sensor.earliest() >= period.to() || expiredBefore > period.from()) {
             return false;
         }
-        // Once rows have expired, its oldest one may be the end of a long silence. A new sensor gets its first rule at that time.
+        // After expiry, the oldest remaining row may just be the end of a long gap. The sensor then counts as new only if its first rule
+        // was set within a day of that row.
         return expiredBefore == Long.MIN_VALUE || summaries.stream().map(summary -> summary.range().at(period.from()))
                 .anyMatch(term -> term.isBeforeFirstRule() && Math.abs(term.set() - sensor.earliest()) < Intervals.DAY);
     }
 
-    /** A derived quantity, or another name of a main column, that has limits can be out of range, so it belongs in the report. */
+    /** Adds the derived quantities and column aliases that have limits. They can be out of range, so they belong in the report. */
     private NamedSensor withWatchedDerived(NamedSensor sensor) throws IOException {
         List<String> quantities = new ArrayList<>(sensor.quantities());
         for (String column : sensor.life().columns(period.to())) {
@@ -101,7 +108,10 @@ public final class SensorReport {
         return new AllowedRange(sensor.life().rules().limits(column, period.to()), sensor.life().service(), period);
     }
 
-    /** The future is not without data, so a report ends now, unless readings are dated later. */
+    /**
+     * Returns the requested end, capped at the current time so that the future does not count as missing data. Future-dated readings extend
+     * the cap.
+     */
     private long end(List<NamedSensor> chosen) throws IOException {
         long end = Math.min(request.to(), Math.max(request.from(), source.now()));
         long present = end;
@@ -120,13 +130,13 @@ public final class SensorReport {
         return record.rows(List.of(sensor), from, to).get(0);
     }
 
-    /** Whether the report that begins with this text has no sensor. Such a report has only a few kilobytes. */
+    /** Returns whether the report that begins with this text has no sensors. The first few kilobytes are enough to decide. */
     @Internal
     public static boolean isEmpty(String beginning) {
         return beginning.contains(ReportPage.NO_READINGS) || beginning.equals(ReportCsv.HEADER);
     }
 
-    /** Leaves the stream open. */
+    /** Writes the report and flushes the stream, but does not close it. */
     public void writeTo(OutputStream stream) throws IOException {
         Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
         if (request.isCsv()) {
@@ -175,11 +185,11 @@ public final class SensorReport {
         return summaries;
     }
 
-    /** The figures of the whole period, by the sensor's name and the column. */
+    /** Returns the statistics of the whole period, keyed by sensor name and then by column. */
     public Map<String, Map<String, Figures>> totals() throws IOException {
         Map<String, Map<String, Figures>> totals = new LinkedHashMap<>();
         for (NamedSensor sensor : sensors) {
-            // A summary has the findings for what is silent now.
+            // Allow for rows that a logger has not uploaded yet. The summary message reports currently silent sensors as findings.
             for (QuantitySummary summary : summarize(sensor, 0, true, UnaryOperator.identity())) {
                 totals.computeIfAbsent(sensor.name(), name -> new LinkedHashMap<>()).put(summary.quantity(), summary.total());
             }

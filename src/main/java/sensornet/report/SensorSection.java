@@ -20,14 +20,14 @@ import sensornet.internal.series.Figures;
 import sensornet.report.Excursions.Excursion;
 import sensornet.report.HtmlTable.Column;
 
-/** The pages of one sensor: for each quantity its chart, days and excursions; then its other alarms, snoozes and notes. */
+/** Writes one sensor's part of a report: each quantity's chart, days and excursions, then other alarms, snoozes and notes. */
 final class SensorSection {
     private final Writer out;
     private final ReportPeriod period;
     private final NamedSensor sensor;
     private final List<PastAlarm> alarms;
     private final List<Snooze> snoozes;
-    /** Those that stand beside no excursion. */
+    /** The alarms that have not been listed with an excursion. */
     private final Set<PastAlarm> otherAlarms;
 
     SensorSection(Writer out, ReportPeriod period, NamedSensor sensor, List<PastAlarm> alarms, List<Snooze> snoozes) {
@@ -39,7 +39,7 @@ final class SensorSection {
         otherAlarms = new LinkedHashSet<>(alarms);
     }
 
-    /** @param sheets none for a sensor that has only a battery */
+    /** @param sheets the quantities that get their own page; empty if the sensor reports only a battery level, for example */
     void write(String anchor, List<QuantityText> sheets, ProbeSerials serials) throws IOException {
         out.write("<section id=\"" + anchor + "\">\n");
         if (sheets.isEmpty() && !(alarms.isEmpty() && snoozes.isEmpty() && sensor.notes().isEmpty())) {
@@ -68,7 +68,7 @@ final class SensorSection {
         out.write("</section>\n");
     }
 
-    /** Those of the period. If it had none, the next one still tells how good the probe was. */
+    /** Writes the calibrations valid in the period. If there are none, writes the next one, which still shows the probe's accuracy. */
     private void calibrations(TemperatureScale scale) throws IOException {
         List<ValidityPeriod> own = sensor.life().calibrations().stream()
                 .filter(each -> sensor.ids().contains(each.put().key()) && each.to() > period.from()).toList();
@@ -85,7 +85,7 @@ final class SensorSection {
         }
     }
 
-    /** Each with the moments in the period at which it began or ceased to count. */
+    /** Lists the sensor's ids, each with any times within the period at which it joined or left the sensor. */
     private String ids() {
         return sensor.ids().stream().map(id -> id + fromAndUntil(id)).collect(Collectors.joining(", "));
     }
@@ -215,7 +215,7 @@ final class SensorSection {
         table.end();
     }
 
-    /** It names the sensor, because it may stand at the top of a sheet. */
+    /** Writes a subheading. It repeats the sensor's name, because it may be the first line of a printed page. */
     private void heading(String what, String ending) throws IOException {
         out.write("<h3>" + what + " of " + isolated(sensor.name()) + ending + "</h3>\n");
     }

@@ -6,15 +6,15 @@ import sensornet.internal.series.SilenceLimit;
 import sensornet.query.Selection.Span;
 
 /**
- * Sorts the gaps of one quantity in a period. A gap beyond the silence limit is a silence, for which the phone would have rung. A shorter
- * one is usual for a radio sensor, and must not bury a silence.
+ * Classifies the gaps of one quantity in a period. A gap beyond the silence limit is a <i>silence</i>, which would have raised an alarm.
+ * Shorter gaps are normal for radio sensors, and are totalled separately so that silences stand out.
  */
 final class Silences {
     private final ReportPeriod period;
     private final List<Span> service;
     private final long watchedUntil;
     private boolean hasBegun;
-    /** Of the last reading: its time, the time up to which it stands, and the silence limit after it. */
+    /** The time of the last reading. The next two fields say until when its value holds, and which silence limit follows it. */
     private long heard;
     private long knownUntil;
     private long limitMs = SilenceLimit.LEAST_MS;
@@ -23,9 +23,9 @@ final class Silences {
     private Span longest;
 
     /**
-     * @param service outside these times no reading is missing
-     * @param watchedUntil after this time no rule names the quantity, so it has no silence limit
-     * @param hasBegun whether the quantity has a reading before the period. The time before the first one is no silence
+     * @param service the spans in which the sensor was in service; gaps outside them are ignored
+     * @param watchedUntil the time after which no rule monitors the quantity, so that no silence limit applies
+     * @param hasBegun whether the quantity has a reading before the period; the time before its first reading is not a silence
      */
     Silences(ReportPeriod period, List<Span> service, long watchedUntil, boolean hasBegun) {
         this.period = period;
@@ -34,7 +34,7 @@ final class Silences {
         this.hasBegun = hasBegun;
     }
 
-    /** Takes a reading with the time up to which it stands, and the silence limit after it. */
+    /** Adds a reading, with the time until which its value holds and the silence limit that applies after it. */
     void take(long time, long until, long silenceLimitMs) {
         endPause(time);
         hasBegun = true;
@@ -43,7 +43,7 @@ final class Silences {
         limitMs = silenceLimitMs;
     }
 
-    /** Ends the pause after the last reading: at the next one, or now if there is none. */
+    /** Classifies the pause after the last reading. {@code next} is the next reading's time, or the end of observation. */
     void endPause(long next) {
         if (next <= knownUntil || !hasBegun) {
             return;
@@ -73,7 +73,7 @@ final class Silences {
         return span.to() - span.from();
     }
 
-    /** The time in the gaps within the silence limit. */
+    /** Returns the total duration of the gaps that stayed within the silence limit. */
     long briefMs() {
         return briefMs;
     }

@@ -7,14 +7,14 @@ import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 
 /**
- * A time in which somebody held alarms back. It explains an excursion without an alarm, and changes no figure.
+ * A period in which a user suppressed alarms. It explains why an excursion raised no alarm, but affects no statistic.
  *
- * @param subject an id or a pattern
- * @param isOfOneAlarm the sensor's other alarms could still ring
- * @param comment why, or empty
+ * @param subject a sensor id or pattern
+ * @param isOfOneAlarm whether only one alarm was snoozed, so that the sensor could still raise others
+ * @param comment the user's reason, or an empty string
  */
 record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String author, String comment) {
-    /** Those that touch the period. */
+    /** Returns the snoozes that overlap the period. */
     static List<Snooze> all(Logbook logbook, ReportPeriod period, long now) {
         return ValidityPeriod.all(logbook, Set.of("alarm.snooze"), now).stream()
                 .filter(each -> each.put().field("length").matches("\\d{1,18}"))
@@ -32,7 +32,10 @@ record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String a
         return from < end && to > start;
     }
 
-    /** Whether it held back all alarms of the sensor in its part of that time. A name that came to fit its pattern later does not count. */
+    /**
+     * Returns whether this snooze overlaps the span and suppressed all of the sensor's alarms during the overlap. The pattern is matched
+     * against the sensor's name and ids at that time, so a later rename has no effect.
+     */
     boolean heldAllOf(NamedSensor sensor, long start, long end) {
         return !isOfOneAlarm && touches(start, end) && sensor.life().wasMeant(subject, Math.max(from, start))
                 && sensor.life().wasMeant(subject, Math.min(to, end) - 1);

@@ -12,18 +12,21 @@ import sensornet.catalog.Note;
 import sensornet.export.table.NamedSensor;
 
 /**
- * The part of an excursion or a gap in which all alarms of its sensor were snoozed. Only what was said at the time counts, so that no later
- * command excuses the past.
+ * The part of an excursion or gap during which all of the sensor's alarms were snoozed. Only snoozes and notes entered at the time count,
+ * so that nobody can excuse an incident afterwards.
  *
- * @param snoozes in the order of time
- * @param restMs how much lay outside of them
+ * @param snoozes the snoozes that apply, ordered by start time
+ * @param restMs the duration that no snooze covered
  */
 record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long lengthMs, long restMs) {
-    /** A note is a snooze's reason if it was written so near to its beginning, and before the trouble was over. */
+    /** A note counts as a snooze's reason only if written within this time of the snooze's start, and before the incident ended. */
     private static final long NOTED_MS = 30 * 60_000;
-    /** Many sensors give whole seconds, so their row can seem older than the snooze that came before it. */
+    /** The tolerance for timestamps in whole seconds, which can make a reading appear older than a snooze that preceded it. */
     private static final long ROUNDING_MS = 1_000;
-    /** A defrost that a frost ends overlaps with that frost for a moment, and must not be quoted as its reason. */
+    /**
+     * A snooze that ends this soon after an excursion begins is ignored. For example, a too-cold excursion that ends a defrost overlaps
+     * that defrost briefly, but is not explained by it.
+     */
     private static final long MOMENT_MS = 5_000;
     private static final int MOST_NAMED = 3;
     private static final int MAX_REASON = 500;
@@ -49,7 +52,7 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long leng
         return !snoozes.isEmpty() && restMs < ROUNDING_MS;
     }
 
-    /** Such as "Its alarms were snoozed by Anna (“defrost”) for 3 h of that time." There has to be a snooze. */
+    /** Returns HTML such as "Its alarms were snoozed by Anna (“defrost”) for 3 h of that time." Requires at least one snooze. */
     String sentence() {
         List<String> who = snoozes.stream().map(snooze -> isolated(snooze.author())
                 + reason(snooze).map(why -> " (“" + isolated(why) + "”)").orElse("")).distinct().toList();

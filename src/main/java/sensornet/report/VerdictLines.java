@@ -24,18 +24,18 @@ import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Broken;
 import sensornet.report.Excursions.Excursion;
 
-/** Words the lines of the verdict: each sensor's worst excursions and its longest silence, with who acknowledged or snoozed the alarm. */
+/** Builds the verdict's lines: each sensor's worst excursions and longest silence, and who acknowledged or snoozed the alarm. */
 record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, List<Snooze> snoozes) {
     /**
-     * @param sensors their names
-     * @param isGrave false for a state, such as a door that stood open
+     * @param sensors the names of the sensors that the line is about
+     * @param isGrave whether the line highlights the whole verdict as a problem; false for a state, such as a door left open
      */
     record Line(List<String> sensors, String html, boolean isGrave) {
     }
 
     /** One of the worst excursions that broke a rule. */
     private record Worst(QuantityText text, Broken limit, Excursion excursion) {
-        /** Temperatures come first, since the excesses of two quantities cannot be compared. */
+        /** Orders by importance. Temperatures come first, because excursions of different quantities cannot be compared by size. */
         static final Comparator<Worst> FIRST = Comparator.comparing((Worst worst) -> !worst.text.summary().meaning().isTemperature())
                 .thenComparing(Worst::isState).thenComparingDouble(worst -> -worst.excursion.weight());
 
@@ -48,12 +48,12 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         }
     }
 
-    /** The longest silence of a watched quantity. */
+    /** The longest silence of a monitored quantity. */
     private record LongestGap(QuantitySummary summary, Span gap) {
         static final Comparator<LongestGap> FIRST = Comparator.comparingLong(each -> -Silences.length(each.gap));
     }
 
-    /** The lines of a sensor stand together, and the worst come first. */
+    /** Returns the lines about excursions that broke a rule, grouped by sensor, worst first. */
     List<Line> ofExcursions(List<QuantityText> measured) throws IOException {
         Stream<Worst> excursions = measured.stream().flatMap(text -> text.summary().broken().stream()
                 .flatMap(limit -> limit.worstFirst().stream().map(excursion -> new Worst(text, limit, excursion))));
@@ -66,7 +66,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return lines;
     }
 
-    /** Each limit that was broken gets a line, however bad the other excursions were. Those fill what room is left. */
+    /** Returns one sensor's lines. The worst excursion of each broken limit always gets a line; others fill any remaining room. */
     private List<Line> ofSensor(String name, List<Worst> all) throws IOException {
         List<Broken> limits = all.stream().filter(Worst::leadsItsLimit).map(Worst::limit).toList();
         List<Worst> named = all.stream().sorted(Comparator.comparing(worst -> !worst.leadsItsLimit()))
@@ -84,7 +84,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return lines;
     }
 
-    /** Such as "Freezer 2 (Hall) was out of range on Tue 3 Mar from 02:10, for 5 h 2 min; the peak was 6.2 °C." */
+    /** Describes an excursion: "Freezer 2 (Hall) was out of range on Tue 3 Mar from 02:10, for 5 h 2 min; the peak was 6.2 °C." */
     private String sentences(Worst worst, boolean isFirstOfQuantity) throws IOException {
         QuantitySummary summary = worst.text.summary();
         Excursion excursion = worst.excursion;
@@ -101,7 +101,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return what + when + howFar + howOften + response;
     }
 
-    /** The longest first. Sensors that one dead host or one power cut has silenced share a line, which keeps the first sheet short. */
+    /** Returns the lines about silences, longest first. Sensors hit by the same outage share a line, to keep the first page short. */
     List<Line> ofSilences(List<QuantityText> measured) {
         Map<String, LongestGap> bySensor = new LinkedHashMap<>();
         measured.stream().map(QuantityText::summary)
@@ -125,7 +125,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return alarms.causeOf(longest.summary.sensor(), longest.gap);
     }
 
-    /** Such as "Freezer 3 had no data on Tue 3 Mar from 02:10, for 3 days, because host lab2 was missing." */
+    /** Describes a silence: "Freezer 3 had no data on Tue 3 Mar from 02:10, for 3 days, because host lab2 was missing." */
     private String sentences(List<LongestGap> together) {
         LongestGap first = together.get(0);
         Optional<PastAlarm> cause = cause(first);
@@ -140,7 +140,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
                 + (hadMore ? "There were also other gaps longer than the allowed time without data. " : "") + handling(rung, snoozed);
     }
 
-    /** The sensors of one host may come back at different times. The longest gap is the first. */
+    /** Formats the length of the first gap, which is the longest. Adds "up to" if the sensors' gaps differ in length. */
     private static String length(List<LongestGap> together) {
         List<String> lengths = together.stream().map(each -> DurationText.words(Silences.length(each.gap))).distinct().toList();
         return (lengths.size() > 1 ? "up to " : "") + lengths.get(0);
@@ -151,7 +151,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return host.isEmpty() ? ", because the group recorded nothing" : ", because host " + html(host) + " was missing";
     }
 
-    /** The sensor with its place, and the quantity unless that goes without saying. */
+    /** Returns HTML that names the sensor, its location, and the quantity unless the quantity is implied. */
     private String subject(QuantitySummary summary) {
         NamedSensor sensor = summary.sensor();
         Optional<String> place = sensor.ids().stream().flatMap(id -> catalog.place(id).stream()).findFirst();
@@ -164,7 +164,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         return " on " + ReportText.time(start, period.zone(), ReportText.DAY_AND_CLOCK) + ", for " + length;
     }
 
-    /** A snooze explains only the time that it lasted. */
+    /** Describes the snoozes and alarms of an incident. If there was no alarm, points out any time that a snooze left uncovered. */
     private String handling(List<PastAlarm> rung, SnoozedTime snoozed) {
         if (snoozed.snoozes().isEmpty()) {
             return handling(rung);
@@ -176,7 +176,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
                 : " There was no alarm in the remaining " + DurationText.words(snoozed.restMs()) + ", which the snooze did not cover.");
     }
 
-    /** Of the first acknowledgement. The sensor's sheet has all, with their comments. */
+    /** Describes the alarms' first acknowledgement. The sensor's own section lists all acknowledgements, with their comments. */
     private String handling(List<PastAlarm> rung) {
         if (rung.isEmpty()) {
             return "There was no alarm.";

@@ -17,7 +17,7 @@ final class ElectionTrace {
     static final int MAX_STEPS = 500;
     /** A member can exchange these messages while it is still checking whether its leader has failed. */
     private static final Set<String> OPENING_WORDS = Set.of("ELECTION", "OK", "COORDINATOR");
-    /** That check takes seconds. Older messages led to no election. */
+    /** How long opening messages are kept. Checking a leader takes only seconds, so older messages did not lead to an election. */
     private static final long MAX_OPENING_MS = 30_000;
 
     /** A message, and the milliseconds since this peer first noticed the election. */

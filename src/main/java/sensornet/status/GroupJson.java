@@ -21,7 +21,7 @@ public final class GroupJson {
     private static final int NEWEST_READINGS = 10;
     /** Hosts are looked up only for the sensors that reported last, to bound the work of a request. */
     private static final int MAX_SENSORS = 500;
-    /** Beyond this many readings, a search in the journal replaces reading on. */
+    /** A gap of at least this many readings is skipped by seeking in the journal, instead of being read sequentially. */
     private static final int MAX_SCANNED = 200;
 
     private GroupJson() {

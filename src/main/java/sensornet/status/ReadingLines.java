@@ -18,27 +18,30 @@ import sensornet.internal.quantity.TemperatureScale;
  */
 @Internal
 public final class ReadingLines implements AutoCloseable {
-    /** More rows than this in one look are a flood. */
+    /** If more rows than this arrive between two checks, they count as a flood, and only their number is logged. */
     static final int MOST_AT_ONCE = 200;
     private static final long REST_MS = 200;
-    /** A flood that lasts gets a line at this interval. */
+    /** The number of pauses after which a continuing flood gets a log line, which gives one line every 10 seconds. */
     private static final int MOST_FLOOD_RESTS = 50;
     private static final Logger LOG = LoggerFactory.getLogger(ReadingLines.class);
 
     private final RecordFeed feed;
     private final long held;
     private boolean hasBegun;
-    /** The number of the first row that has not been shown or counted. */
+    /** The sequence number of the first row that has not been shown or counted. */
     private long next;
     private volatile boolean closed;
 
-    /** @param held the last number that this peer had at its start */
+    /** @param held the last sequence number in this peer's journal at startup */
     public ReadingLines(RecordFeed feed, long held) {
         this.feed = feed;
         this.held = held;
     }
 
-    /** A view begins with that number. All before this peer's first view is history. Call it with the protocol's monitor held. */
+    /**
+     * Starts the thread at this peer's first view, which begins with sequence number {@code first}. Earlier rows are not shown. Call this
+     * with the protocol's monitor held.
+     */
     public void onView(long first) {
         if (!hasBegun && LOG.isTraceEnabled()) {
             hasBegun = true;
@@ -56,7 +59,7 @@ public final class ReadingLines implements AutoCloseable {
             try {
                 follow();
             } catch (IOException | RuntimeException e) {
-                // The journal cannot be read just now. The feed warns if that lasts.
+                // The journal is temporarily unreadable, so retry. The feed logs a warning if the problem persists.
             }
         } while (!closed && Threads.sleep(REST_MS));
     }
@@ -103,7 +106,7 @@ public final class ReadingLines implements AutoCloseable {
         return end;
     }
 
-    /** It uses nothing but the row, so it is the same at every peer: a new name or unit reaches the peers at different moments. */
+    /** Formats a row identically on every peer. Display names and units are ignored, as changes reach peers at different times. */
     static String line(CommittedReading reading) {
         String values = reading.values().stream().map(ReadingLines::withUnit).collect(Collectors.joining(", "));
         return ("#" + reading.sequence() + " " + reading.sensor() + " " + values).strip();
@@ -115,7 +118,7 @@ public final class ReadingLines implements AutoCloseable {
         return (label + " " + value.digits() + " " + meaning.symbol(TemperatureScale.C)).strip();
     }
 
-    /** Does not wait. Close the feed afterwards, which wakes the thread. */
+    /** Asks the thread to stop, without waiting. Close the feed afterwards, which wakes the thread. */
     @Override
     public void close() {
         closed = true;

@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many readings will come in a day. Only growth that lasts counts: a window is cut into thirds, and its rate is that of the
- * slowest third. So one burst, such as a merge or a file on standard input, forecasts nothing. Pure.
+ * Forecasts the number of readings per day from sustained growth. Each time window is split into thirds, and the slowest third gives its
+ * rate. A single burst, such as a merge or a file on standard input, is therefore ignored. Does no I/O. Not thread-safe.
  */
 final class RecordGrowth {
     private static final int PARTS = 3;
-    /** The short one notices a new flood, and the long one a device that delivers once a day. The highest rate counts. */
+    /** The shortest window detects a new surge, and the longest a device that uploads once a day. The highest rate is used. */
     private static final List<Duration> WINDOWS = List.of(Duration.ofMinutes(30), Duration.ofHours(6), Duration.ofHours(78));
     private static final Duration LEAST = Duration.ofMinutes(PARTS);
 
-    /** Readings by nanoseconds, both summed over the stretches that count. */
+    /** Maps cumulative nanoseconds to cumulative readings. Both exclude the intervals that {@link #add} ignores. */
     private final TreeMap<Long, Long> sums = new TreeMap<>(Map.of(0L, 0L));
     private DiskSpace.Held before = new DiskSpace.Held(false, 0, 0);
     private long beforeNanos;
 
-    /** The stretch since the last call counts if both of its ends are current. */
+    /** Adds a sample. The interval since the previous sample is ignored if the peer was catching up or importing at either end. */
     void add(DiskSpace.Held held, long nanos) {
         if (before.current() && held.current()) {
             sums.put(sums.lastKey() + nanos - beforeNanos, sums.lastEntry().getValue() + Math.max(0, held.last() - before.last()));
@@ -30,7 +30,7 @@ final class RecordGrowth {
         beforeNanos = nanos;
     }
 
-    /** -1 while too little time has passed. */
+    /** Returns the expected readings per day, or -1 until three minutes have been measured. */
     double perDay() {
         long known = sums.lastKey() - sums.firstKey();
         return known < LEAST.toNanos() ? -1

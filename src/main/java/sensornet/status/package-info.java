@@ -1,5 +1,6 @@
 /**
- * What a peer reports about itself: copies of the protocol's state, and the story of its views. All of it is made on request and slows
- * down no reading. Start with {@link sensornet.status.StatusSource}.
+ * Reports a peer's own status: its protocol state, its past views and elections, and its disk space. Start with
+ * {@link sensornet.status.StatusSource}. Snapshots are taken only on request and at a limited rate, so that clients do not slow down
+ * readings.
  */
 package sensornet.status;

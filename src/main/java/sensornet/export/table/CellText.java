@@ -11,12 +11,12 @@ import java.util.Locale;
 import sensornet.base.text.UserText;
 import sensornet.internal.series.Totals;
 
-/** Numbers, times and users' text for the cells of a table. */
+/** Formats numbers, times and user-supplied text for the cells of a table. */
 public final class CellText {
-    /** More is the noise of a float. */
+    /** The significant digits to which a mean is rounded. Any more would be floating-point noise. */
     private static final int MAX_SIGNIFICANT = 9;
     private static final int MIN_MEAN_DECIMALS = 2;
-    /** Beyond this power of ten, a number is written with an exponent. */
+    /** A number with more decimals or trailing zeros than this is written with an exponent. */
     private static final int MAX_PLAIN = 20;
     private static final DateTimeFormatter SECONDS = withFraction(0);
     private static final DateTimeFormatter MILLIS = withFraction(3);
@@ -30,20 +30,20 @@ public final class CellText {
     }
 
     /**
-     * ISO-8601 with the zone's offset.
+     * Formats a time as ISO-8601 with the zone's offset.
      *
-     * @param withMillis also if they are 0: programs take the form of a column's first time for all
+     * @param withMillis whether to write the milliseconds even if they are 0, since programs infer a column's format from its first value
      */
     public static String time(Instant time, ZoneId zone, boolean withMillis) {
         return (withMillis ? MILLIS : SECONDS).format(time.atZone(zone));
     }
 
-    /** The shortest text that has this value; empty if it is none. */
+    /** Returns the shortest text that represents the value, or "" if the value is NaN or infinite. */
     public static String number(double value) {
         return Double.isFinite(value) ? plain(BigDecimal.valueOf(value)) : "";
     }
 
-    /** With one decimal more than the readings have, and at least two; empty if it is no number. */
+    /** Rounds a mean to one decimal more than the readings have, and to at least two. Returns "" if the mean is not finite. */
     public static String mean(double mean, int decimalsOfReadings) {
         if (!Double.isFinite(mean)) {
             return "";
@@ -58,15 +58,15 @@ public final class CellText {
         return Math.abs(shortest.scale()) > MAX_PLAIN ? shortest.toString() : shortest.toPlainString();
     }
 
-    /** How many decimals it takes to write the value, but at least {@code least}, and at most about twenty. */
+    /** Returns the number of decimals needed to write the value, from {@code least} up to a maximum of 20. */
     public static int decimals(double value, int least) {
         return Totals.decimalsOf(value, least);
     }
 
-    /** A cell of a CSV file that stays text: an apostrophe stands before what a spreadsheet would take for a formula. */
+    /** Escapes text for a CSV cell. Puts an apostrophe before anything that a spreadsheet would interpret as a formula. */
     public static String csv(String text) {
         String line = UserText.line(text);
-        // Where the list separator is a semicolon, a spreadsheet begins a cell after each.
+        // In some locales a spreadsheet starts a new cell after each semicolon, so a formula can begin there too.
         String harmless = line.replaceAll("(^|;)(?=[\\s\"]*[=+@-])", "$1'");
         return harmless.matches("[^,;\"]*") ? harmless : '"' + harmless.replace("\"", "\"\"") + '"';
     }

@@ -3,11 +3,11 @@ package sensornet.export.table;
 import java.util.List;
 import sensornet.catalog.Note;
 
-/** Tells whether a time lies in an excluded stretch of a sensor. The times that it is asked must not fall. */
+/** Checks whether a time lies in a period that one of a sensor's notes excludes. The queried times must never decrease. */
 public final class Exclusions {
     private final List<Note> stretches;
     private int next;
-    /** The greatest end of the stretches that have begun. */
+    /** The latest end time of the excluded periods that began at or before the last queried time. */
     private long until = Long.MIN_VALUE;
 
     public Exclusions(NamedSensor sensor) {
@@ -19,14 +19,14 @@ public final class Exclusions {
         return time < until;
     }
 
-    /** The cursor only saves searching: it changes no answer for this time or a later one. */
+    /** Consumes the periods that begin at or before {@code time}, so that later queries need not search them again. */
     private void advanceTo(long time) {
         while (next < stretches.size() && stretches.get(next).from() <= time) {
             until = Math.max(until, stretches.get(next++).to());
         }
     }
 
-    /** The first later time at which the answer of {@link #contains} may be another. */
+    /** Returns the first time after {@code time} at which the result of {@link #contains} may change. */
     public long nextChange(long time) {
         advanceTo(time);
         if (time < until) {

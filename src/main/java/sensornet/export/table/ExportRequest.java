@@ -9,18 +9,18 @@ import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * What {@code peer export} was asked for. Times are milliseconds since 1970.
+ * The parsed options of {@code peer export}. Times are milliseconds since 1970.
  *
- * @param from empty: from the first reading on
- * @param to exclusive; empty: up to the last reading
- * @param everyMs 0 for the readings themselves
+ * @param from the start time, or empty to start at the first reading
+ * @param to the exclusive end time, or empty to continue through the last reading
+ * @param everyMs the length of the aggregation interval, or 0 to export individual readings
  */
 public record ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong to, long everyMs, List<Statistic> statistics, ZoneId zone,
         boolean isXlsx, boolean fahrenheit) {
     public static final List<String> OPTIONS =
             List.of("sensor", "quantity", "hidden", "from", "to", "every", "stat", RequestOptions.ZONE, "format", "unit");
 
-    /** In °C. */
+    /** Creates a request that exports temperatures in °C. */
     public ExportRequest(SensorChoice choice, OptionalLong from, OptionalLong to, long everyMs, List<Statistic> statistics, ZoneId zone,
             boolean isXlsx) {
         this(choice, from, to, everyMs, statistics, zone, isXlsx, false);

@@ -13,9 +13,9 @@ import sensornet.internal.series.Figures;
 import sensornet.internal.series.Totals;
 import sensornet.query.Selection;
 
-/** A row for each interval, with statistics of its readings. Excluded readings are counted in a column of their own. */
+/** Writes one row per interval, with statistics of its readings. Excluded readings are counted in a separate column. */
 final class IntervalRows {
-    /** A longer run of empty rows is left out: one reading of a clock that stood at 1970 must not add millions. */
+    /** Longer runs of empty rows are omitted, so that one reading wrongly dated 1970 does not add millions of rows. */
     static final int MAX_EMPTY = 10_000;
 
     private IntervalRows() {
@@ -64,7 +64,7 @@ final class IntervalRows {
                 if (totals.isPresent()) {
                     totals.get().forEach(each -> addCells(each, Double.NaN, request.statistics(), cells));
                 } else {
-                    sensors.get(i).skipTo(span.from()); // past the intervals that came from sums
+                    sensors.get(i).skipTo(span.from()); // Skip the readings of earlier intervals that SummedIntervals covered.
                     summarize(sensors.get(i), exclusions.get(i), columns, span, request.statistics(), cells);
                 }
             }

@@ -7,12 +7,12 @@ import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 
 /**
- * Divides time into intervals that are round on the clocks of a zone. Those shorter than a day are counted from each midnight. Where the
- * clocks change, a day has 23 or 25 intervals of an hour, and one interval of six hours has five or seven. Times are milliseconds since
- * 1970.
+ * Divides time into intervals that are aligned to a zone's local time. Intervals shorter than a day are counted from each midnight. On a
+ * daylight saving change, the day has 23 or 25 one-hour intervals, and a six-hour interval lasts five or seven hours. Times are
+ * milliseconds since 1970.
  *
- * @param length in milliseconds; less than a day, or whole days
- * @param firstDay longer intervals are counted from this day, except that weeks begin on Monday
+ * @param length the interval length in milliseconds: less than a day, or whole days
+ * @param firstDay the day from which multi-day intervals are counted, except that whole weeks begin on Monday
  */
 public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
     public static final long DAY = 86_400_000;
@@ -35,7 +35,8 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
     public long end(long time) {
         if (length >= DAY) {
             LocalDate next = firstDayOf(time).plusDays(length / DAY);
-            return midnight(next) > time ? midnight(next) : midnight(next.plusDays(length / DAY)); // clocks were set back across midnight
+            // The next boundary may already have passed if the clocks were set back across midnight.
+            return midnight(next) > time ? midnight(next) : midnight(next.plusDays(length / DAY));
         }
         long end = time + toNextRound(local(time));
         ZoneOffsetTransition change = zone.getRules().nextTransition(Instant.ofEpochMilli(time));
@@ -46,7 +47,7 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
         return begins(changed) ? changed : end(changed);
     }
 
-    /** Whether the clocks, which change then, land on a round time or jump over one. */
+    /** Returns whether the clock change at {@code changed} starts an interval, by landing on a boundary or skipping over one. */
     private boolean begins(long changed) {
         long before = local(changed - 1);
         long after = local(changed);

@@ -8,14 +8,14 @@ import sensornet.internal.past.Stint;
 import sensornet.internal.timeline.SensorLife;
 
 /**
- * A sensor as people know it, with what was chosen of it.
+ * A sensor, which may span several ids, with the quantities selected for an export or report.
  *
- * @param name its id if it has no other
- * @param ids those that have readings in or before the period
- * @param earliest the time of its first reading, in milliseconds since 1970
- * @param latest that of its last
- * @param notes by their beginning
- * @param life null if all readings of these ids count
+ * @param name the sensor's name, or its id if it has no name
+ * @param ids the sensor's ids that have readings in or before the requested period
+ * @param earliest the time of the first reading, in milliseconds since 1970
+ * @param latest the time of the last reading, in milliseconds since 1970
+ * @param notes the sensor's notes, sorted by start time
+ * @param life says when each id belonged to the sensor; null if all readings of the ids belong to it
  */
 public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, long latest, List<Note> notes,
         SensorLife life) {
@@ -25,17 +25,17 @@ public record NamedSensor(String name, List<String> ids, List<String> quantities
         this(name, ids, quantities, earliest, latest, notes, null);
     }
 
-    /** Whose readings it has when; also beyond the period, since those tell its pace. */
+    /** Returns when each id belonged to the sensor. Includes stints outside the requested period, to help estimate the usual interval. */
     List<Stint> stints() throws IOException {
         return life == null ? ids.stream().map(Stint::always).toList() : List.copyOf(life.readings().keySet());
     }
 
-    /** The same with other quantities. */
+    /** Returns a copy with the given quantities instead. */
     public NamedSensor with(List<String> others) {
         return new NamedSensor(name, ids, others, earliest, latest, notes, life);
     }
 
-    /** The same with only the notes about that span of time. */
+    /** Returns a copy with only the notes that overlap the given period. */
     public NamedSensor during(long from, long to) {
         return new NamedSensor(name, ids, quantities, earliest, latest, notes.stream().filter(note -> note.touches(from, to)).toList(),
                 life);

@@ -4,9 +4,9 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
 /**
- * A quantity as people write it: {@code soil_moisture_pct} is "soil moisture" in "%".
+ * A quantity's display label and unit. For example, {@code soil_moisture_pct} is "soil moisture" in "%".
  *
- * @param unit empty if the name ends in none that is known
+ * @param unit the unit's symbol, or empty if the column name does not end in a known unit
  */
 public record QuantityTitle(String label, String unit) {
     /** @param quantity the name of a column */
@@ -19,12 +19,12 @@ public record QuantityTitle(String label, String unit) {
         return new QuantityTitle(meaning.label(), meaning.symbol(scale));
     }
 
-    /** Such as "temperature mean (°C)"; the statistic may be empty. */
+    /** Returns a column title such as "temperature mean (°C)". The statistic may be empty. */
     public String with(String statistic) {
         return label + (statistic.isEmpty() ? "" : " " + statistic) + (unit.isEmpty() ? "" : " (" + unit + ")");
     }
 
-    /** Such as "-12.5 °C". */
+    /** Appends the unit to a formatted number, as in "-12.5 °C". */
     public String amount(String digits) {
         return unit.isEmpty() ? digits : digits + " " + unit;
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 import sensornet.internal.quantity.TemperatureScale;
 
-/** The readings themselves: a row for each time. If a sensor has two values of a quantity at one time, the time gets a second row. */
+/** Writes individual readings, one row per timestamp. A second value for the same sensor, quantity and time goes into an extra row. */
 final class ReadingRows {
-    /** @param column that of the sensor's first quantity */
+    /** @param column the index of the table cell for the sensor's first quantity */
     private record Source(SensorRows rows, int column) {
         boolean isAt(long time, int nanos) {
             return rows.time() == time && rows.nanos() == nanos;

@@ -28,19 +28,19 @@ import sensornet.query.NaturalOrder;
 import sensornet.query.SensorHistory;
 import sensornet.query.TimeOrderedRows;
 
-/** The record up to one sequence number, by the sensors that people know. It serves one export or report. */
+/** A view of the history up to one sequence number, grouped by sensor instead of by id. Each export or report uses its own view. */
 public record RecordView(SensorHistory history, long lastSequence, Catalog catalog, Heartbeat heartbeat) {
-    /** For the rows that wait for their turn, of all sensors together. */
+    /** The memory budget for rows that are buffered to be returned in time order, shared by all sensors. */
     private static final int MEMORY = 6 << 20;
-    /** How far around a period readings are looked for, for very fast sensors, for others, and for a state that has not changed. */
+    /** How far beyond a period to read: NEAR_MS for very fast sensors, up to FAR_MS for others, and STATE_MS for an unchanged state. */
     private static final long NEAR_MS = 12 * 3_600_000L;
     private static final long FAR_MS = 10 * Intervals.DAY;
     private static final long STATE_MS = 400 * Intervals.DAY;
 
     /**
-     * The chosen sensors: in the order of the choice, and otherwise of their names.
+     * Returns the selected sensors, ordered by the selector that matched them and then by name.
      *
-     * @throws RequestRefused a sensor or a quantity that was named has no readings
+     * @throws RequestRefused if a requested sensor or quantity has no readings
      */
     public List<NamedSensor> sensors(SensorChoice choice) throws IOException {
         return sensors(choice, Long.MIN_VALUE, Long.MAX_VALUE, timeline());
@@ -51,10 +51,10 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
     }
 
     /**
-     * The same as they were in a period. A sensor or quantity that came later has not failed to record, and is left out unless it was
-     * named. One that has fallen silent has.
+     * Returns the selected sensors as they were in a period. A sensor or quantity that was added later is not a gap in the data, so it is
+     * omitted unless the sensor was selected by its exact name or id. A sensor that had gone silent is a gap, and is included.
      *
-     * @param to exclusive
+     * @param to the exclusive end of the period
      */
     public List<NamedSensor> sensors(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
         Map<SensorLife, Boolean> isNamed = chosen(choice, from, to, timeline);
@@ -80,7 +80,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         return then;
     }
 
-    /** The sensors that the choice means, in its order. Each maps to true if it was named, and to false if only a pattern matches it. */
+    /** Returns the selected sensors in order. Each maps to true if selected by exact name or id, or false if only a pattern matches. */
     private Map<SensorLife, Boolean> chosen(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
         List<SensorLife> all = timeline.sensors().stream().sorted(Comparator.comparing(SensorLife::name, NaturalOrder::compare)).toList();
         Map<SensorLife, Boolean> chosen = new LinkedHashMap<>();
@@ -100,14 +100,14 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                         + " matches no sensor with readings: peer status lists the sensors");
             }
             List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
-            // A name that no sensor had in the period means those that had it at another time.
+            // If no sensor had this exact name or id in the period, fall back to the sensors that had it at another time.
             List<SensorLife> meant = then.isEmpty() && isNamed ? found : then;
             meant.forEach(life -> chosen.merge(life, isNamed, Boolean::logicalOr));
         }
         return chosen;
     }
 
-    /** An id means each sensor that it was part of in that time. */
+    /** Returns whether the sensor existed in the period, and the selector matches its name or one of its ids during that period. */
     private static boolean matches(SensorPattern selector, SensorLife life, long from, long to) {
         return life.stints().stream()
                 .anyMatch(stint -> stint.overlaps(from, to) && (selector.matches(life.name()) || selector.matches(stint.id())));
@@ -133,21 +133,24 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
     }
 
     /**
-     * The readings of each sensor, to be read side by side.
+     * Returns one cursor per sensor over its readings in a period. The cursors share a memory budget, so all can be open at once.
      *
-     * @param from milliseconds since 1970
-     * @param to the same, exclusive
+     * @param from the start, in milliseconds since 1970
+     * @param to the exclusive end, in milliseconds since 1970
      */
     public List<SensorRows> rows(List<NamedSensor> sensors, long from, long to) throws IOException {
         return rows(sensors, from, to, TemperatureScale.C, false);
     }
 
-    /** With enough readings on both sides to tell the first value and the sensor's pace, so that a day's figures are always the same. */
+    /**
+     * Returns a cursor over the period plus a margin on both sides. The margins supply the value at the period's start and the sensor's
+     * usual interval, so that a day's statistics do not depend on the period requested.
+     */
     public SensorRows rowsAround(NamedSensor sensor, long from, long to) throws IOException {
         return rowsAround(sensor, from, to, UnaryOperator.identity());
     }
 
-    /** @param onOpen sees the reader of each stint before it has read anything */
+    /** @param onOpen applied to each stint's reader before any rows are read */
     @Internal
     public SensorRows rowsAround(NamedSensor sensor, long from, long to, UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
         return open(sensor, from, to, TemperatureScale.C, true, MEMORY / Math.max(1, sensor.ids().size()), onOpen);
@@ -171,7 +174,10 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                         lastSequence), memory, heartbeat)));
     }
 
-    /** How far before a period the readings begin that tell the silence limit, and the state of a contact that reports only changes. */
+    /**
+     * Returns how many milliseconds before {@code from} to start reading. The earlier readings determine the silence limit, and the initial
+     * state of a contact that reports only changes.
+     */
     private long lead(NamedSensor sensor, long from) throws IOException {
         List<String> states = sensor.quantities().stream().filter(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE).toList();
         if (!states.isEmpty() && from - sensor.earliest() > FAR_MS && fewest(sensor.with(states), from - FAR_MS, from) == 0) {
@@ -181,7 +187,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                 Math.min(FAR_MS, NEAR_MS * IntervalEstimator.MOST_ROWS / Math.max(1, fewest(sensor, from - NEAR_MS, from))));
     }
 
-    /** How many readings the rarest quantity has in that time. */
+    /** Returns the number of readings in the period for the sensor's least frequently reported quantity. */
     private long fewest(NamedSensor sensor, long from, long to) throws IOException {
         long[] counts = new long[sensor.quantities().size()];
         for (SensorRows rows = rows(List.of(sensor), from, to).get(0); !rows.isDone(); rows.advance()) {

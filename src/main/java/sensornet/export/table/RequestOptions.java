@@ -10,10 +10,10 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.query.Moments;
 
 /**
- * The options of a command, or the parameters of its route, which have the same names. Both sides parse them: the command so that bad
- * usage needs no peer.
+ * The options of a command, or the identically named parameters of its HTTP route. The command parses them as well as the peer, so that it
+ * can report usage errors without contacting a peer.
  *
- * @param values by name without dashes; a flag has an empty text
+ * @param values the values by option name, without the leading dashes; a flag's value is an empty string
  */
 public record RequestOptions(Map<String, List<String>> values) {
     public static final String ZONE = "time-zone";
@@ -26,7 +26,7 @@ public record RequestOptions(Map<String, List<String>> values) {
         return !all(name).isEmpty();
     }
 
-    /** @throws RequestRefused it is given twice */
+    /** @throws RequestRefused if the option is given more than once */
     public String text(String name, String byDefault) throws RequestRefused {
         if (all(name).size() > 1) {
             throw new RequestRefused("--" + name + " is given " + all(name).size() + " times");
@@ -34,7 +34,7 @@ public record RequestOptions(Map<String, List<String>> values) {
         return has(name) ? all(name).get(0) : byDefault;
     }
 
-    /** One of the words; the first is the default. */
+    /** Returns the option's value, which must be one of {@code words}. The first word is the default. */
     public String choice(String name, String... words) throws RequestRefused {
         String text = text(name, words[0]);
         if (!List.of(words).contains(text)) {
@@ -48,17 +48,18 @@ public record RequestOptions(Map<String, List<String>> values) {
         return text.isEmpty() || text.equals("1") || (!text.equals("0") && choice(name, "false", "true").equals("true"));
     }
 
-    /** For an option that is given. */
+    /** Returns an exception that quotes the option's value and says why it is invalid. Use it only for options that were given. */
     public RequestRefused refuse(String name, String why) {
         return new RequestRefused("--" + name + " " + RequestRefused.shown(String.join(",", all(name))) + " " + why);
     }
 
     public ZoneId zone() throws RequestRefused {
-        return ZoneNames.parse(text(ZONE, "local").replace(' ', '+'), ZoneId.systemDefault()) // a plus in a query means a space
+        // URL decoding turns the plus of "+01:00" into a space.
+        return ZoneNames.parse(text(ZONE, "local").replace(' ', '+'), ZoneId.systemDefault())
                 .orElseThrow(() -> refuse(ZONE, "is not a valid time zone: use one such as Europe/Berlin, UTC or +01:00"));
     }
 
-    /** In milliseconds since 1970. A time without an offset is in {@link #zone}, and a day means its beginning. */
+    /** Parses the option into milliseconds since 1970. A time without an offset is in {@link #zone}, and a date means the day's start. */
     public OptionalLong time(String name) throws RequestRefused {
         if (!has(name)) {
             return OptionalLong.empty();

@@ -3,11 +3,11 @@ package sensornet.export.table;
 import java.util.List;
 
 /**
- * Which sensors and quantities are wanted.
+ * The sensors and quantities that the user selected for an export or report.
  *
- * @param sensors ids, names or patterns; empty for all
- * @param quantities names of columns; empty for all that were measured
- * @param withHidden whether a pattern, or no choice, takes hidden sensors too
+ * @param sensors ids, names or patterns; empty to select all sensors
+ * @param quantities column names; empty to select all measured quantities
+ * @param withHidden whether patterns and an empty {@code sensors} list also select hidden sensors
  */
 public record SensorChoice(List<String> sensors, List<String> quantities, boolean withHidden) {
     public static SensorChoice of(RequestOptions options) throws RequestRefused {
@@ -15,7 +15,7 @@ public record SensorChoice(List<String> sensors, List<String> quantities, boolea
                 options.flag("hidden"));
     }
 
-    /** The usual quantities need no unit. */
+    /** Returns the column name for a quantity that the user typed. Common quantities may be given without their unit suffix. */
     private static String column(String word) {
         return switch (word) {
             case "temperature" -> "temperature_c";

@@ -17,9 +17,9 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.query.TimeOrderedRows;
 import sensornet.query.TimedRow;
 
-/** A cursor over the readings of all ids of one sensor, in the order of time. Readings without a wanted quantity are passed over. */
+/** A cursor over the readings of all ids of one sensor, in time order. It skips readings that have none of the selected quantities. */
 public final class SensorRows {
-    /** Half of the last digit with which a value in °F is recorded as °C. */
+    /** The largest error, in °F, from storing a Fahrenheit value as °C with two decimals (0.005 °C). */
     private static final double ROUNDING_F = 0.009;
 
     private record Head(TimedRow row, Stint stint, TimeOrderedRows rest) {
@@ -27,16 +27,16 @@ public final class SensorRows {
 
     private final NamedSensor sensor;
     private final PriorityQueue<Head> heads = new PriorityQueue<>((a, b) -> TimedRow.compare(a.row, b.row));
-    /** For each quantity, its formula or null. */
+    /** The formula for each derived quantity, such as the dew point, by quantity index. Other entries are null. */
     private final Derived[] formulas;
-    /** For each quantity, the main column that has it under another name, or null. */
+    /** For each quantity index, the main column (such as temperature_c) in which that field is stored instead, or null if none. */
     private final ChosenTitle[] titles;
     private final List<ColumnMeaning> meanings;
     private final TemperatureScale scale;
     private TimedRow row;
     private Stint rowStint;
 
-    /** @param files opens the rows of a stint with some quantities */
+    /** @param files opens a reader for the given stint and quantities */
     SensorRows(NamedSensor sensor, Map<String, ChosenTitle> chosen, TemperatureScale scale,
                BiFunction<Stint, List<String>, TimeOrderedRows> files) throws IOException {
         this.sensor = sensor;
@@ -72,7 +72,7 @@ public final class SensorRows {
         } while (row != null && !hasValue());
     }
 
-    /** Goes on to the first reading that is not before that time. */
+    /** Advances to the first reading at or after {@code time}. */
     void skipTo(long time) throws IOException {
         heads.forEach(head -> head.rest.skipTo(time));
         while (time() < time) {
@@ -93,12 +93,12 @@ public final class SensorRows {
         return sensor;
     }
 
-    /** The id of the present reading. */
+    /** Returns the sensor id of the current reading. */
     public String id() {
         return rowStint == null ? null : rowStint.id();
     }
 
-    /** That id, with the time in which it is part of the sensor. */
+    /** Returns the current reading's stint: its sensor id, and the period in which that id belongs to the sensor. */
     @Internal
     public Stint stint() {
         return rowStint;
@@ -108,17 +108,17 @@ public final class SensorRows {
         return row == null;
     }
 
-    /** Milliseconds since 1970; {@link Long#MAX_VALUE} after the last reading. */
+    /** Returns the current reading's time in milliseconds since 1970, or {@link Long#MAX_VALUE} after the last reading. */
     public long time() {
         return row == null ? Long.MAX_VALUE : row.time();
     }
 
-    /** Within that millisecond. */
+    /** Returns the sub-millisecond part of the current reading's time, in nanoseconds. */
     int nanos() {
         return row.nanos();
     }
 
-    /** Of the sensor's quantity with this index; NaN if the reading lacks it. */
+    /** Returns the current value of the quantity with this index, in the requested temperature scale, or NaN if the reading lacks it. */
     public double value(int quantity) {
         double recorded = recorded(quantity);
         if (!isConverted(quantity) || !Double.isFinite(recorded)) {
@@ -145,7 +145,7 @@ public final class SensorRows {
                 : formulas[quantity].of(row.value(formulas.length), row.value(formulas.length + 1));
     }
 
-    /** The same as text; empty if the reading lacks it. */
+    /** Returns {@link #value} as text, or "" if the current reading lacks the quantity. */
     String digits(int quantity) {
         return Double.isNaN(row.value(quantity)) || isConverted(quantity) ? CellText.number(value(quantity)) : row.digits(quantity);
     }

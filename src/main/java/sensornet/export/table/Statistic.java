@@ -2,7 +2,7 @@ package sensornet.export.table;
 
 import java.util.Locale;
 
-/** What a column says about the readings of an interval. */
+/** A statistic that an export can compute over the readings of each interval. */
 public enum Statistic {
     MEAN, MIN, MAX, COUNT, TIME_MEAN;
 

@@ -10,16 +10,16 @@ import java.util.stream.LongStream;
 import sensornet.catalog.Derived;
 import sensornet.internal.series.Totals;
 
-/** A sensor's intervals from the sums in its time index, so that an export of days need not read every row. */
+/** Computes a sensor's interval statistics from the sums in its time index, so that an export by whole days need not read every row. */
 final class SummedIntervals {
-    /** Intervals times quantities, of all sensors together. Each takes about 70 bytes. */
+    /** The limit on totals in memory across all sensors. There is one per interval and quantity, of about 70 bytes. */
     private static final int MAX_TOTALS = 120_000;
-    /** With fewer readings in an interval, most blocks of the index reach into two. */
+    /** The sums are used only if some interval has this many readings. With fewer, most index blocks straddle two intervals. */
     private static final int LEAST_READINGS = 100;
 
     private final long[] edges;
     private final List<List<Totals>> totals;
-    /** The first interval with readings that was not taken yet. */
+    /** The index of the first interval that has readings and that {@link #take} has not consumed yet. */
     private int next;
 
     private SummedIntervals(long[] edges, List<List<Totals>> totals) {
@@ -29,9 +29,9 @@ final class SummedIntervals {
     }
 
     /**
-     * For those sensors whose cells the index can give.
+     * Returns an instance for each sensor whose statistics can be computed from the index. Other sensors are omitted.
      *
-     * @param first where the table begins
+     * @param first the table's start time, in milliseconds since 1970
      */
     static Map<NamedSensor, SummedIntervals> of(ExportRequest request, RecordView record, List<NamedSensor> sensors, Intervals intervals,
             long first) throws IOException {
@@ -70,12 +70,12 @@ final class SummedIntervals {
         }
     }
 
-    /** A time in the next interval that has readings; {@link Long#MAX_VALUE} after the last. */
+    /** Returns a time within the next interval that has readings, or {@link Long#MAX_VALUE} if none is left. */
     long time() {
         return next < totals.size() ? edges[next] : Long.MAX_VALUE;
     }
 
-    /** The totals of each quantity in the interval that ends then. Empty if only its rows can tell. */
+    /** Returns each quantity's totals for the interval ending at {@code end}, or empty if the caller must compute them from the rows. */
     Optional<List<Totals>> take(long end) {
         if (time() >= end) {
             return Optional.of(Collections.nCopies(totals.get(0).size(), Totals.NONE));
@@ -85,7 +85,7 @@ final class SummedIntervals {
         return taken.stream().allMatch(SummedIntervals::roundsSurely) ? Optional.of(taken) : Optional.empty();
     }
 
-    /** Halfway between two roundings, the order of adding decides. The last digit must not differ from that of a report. */
+    /** Returns whether the rounded mean is independent of the summation order. If not, its last digit could differ from a report's. */
     private static boolean roundsSurely(Totals of) {
         double error = of.count() * Math.ulp(Math.max(-of.min(), of.max()));
         return of.count() == 0 || (Double.isFinite(of.mean())

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** One export. The constructor refuses what cannot be done, so that a refusal never follows half a table. */
+/** Exports one table as CSV or XLSX. The constructor validates the request, so that it is never rejected after output has begun. */
 public final class TableExport {
     private final ExportRequest request;
     private final RecordView record;
@@ -26,7 +26,8 @@ public final class TableExport {
             for (String title : request.everyMs() == 0 ? ReadingRows.titles(sensor, request.scale())
                     : IntervalRows.titles(sensor, request)) {
                 String unique = title;
-                for (int n = 2; !taken.add(unique.toLowerCase(Locale.ROOT)); n++) { // databases ignore the case of a column's name
+                // Titles must differ in more than case, because databases ignore case in column names.
+                for (int n = 2; !taken.add(unique.toLowerCase(Locale.ROOT)); n++) {
                     unique = title + " " + n;
                 }
                 titles.add(unique);
@@ -40,7 +41,8 @@ public final class TableExport {
         if (request.isXlsx()) {
             checkFitsIntoSheet();
         }
-        if (request.everyMs() == 0) { // a long table that met a damaged file halfway could not say why it ends
+        // Check for damaged files first, because an error cannot be reported in the middle of a streamed table.
+        if (request.everyMs() == 0) {
             for (String id : sensors.stream().flatMap(sensor -> sensor.ids().stream()).toList()) {
                 record.history().check(id, request.start(), request.end(), record.heartbeat());
             }
@@ -55,7 +57,7 @@ public final class TableExport {
         long first = request.from().orElse(sensors.stream().mapToLong(NamedSensor::earliest).min().orElse(0));
         long last = request.to().orElse(sensors.stream().mapToLong(NamedSensor::latest).max().orElse(0));
         if (request.everyMs() > 0 && (last - first) / request.everyMs() < XlsxTable.MAX_ROWS / 3) {
-            return; // no need to count, even if each day ends with a short interval
+            return; // The rows fit even if each day ends with an extra, shorter interval, so there is no need to count them.
         }
         long[] rows = {0};
         writeRows((time, cells) -> {
@@ -67,7 +69,7 @@ public final class TableExport {
         });
     }
 
-    /** Leaves the stream open. */
+    /** Writes the table, and leaves the stream open. */
     public void writeTo(OutputStream out) throws IOException {
         if (request.isXlsx()) {
             XlsxTable table = new XlsxTable(out, titles, request.zone());

@@ -11,11 +11,12 @@ import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.LatestProbeValues;
 
 /**
- * How long each value of one quantity stood in successive intervals. It has a cursor of its own, because that is known only some readings
- * later, and a rare quantity would make the others wait in memory.
+ * Computes how long each value of one quantity was in effect in successive intervals, for the time-weighted mean. A value's duration is
+ * known only several readings later. Each quantity therefore has its own cursor: with a shared one, reading ahead for a rarely reported
+ * quantity would buffer all the others in memory.
  */
 final class TimeWeights {
-    /** Each takes about 15 kB. */
+    /** The limit on time-mean columns in one export. Each column takes about 15 kB of memory. */
     static final int MAX_COLUMNS = 600;
 
     private record Stood(long from, long until, double value) {
@@ -42,7 +43,7 @@ final class TimeWeights {
         });
     }
 
-    /** One for each quantity of each sensor; none if no statistic needs them. */
+    /** Returns one instance for each quantity of each sensor, or an empty list if no time-weighted mean is requested. */
     static List<TimeWeights> of(ExportRequest request, RecordView record, List<NamedSensor> sensors) throws IOException {
         if (!request.statistics().contains(Statistic.TIME_MEAN)) {
             return List.of();
@@ -56,7 +57,7 @@ final class TimeWeights {
         return all;
     }
 
-    /** Returns how many decimals the values have that stood in this interval. */
+    /** Adds the values in effect during the interval to {@code figures}, with their durations. Returns their highest decimal count. */
     int addTo(Figures figures, long start, long end) throws IOException {
         int decimals = 0;
         for (Stood next = peek(); next != null && next.from < end; next = peek()) {

@@ -12,13 +12,13 @@ import sensornet.catalog.Note;
 
 /** Writes a table as XLSX, with real dates and numbers. Text is stored as text, so it never becomes a formula. */
 final class XlsxTable implements TableSink {
-    /** Excel's limits, without the header and the time. */
+    /** Excel's size limits, minus the header row and the time column. */
     static final int MAX_ROWS = Worksheet.MAX_ROWS - 1;
     static final int MAX_COLUMNS = Worksheet.MAX_COLS - 1;
     private static final int CELLS_IN_MEMORY = 10_000;
-    /** A spreadsheet's number for 1 January 1970. */
+    /** The spreadsheet date serial number of 1 January 1970. */
     private static final int EPOCH_DAY = 25_569;
-    /** 1 March 1900: spreadsheets disagree about earlier days, or have none. */
+    /** The serial number of 1 March 1900. Earlier dates are written as text, since spreadsheets do not support them consistently. */
     private static final int FIRST_DAY = 61;
     private static final String SECONDS = "yyyy-mm-dd hh:mm:ss";
     private static final int TIME_WIDTH = 20;
@@ -65,7 +65,7 @@ final class XlsxTable implements TableSink {
         }
     }
 
-    /** A spreadsheet knows no zones: it gets what the clocks showed. */
+    /** Writes a time cell in local time, because spreadsheet dates have no time zone. */
     private void time(Worksheet in, int r, int column, Instant time) {
         long local = time.toEpochMilli() + zone.getRules().getOffset(time).getTotalSeconds() * 1_000L;
         double day = EPOCH_DAY + (double) local / Intervals.DAY;
@@ -77,7 +77,7 @@ final class XlsxTable implements TableSink {
         }
     }
 
-    /** Adds a second sheet with the zone and the notes. */
+    /** Adds a second sheet with the time zone and the sensors' notes, and completes the workbook. */
     void finish(List<NamedSensor> sensors, boolean withStatistics) throws IOException {
         sheet.finish();
         Worksheet notes = book.newWorksheet("Notes");
