@@ -12,7 +12,10 @@ import sensornet.alarm.Coverage;
 import sensornet.alarm.Now;
 import sensornet.base.Threads;
 
-/** Takes {@link Coverage} snapshots for changes. A watcher that fails or hangs yields no snapshot, but does not stop the change. */
+/**
+ * Takes {@link Coverage} snapshots before and after a user's change. If the watcher fails or times out, there is no snapshot, but the
+ * change still goes ahead.
+ */
 final class CoverageSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(CoverageSnapshots.class);
     private static final long TIMEOUT_MS = 4_000;
@@ -38,7 +41,7 @@ final class CoverageSnapshots {
         }
     }
 
-    /** The wait for a monitor cannot time out, so another thread does the waiting. The caller must not hold the watcher's lock. */
+    /** Takes the snapshot on another thread, since waiting for the watcher's lock cannot time out. Do not call with that lock held. */
     Optional<Coverage> takeWithTimeout() {
         if (!threads.tryAcquire()) {
             return Optional.empty();

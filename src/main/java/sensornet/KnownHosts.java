@@ -18,14 +18,14 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * Keeps the last address of each other host in a file, so that hosts meet again after a power cut on a network that drops broadcasts.
- * An address is only a hint, so a damaged line is skipped. So is one of another group, which this host has left with its data.
+ * Stores the last address of each other host in a file, so that hosts reconnect after a power failure on a network that drops broadcasts.
+ * The addresses are only hints, so damaged lines are skipped, as are lines left over from a previous group.
  */
 record KnownHosts(Path file, GroupView group, Logbook logbook) implements Logbook.Listener {
-    /** One that answers is enough, and a peer calls only 32 addresses at a time, its seeds among them. */
+    /** A small limit suffices: only one host has to answer, and a peer dials at most 32 addresses at a time, including its seeds. */
     private static final int MAX_HOSTS = 16;
     private static final int MAX_BYTES = 8_192;
-    /** Group, id, literal address and port. */
+    /** A line of the file: the group name, peer id, IP address and port. */
     private static final Pattern LINE = Pattern.compile("(?m)^(\\S+) ([\\w.-]+) (\\d+(?:\\.\\d+){3}|[\\da-f]*:[\\da-f:]+) (\\d{1,5})\n");
 
     @Override
@@ -44,7 +44,7 @@ record KnownHosts(Path file, GroupView group, Logbook logbook) implements Logboo
         Map<String, Seed> byId = read();
         Map<String, Seed> before = Map.copyOf(byId);
         synchronized (group) {
-            group.others().forEach(member -> byId.remove(member.id())); // or it might count as the oldest
+            group.others().forEach(member -> byId.remove(member.id())); // Re-inserting a member makes it the last to be evicted.
             group.others().forEach(member -> byId.put(member.id(), new Seed(member.host(), member.port())));
             byId.keySet().removeIf(id -> AlarmRecords.isRetired(logbook, id));
             group.setKnownHosts(List.copyOf(byId.values()));
@@ -58,7 +58,7 @@ record KnownHosts(Path file, GroupView group, Logbook logbook) implements Logboo
         try (InputStream in = Files.newInputStream(file)) {
             return parse(in.readNBytes(MAX_BYTES), group.settings().group());
         } catch (IOException e) {
-            return BoundedMap.of(MAX_HOSTS); // it has met no host yet
+            return BoundedMap.of(MAX_HOSTS); // The file is missing until this host has connected to another.
         }
     }
 
@@ -66,11 +66,11 @@ record KnownHosts(Path file, GroupView group, Logbook logbook) implements Logboo
         try {
             Files.writeString(file, text(byId, group.settings().group()));
         } catch (IOException e) {
-            LoggerFactory.getLogger(KnownHosts.class).debug("{} is not written", file, e); // a full disk is reported by the store
+            LoggerFactory.getLogger(KnownHosts.class).debug("{} is not written", file, e); // The store already reports a full disk.
         }
     }
 
-    /** The last hosts of that group by their ids, the oldest first. */
+    /** Returns the addresses of the group's most recently seen hosts by peer id, oldest first. */
     static Map<String, Seed> parse(byte[] bytes, String groupName) {
         Map<String, Seed> byId = BoundedMap.of(MAX_HOSTS);
         LINE.matcher(new String(bytes, StandardCharsets.US_ASCII)).results()

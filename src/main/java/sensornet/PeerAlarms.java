@@ -61,7 +61,7 @@ import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 import sensornet.notify.delivery.ChannelSpec;
 
-/** Joins a peer's watcher to its logbook, its feed, its channels and its routes. */
+/** Connects a peer's {@link AlarmWatcher} to the logbook, the feed of readings, the notification channels and the HTTP routes. */
 final class PeerAlarms implements AlarmService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAlarms.class);
     private static final long TEST_MS = 25_000;
@@ -77,11 +77,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
     private final CoverageSnapshots snapshots;
-    /** Both are set before any thread starts. */
+    /** The self-check and its thread are both assigned in {@link #start}, before any thread runs. */
     private SelfCheck selfCheck;
     private SelfCheckThread checking;
 
-    /** @param link the address of this peer's page, or empty if other machines cannot reach it */
+    /** @param link supplies the URL of this peer's dashboard, or an empty string if other machines cannot reach it */
     PeerAlarms(Logbook logbook, Lookback lookback, LiveCatalog catalog, OwnHost own, NotifySettings channels, Supplier<String> link,
             WatchedSite site) {
         this.logbook = logbook;
@@ -92,13 +92,13 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
         notifier.repeatIf(watcher::needsAnswer);
         watcher.askForDelays(notifier::firstDelayMs);
-        // A watcher that hangs from the start must not hold back the messages of the others.
+        // If this host's watcher hangs at startup, the notifier must still send the messages that other hosts have written.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
         snapshots = new CoverageSnapshots(watcher, thread::now);
     }
 
-    /** For the feed. */
+    /** Returns the follower through which the feed passes readings to the watcher. */
     AlarmThread follower() {
         return thread;
     }
@@ -134,7 +134,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         Threads.start("alarm-index", this::indexPastAlarms);
     }
 
-    /** The watcher asks for past alarms under its monitor, and should not be the one that has to go through the file for them. */
+    /** Builds the index of past alarms in advance, so that the watcher need not scan the logbook file while holding its lock. */
     private void indexPastAlarms() {
         try {
             AlarmRecords.outlines(logbook, alarm -> false, 0, past -> false);
@@ -151,7 +151,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return notifier.channelNames();
     }
 
-    /** Whether this host may tell a service outside that the site is watched. */
+    /** Returns whether this host may confirm to an external service that the site is being monitored. */
     private boolean vouches() {
         return thread.hearsSensors() && selfCheck.canJudge();
     }
@@ -180,7 +180,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                 board.unwatched(), board.withinLimits(), board.silenceLimits(), board.names());
     }
 
-    /** What only this host knows. It does not block. */
+    /** Returns the alarm and channel findings that only this host knows about. Does not block. */
     List<Finding> ownFindings() {
         List<Finding> found = new ArrayList<>(notifier.channelFindings());
         Stream.ofNullable(thread.trouble()).forEach(why -> found.add(cannotJudge(why)));
@@ -189,7 +189,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return found;
     }
 
-    /** A watcher that hangs or fails must not take the rest of the list with it. */
+    /** Returns the group's alarm findings. A stalled or failing watcher becomes a finding, so the caller can still list the others. */
     List<Finding> groupFindings(Predicate<String> isThermometer) {
         if (isStalled()) {
             return List.of(cannotJudge("it cannot determine which alarms are open"));
@@ -222,7 +222,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                 return question.apply(thread.now());
             }
         } catch (RuntimeException e) {
-            return Map.of(); // the findings say why, and the values are still of use
+            return Map.of(); // The findings report the failure, and the caller can still show the values.
         }
     }
 
@@ -310,7 +310,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return isStalled() ? Optional.empty() : snapshots.takeWithTimeout();
     }
 
-    /** Takes only exact ids of open alarms that nobody has acknowledged, and returns those. Waits for no confirmation. */
+    /** Acknowledges the open, unacknowledged alarms whose ids are keys of the map, and returns their ids. Does not await replication. */
     List<String> acknowledgeExactly(Map<String, Double> shown, String author) {
         synchronized (watcher) {
             List<String> open = watcher.board(thread.now()).alarms().stream().filter(alarm -> alarm.acknowledgement() == null)
@@ -332,7 +332,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return test(author, "");
     }
 
-    /** Right after a start, the notifier has not yet told the group of them. */
+    /** Waits briefly until this host's channels are listed. Right after startup, the notifier has not yet announced them. */
     private void awaitOwnChannels() {
         long deadline = thread.now().steady() + OFFER_MS;
         boolean goesOn = true;
@@ -348,7 +348,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         if (channels().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
-        // All channels stand in for one that nobody has, so a slip would ring every phone.
+        // A message to an unknown channel goes to all channels instead, so a typo would ring every phone.
         List<String> names = UserText.list(to);
         if (names.isEmpty() && !to.isEmpty()) {
             throw new ChangeRefused(400, "'to' contains no channel name: leave it out, or choose among "
@@ -364,7 +364,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
                 "This is a test by " + author + (title.isEmpty() ? "" : " for " + title) + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
-        LogbookChanges.append(logbook, author, List.of(notice.edit())); // the receipts say more than a confirmation
+        LogbookChanges.append(logbook, author, List.of(notice.edit())); // The receipts below serve as confirmation.
         long deadline = thread.now().steady() + TEST_MS;
         List<Receipt> receipts = List.of();
         while ((receipts.isEmpty() || receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.WAITING))
@@ -375,20 +375,20 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     /**
-     * This peer has to exit, and tells its channels directly: its disk may take no more events. It does not count on the other members,
-     * whose disks hold the same record and may be as full.
+     * Notifies this peer's channels that it has to exit. The message bypasses the logbook, because the disk may be full. It is not left to
+     * the other members either, because their disks hold the same history and may be just as full.
      */
     void tellFailure(String reason, ExitMarks told) {
         String self = logbook.roster().self();
         long now = System.currentTimeMillis();
-        // One key for an hour, since a service manager may start it again and again.
+        // The id stays the same within each hour, because a service manager may restart the failing peer repeatedly.
         String id = Notice.digest("exit " + self + " " + ExitMarks.cause(reason) + " " + now / 3_600_000);
         notifier.sendDirectly(new Notice(id, Notice.State.RAISED, 0,
                 "host " + self + " missing", "", self, null, now, "Host " + self + " stops recording and watching: " + reason, ""),
                 LAST_MESSAGE_MS, (channel, send) -> told.once(reason, channel, now, send));
     }
 
-    /** Call it while the logbook still works, so that messages under way are recorded as sent. */
+    /** Stops alarms and notifications. Call this before closing the logbook, so that messages in flight are recorded as sent. */
     @Override
     public void close() {
         if (checking != null) {

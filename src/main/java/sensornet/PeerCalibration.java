@@ -10,7 +10,7 @@ import sensornet.logbook.Logbook;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorOptions;
 
-/** What the logbook tells the sensors of this peer: their offsets, and what was once chosen for them, such as the id of a probe. */
+/** Supplies this peer's sensors with their settings from the logbook: calibration offsets, and stored choices such as probe ids. */
 record PeerCalibration(List<SensorSpec> given, TemperatureOffsets offsets, FirstChoices choices) {
     PeerCalibration(List<SensorSpec> given) {
         this(given, new TemperatureOffsets(), new FirstChoices());

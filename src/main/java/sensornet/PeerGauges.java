@@ -17,10 +17,10 @@ import sensornet.status.StatusSource;
 import sensornet.status.Timeline;
 import sensornet.store.StoreThread;
 
-/** Gathers {@code /status} from the parts of a peer. {@code sensors} gives null until they have started. */
+/** Collects the data for {@code /status} from a peer's components. {@code sensors} supplies null until the sensors have started. */
 record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> sensors, Listeners listeners, PeerWarnings warnings,
                   Counters counters, PauseAwareClock clock) {
-    /** Call it before the first event, so that the story is complete. */
+    /** Creates the status source. Call this before the first protocol event, so that the timeline is complete. */
     StatusSource start(PeerProtocol protocol, Rates rates, Supplier<GroupName> groupName, List<String> mockIds) {
         Timeline timeline = new Timeline(protocol.group());
         timeline.leaveOut(warnings.services().alarms()::isRetired);
@@ -34,11 +34,11 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> 
         return status;
     }
 
-    /** All counters, with those of the clock and the store. */
+    /** Returns a snapshot of all counters, including those that the clock, the store and the inputs keep themselves. */
     private SortedMap<String, Long> counted() {
         SortedMap<String, Long> all = counters.snapshot();
         all.put(Snapshot.PAUSES, clock.pauses());
-        all.put("malformed_readings", warnings.store().malformedReadings()); // written by the store's thread: perhaps a moment old
+        all.put("malformed_readings", warnings.store().malformedReadings()); // The store thread writes this count, so it may be stale.
         all.put("values_without_column", warnings.store().valuesWithoutColumn());
         Sensors started = sensors.get();
         all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted() + listeners.omitted());

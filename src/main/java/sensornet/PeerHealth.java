@@ -43,8 +43,8 @@ import sensornet.status.StatusSource;
 import sensornet.summary.DrillBook;
 
 /**
- * Gathers the findings of all parts into the group's list. What every member can tell from the view, the record and the logbook is
- * worked out when somebody asks. What only this host knows goes to the others on the thread {@code health}.
+ * Collects the findings of all components into the group's list. Findings that any member can derive from the view, the history and the
+ * logbook are computed on request. The {@code health} thread publishes the findings that only this host knows about.
  */
 final class PeerHealth implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerHealth.class);
@@ -85,9 +85,9 @@ final class PeerHealth implements AutoCloseable {
     }
 
     /**
-     * Call it before the protocol starts.
+     * Starts the {@code health} thread. Call this before the protocol starts.
      *
-     * @param parts the findings of the store, the network and the inputs; must not block
+     * @param parts supplies the findings of the store, the network and the inputs; must not block
      */
     void start(StatusSource status, Supplier<List<Finding>> parts, Whereabouts place, Supplier<List<Finding>> ofReadings) {
         doubts = ofReadings;
@@ -105,7 +105,7 @@ final class PeerHealth implements AutoCloseable {
                 backup = MachineFindings.backup(config.peerId(), FILE_SYSTEM, Instant.now());
                 whereabouts.lookForSigns();
                 reports.publish(own(), steady());
-            } catch (RuntimeException e) { // such as a full logbook; a thread that ends would stop the peer
+            } catch (RuntimeException e) { // The logbook may be full, for example. An uncaught exception would stop the peer.
                 limited.warn("report", "The other hosts do not learn this host's findings: " + e);
             }
         }
@@ -115,7 +115,7 @@ final class PeerHealth implements AutoCloseable {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** It does not wait for the watcher, so that a host whose alarms hang can still say so. */
+    /** Returns this host's own findings. Does not wait for the watcher, so that a host whose alarms hang can still report that. */
     private List<Finding> own() {
         List<Finding> found = MemberFindings.ofSelf(config.peerId(), state.troubles(), catalog.get());
         boolean knowsWhyDeaf = found.stream().anyMatch(each -> each.kind().equals(MemberFindings.DEAF));
@@ -128,11 +128,14 @@ final class PeerHealth implements AutoCloseable {
         power.ifPresent(found::add);
         backup.ifPresent(found::add);
         MachineFindings.clock(config.peerId(), Instant.now(), built).ifPresent(found::add);
-        found.addAll(readingsInDoubt()); // They come last, since many of them would push other troubles out of the host's report.
+        found.addAll(readingsInDoubt()); // These come last, so that they cannot crowd other findings out of the host's report.
         return found;
     }
 
-    /** A parser knows only ids, and begins each text with one. A hidden sensor matters only while a rule watches it. */
+    /**
+     * Returns the findings about ambiguous readings. Parsers know only sensor ids, so the id that begins each text is replaced with the
+     * sensor's name. A hidden sensor is included only if a rule monitors it.
+     */
     private List<Finding> readingsInDoubt() {
         List<Finding> all = doubts.get();
         Predicate<String> isWatched = watchedBy(rules());
@@ -144,7 +147,7 @@ final class PeerHealth implements AutoCloseable {
         }).filter(each -> !isSettledByRule(each)).toList();
     }
 
-    /** Returns whether a limit names one of the fields in doubt. A field that was converted to °C has the suffix {@code _c}. */
+    /** Returns whether a rule names one of the ambiguous fields. A field that was converted to °C has the suffix {@code _c}. */
     private boolean isSettledByRule(Finding doubt) {
         return !doubt.candidates().isEmpty() && rules().stream()
                 .filter(rule -> catalog.selects(rule.subject(), doubt.subject()) && rule.choosesField())
@@ -152,7 +155,7 @@ final class PeerHealth implements AutoCloseable {
                 .anyMatch(column -> doubt.candidates().stream().anyMatch(field -> column.equals(field) || column.equals(field + "_c")));
     }
 
-    /** The same on every member of a view, once their reports have spread. Any thread. */
+    /** Returns the group's findings, which are the same on every member once the hosts' reports have replicated. Thread-safe. */
     FindingList findings() {
         Snapshot now = state.snapshot();
         Catalog names = catalog.get();
@@ -169,10 +172,10 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(PeopleDesk.findings(logbook));
         found.addAll(DrillBook.of(logbook, alarms.notifier()).findings(System.currentTimeMillis()));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
-        // A report keeps its words for hours, and would hide the remedy that a host without an address has found since.
+        // Skip this host's own report while it has no address. A report's text can be hours old, and would hide a newer remedy.
         members.stream().filter(MemberFindings::reports).filter(member -> now.unreachable() == null || !member.equals(now.self()))
                 .forEach(member -> found.addAll(reports.of(member.id())));
-        // A report may be older than a rule, the view or a retirement.
+        // Drop reported findings that a newer rule, view or retirement has made obsolete.
         found.removeIf(this::isSettledByRule);
         found.removeIf(each -> each.kind().equals(Finding.HOST_MISSING)
                 && (alarms.isRetired(each.subject()) || members.stream().anyMatch(member -> member.id().equals(each.subject()))));
@@ -191,13 +194,18 @@ final class PeerHealth implements AutoCloseable {
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup"));
         }
-        if (!now.isInView() && now.fetching() != null) { // this host lacks the newest readings and settings, and not_recording says so
+        // A host that is still catching up lacks the newest readings and settings. The not_recording finding already reports that.
+        if (!now.isInView() && now.fetching() != null) {
             found.removeIf(each -> each.kind().equals(Finding.QUIET) || each.severity() == Finding.Severity.ADVICE);
         }
-        return new FindingList(found).plus(HostReports.fitting(config.peerId(), own())); // also if its report cannot be written
+        // Add this host's findings directly, in case its report could not be written to the logbook.
+        return new FindingList(found).plus(HostReports.fitting(config.peerId(), own()));
     }
 
-    /** A Bluetooth thermometer causes no trouble until it is named or watched. Any thread. */
+    /**
+     * Returns whether the id is a Bluetooth thermometer that is neither named nor monitored. Such a device may be a neighbour's, so its
+     * problems are not reported. Thread-safe.
+     */
     boolean mayBeNeighbours(String id, List<Rule> rules) {
         return BluetoothIds.isThermometer(catalog.name(id)) && !watchedBy(rules).test(id);
     }

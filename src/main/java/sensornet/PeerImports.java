@@ -21,9 +21,9 @@ import sensornet.submit.KnownReadings;
 import sensornet.submit.ProtocolOutbox;
 import sensornet.submit.Submitter;
 
-/** Wires what a peer needs to take imported rows, and to know those that other peers took. Make it before the feed starts. */
+/** Wires up the components that import rows and recognise rows imported on other peers. Create it before the feed starts. */
 final class PeerImports implements UndoneImports.Source {
-    /** A change has to be answered within 30 seconds. */
+    /** Stays below the 30 seconds within which an HTTP change request must be answered. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 
     private final AtomicBoolean hasImported = new AtomicBoolean();
@@ -65,12 +65,11 @@ final class PeerImports implements UndoneImports.Source {
         return isImported;
     }
 
-    /** Whether the feed has met imported rows since the last call, whichever host took them. */
+    /** Returns whether the feed has seen imported rows since the last call, whichever host imported them. */
     boolean takeImported() {
         return hasImported.getAndSet(false);
     }
 
-    /** The one of this peer. */
     Submitter submitter() {
         return submitter;
     }

@@ -32,7 +32,7 @@ final class PeerLogbook implements AutoCloseable {
     private final AtomicBoolean hasAnswered = new AtomicBoolean(true);
     private GroupLogbook logbook;
 
-    /** Reads the file. Call it after the store has opened the directory, which may clear it. */
+    /** Reads the logbook file. Call this after the store has opened the directory, because the store may clear the directory. */
     PeerLogbook(Path directory, Consumer<String> onDamage) throws IOException {
         this.directory = directory;
         LogbookFile file = new LogbookFile(new RealDisk(directory));
@@ -49,7 +49,7 @@ final class PeerLogbook implements AutoCloseable {
         thread = new LogbookThread(file);
     }
 
-    /** Call it once, before the protocol starts. */
+    /** Starts the logbook thread and returns the logbook. Call this once, before the protocol starts. */
     Logbook start(PeerProtocol protocol) {
         logbook = new GroupLogbook(protocol, log, thread, origins.nextLong(), System::currentTimeMillis, reader -> {
             try {
@@ -65,7 +65,7 @@ final class PeerLogbook implements AutoCloseable {
         return new IndexedLogbook(logbook, LogbookScan.index(directory));
     }
 
-    /** Whether the thread has come to the task that an earlier call gave it. */
+    /** Returns whether the logbook thread has run the test task that an earlier call queued. If so, queues the next one. */
     boolean makesProgress() {
         boolean answered = hasAnswered.getAndSet(false);
         if (answered) {
@@ -78,12 +78,12 @@ final class PeerLogbook implements AutoCloseable {
         return logbook.lagging();
     }
 
-    /** A warning for the page and {@code status}, or null. */
+    /** Returns the logbook's warning for the dashboard and the {@code status} command, or null if there is none. */
     String trouble() {
         return thread.trouble();
     }
 
-    /** @param group its monitor guards the state */
+    /** @param group the lock that guards the logbook's state */
     List<Finding> findings(GroupView group) {
         synchronized (group) {
             return LogbookFindings.of(log.state());

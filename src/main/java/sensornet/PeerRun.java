@@ -15,10 +15,10 @@ import sensornet.base.host.ServiceWatchdog;
 import sensornet.protocol.Rehearsal;
 import sensornet.status.Timeline;
 
-/** Runs a {@link Peer} to its end: the signal that stops it, the service manager's watchdog, the exit code, and the words for a failure. */
+/** Runs a {@link Peer} until it exits. Handles stop signals, the service manager's watchdog, the exit code and failure messages. */
 final class PeerRun {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
-    /** Longer than the limits of all steps: leaving the group, flushing links, finishing the files. */
+    /** Exceeds the timeouts of all shutdown steps: leaving the group, flushing the links and closing the files. */
     private static final long STOP_BOUND_MS = 8_000;
 
     private record Exit(int code, String reason) {
@@ -30,7 +30,7 @@ final class PeerRun {
     private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private boolean closed;
-    /** From now on, there is a group to leave. */
+    /** Whether the peer has started, and so has to leave its group at shutdown. */
     private volatile boolean hasStarted;
 
     PeerRun(PeerConfig config, String version) {
@@ -38,7 +38,7 @@ final class PeerRun {
         peer = new Peer(config, version, (code, reason) -> exit.complete(new Exit(code, reason)));
     }
 
-    /** @param addHook one of {@link StopSignal}'s */
+    /** @param addHook installs the shutdown hook: {@link StopSignal#ownProcess} or {@link StopSignal#asGuest} */
     int runWithHook(BiFunction<IntSupplier, Long, Runnable> addHook) throws PeerFailure {
         Programs.surviveJavaUpdates();
         Runnable removeHook = addHook.apply(this::leave, STOP_BOUND_MS);
@@ -51,7 +51,7 @@ final class PeerRun {
         }
     }
 
-    /** Without a signal handler, it ends only by {@link #leave} or by a failure. */
+    /** Runs the peer until {@link #leave} is called or the peer fails. Installs no signal handler. */
     int run() throws PeerFailure {
         try {
             peer.start(() -> firstView.complete(true));
@@ -80,7 +80,7 @@ final class PeerRun {
         if (failure instanceof FileHeld) {
             return "cannot use " + failure.getMessage();
         }
-        if (failure instanceof FileSystemException e) { // its own message is little more than the name of a file
+        if (failure instanceof FileSystemException e) { // This exception's own message is little more than a file name.
             String reason = e.getReason() != null ? e.getReason() : e.getClass().getSimpleName();
             return "cannot use " + e.getFile() + " (" + (e instanceof AccessDeniedException ? "permission denied" : reason)
                     + "): free space there or repair it and start again, or choose another --data-dir";
@@ -88,14 +88,14 @@ final class PeerRun {
         return failure.getMessage();
     }
 
-    /** A stop that comes meanwhile waits for this, so that {@link #close} ends every sensor. */
+    /** Starts the sensors. Synchronized so that a concurrent {@link #close} waits, and then stops every sensor. */
     private synchronized void measure() {
         if (!closed) {
             peer.measure();
         }
     }
 
-    /** Waits for the first view: before it there is no leader to lose, and the start needs the processor. */
+    /** Warms up the election code once the first view exists. Until then there is no leader to lose, and startup needs the CPU. */
     private void rehearse() {
         CompletableFuture.anyOf(firstView, exit).join();
         if (!exit.isDone() && !Rehearsal.run(Timeline::new)) {
@@ -103,10 +103,10 @@ final class PeerRun {
         }
     }
 
-    /** SIGTERM or Ctrl-C, or the end of the process for another reason. */
+    /** Leaves the group and returns the exit code. Called on SIGTERM or Ctrl-C, or when the process exits for another reason. */
     int leave() {
         if (!hasStarted) {
-            return 0; // the next start finds what a crash leaves, at worst
+            return 0; // At worst, the next startup recovers as it would after a crash.
         }
         if (!exit.isDone()) {
             LOG.info("Asked to stop: leaving the group (a second signal ends the process at once)");
@@ -117,7 +117,7 @@ final class PeerRun {
         return why.code();
     }
 
-    /** Idempotent; the second caller waits for the first. */
+    /** Closes the peer once. A concurrent caller waits until the first call has finished. */
     private synchronized void close() {
         if (closed) {
             return;

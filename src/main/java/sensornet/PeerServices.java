@@ -43,7 +43,10 @@ import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
 import sensornet.summary.Summaries;
 
-/** What a peer derives from the record and the logbook: history, current values, names, alarms, imports. Recording needs none of it. */
+/**
+ * Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. The
+ * recording of readings does not depend on them.
+ */
 final class PeerServices implements AutoCloseable {
     private final PeerConfig config;
     private final Logbook logbook;
@@ -64,9 +67,9 @@ final class PeerServices implements AutoCloseable {
     private final ReadingLines shownRows;
 
     /**
-     * Make it before the protocol starts.
+     * Creates the services. Call this before the protocol starts.
      *
-     * @param page the address of this peer's page for a browser; empty if there is none
+     * @param page supplies the URL of this peer's dashboard, or an empty string if there is none
      */
     PeerServices(PeerConfig config, PeerProtocol protocol, StoreThread store, Logbook logbook, Supplier<String> page) {
         this.config = config;
@@ -81,7 +84,8 @@ final class PeerServices implements AutoCloseable {
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
         limit = new SensorLimit(config.peerDir(), config.maxSensors(), caughtUp());
-        catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints); // before the alarms, whose listener asks it
+        // The catalog must subscribe to the logbook before the alarms do, because their listener queries the catalog.
+        catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints);
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
         currentValues = SensorTable.following(feed, history, imports.rows());
         site = new PeerSite(config.group(), logbook, this::alarms, () -> health().findings(), catalog, currentValues);
@@ -151,7 +155,7 @@ final class PeerServices implements AutoCloseable {
         space.start();
     }
 
-    /** Adds all routes. Called again when the page moves to another address. */
+    /** Registers all HTTP routes. Called again when the dashboard moves to another address. */
     void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
         PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
         PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
@@ -165,7 +169,7 @@ final class PeerServices implements AutoCloseable {
         listeners.start(imports.submitter(), feed, config.peerDir(), counters, sharing);
     }
 
-    /** Everything that this peer submits goes through it. */
+    /** Returns the limit on the number of sensors. Every reading that this peer submits passes through it. */
     SensorLimit limit() {
         return limit;
     }
@@ -179,7 +183,7 @@ final class PeerServices implements AutoCloseable {
     }
 
     SharingReport sharingReport() {
-        // Each look for findings asks for this report, so a group without shared sources must not pay for it.
+        // Every findings check requests this report, so return early if the group has no shared sources.
         if (logbook.all(Declaration.KIND).isEmpty()) {
             return new SharingReport(List.of(), List.of());
         }

@@ -34,7 +34,7 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Logbook;
 import sensornet.query.SensorTable;
 
-/** What the buttons of a message may do with this peer. */
+/** Gives notifications and their buttons access to this peer: sensor labels, current values, status and acknowledgements. */
 final class PeerSite implements WatchedSite {
     private static final int MOST_QUANTITIES = 4;
 
@@ -92,7 +92,8 @@ final class PeerSite implements WatchedSite {
         found.of(Finding.Severity.TROUBLE).forEach(trouble -> lines.add(trouble.line()));
         windows.forEach(window -> lines.add(window.line(end -> Sentences.clock(end, System.currentTimeMillis(), ZoneId.systemDefault()))));
         lines.addAll(present(Set.of(), "ago", windows.stream().map(Maintenance::sensor).toList()));
-        found.of(Finding.Severity.ADVICE).forEach(advice -> lines.add("Advice: " + advice.text())); // last, where a phone cuts
+        // Advice comes last, because a phone may truncate the message.
+        found.of(Finding.Severity.ADVICE).forEach(advice -> lines.add("Advice: " + advice.text()));
         return String.join("\n", lines);
     }
 
@@ -111,7 +112,12 @@ final class PeerSite implements WatchedSite {
         return lines.size() > 1 ? lines : List.of();
     }
 
-    /** A line for each probe of each sensor, those ids first. The word follows the age of a value that is not good. */
+    /**
+     * Returns a line of current values for each probe of each listed sensor.
+     *
+     * @param first the ids of the sensors to list first
+     * @param ago the word that follows a value's age in a remark: "ago" or "earlier"
+     */
     private List<String> present(Set<String> first, String ago, List<String> inMaintenance) {
         Catalog names = catalog.get();
         TemperatureScale scale = GroupSetting.scale(logbook);
@@ -138,7 +144,7 @@ final class PeerSite implements WatchedSite {
         return lines;
     }
 
-    /** Monitored values come first. As on a tile, the state of the device is shown only if nothing is measured. */
+    /** Formats a probe's values, monitored ones first. As on the dashboard, device state appears only if nothing is measured. */
     private String present(SensorTable.Last sensor, List<Rule> rules, TemperatureScale scale) {
         Map<String, String> given = new LinkedHashMap<>();
         sensor.forEach(given::put);
@@ -156,13 +162,13 @@ final class PeerSite implements WatchedSite {
         return amounts.isEmpty() ? "no value" : String.join(", ", amounts);
     }
 
-    /** Such as "-18 °C", "humidity 40 %" or "door open". */
+    /** Formats one value, such as "-18 °C", "humidity 40 %" or "door open". */
     private static String amount(ColumnMeaning meaning, double value, TemperatureScale scale) {
         Optional<String> state = meaning.states().flatMap(words -> words.word(value));
         return (meaning.topic() + " " + state.orElseGet(() -> meaning.reading(value, scale))).strip();
     }
 
-    /** A good value needs no remark. The state is that of the whole sensor, so one of its probes may be good. */
+    /** Returns the remark for a probe's value, or "" if all is well. A sensor can be past its limit while one of its probes is not. */
     private static String remark(PresentState state, int probes) {
         return switch (state) {
             case ALARM -> "alarm";

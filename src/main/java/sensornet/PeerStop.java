@@ -6,17 +6,17 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * How to stop the parts that have been started so far. It is not simply the start backwards: a start takes its ports first, since that can
- * fail, while a stop has to close them before the files. Not thread-safe.
+ * Holds the shutdown steps of the components started so far. Shutdown is not simply startup in reverse: ports are bound first, because that
+ * can fail, but they must also be closed before the files. Not thread-safe.
  */
 final class PeerStop {
-    /** In the order in which they are stopped. Within a stage, the part that was added last comes first. */
+    /** The shutdown stages, in order. Within a stage, the step that was added last runs first. */
     enum Stage {
-        /** Nobody gets in any more, and no move to another address opens a port again. */
+        /** Stops accepting requests, and prevents an address change from reopening a port. */
         REQUESTS,
-        /** What is derived from the record and the logbook. */
+        /** Stops the services built on the replicated log and the logbook. */
         SERVICES,
-        /** Sensors, timer and links. The links are flushed while the files are still open. */
+        /** Stops the sensors, the timer and the links. The links are flushed while the files are still open. */
         RECORDING,
         FILES
     }

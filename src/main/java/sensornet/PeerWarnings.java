@@ -12,18 +12,18 @@ import sensornet.mdns.GroupName;
 import sensornet.status.DiskSpace;
 import sensornet.store.Store;
 
-/** What the parts of a peer warn of. Any thread; nothing here blocks. */
+/** Collects the warnings of a peer's components for {@code /status} and the findings. Thread-safe, and does not block. */
 record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card, PeerLogbook logbook, PeerServices services) {
-    /** {@code /status} has only the cause, and a finding begins with what that means for the owner. */
+    /** A problem and what it means for the user. {@code /status} shows only the cause, while a finding begins with the meaning. */
     private record Warning(Finding cause, String meaning) {
     }
 
-    /** The {@code warnings} of {@code /status}. Each makes {@code status} exit with 3, so this list takes no new kind. */
+    /** Returns the {@code warnings} of {@code /status}. Do not add new kinds, because any warning makes {@code status} exit with 3. */
     List<String> lines() {
         return all().map(warning -> warning.cause().text()).toList();
     }
 
-    /** @param name null without {@code --mdns} */
+    /** @param name the group's mDNS name, or null without {@code --mdns} */
     List<Finding> findings(GroupView group, GroupName name) {
         List<Finding> found = new ArrayList<>(all().map(warning -> warning.cause().meaning(warning.meaning())).toList());
         found.addAll(card.list());
@@ -49,12 +49,12 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
                 .flatMap(Optional::stream);
     }
 
-    /** @param meaning goes on after the host's name */
+    /** @param meaning the rest of a sentence that begins with the host's name */
     private Optional<Warning> trouble(String kind, String meaning, String warning, String remedy) {
         return Optional.ofNullable(warning).map(text -> new Warning(Finding.trouble(kind, host, text, remedy), host + meaning));
     }
 
-    /** Without the host's name, since all hosts say the same. */
+    /** Returns the warnings about shared sensors. They omit this host's name, because every host reports the same warnings. */
     private Stream<Warning> ofSharing() {
         return services.sharingReport().warnings().stream()
                 .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the dashboard shows which hosts receive it"),

@@ -1,9 +1,10 @@
 /**
- * One peer of a distributed sensor log without a server. Start with {@link sensornet.Peer}.
+ * Assembles and runs one peer of a serverless, distributed sensor log. Start with {@link sensornet.Peer}, which assembles the components
+ * that record readings. {@code PeerServices} adds everything derived from them, such as alarms and history queries.
  *
- * <p>Pure, in the order of dependence: {@code model} (the words), {@code wire} (messages as text), {@code journal} (what
- * is known of the journal), {@code group} (election, rounds, joining, merging), {@code order} (one order inside a view).
- * They meet the world in {@link sensornet.group.Effects}, {@link sensornet.group.PeerEvents} and
- * {@link sensornet.journal.StoreEvents}. The rules and their reasons are in {@code docs/protocol.md}.
+ * <p>The protocol's packages are pure: they use no sockets, files, threads or clocks. In dependency order, they are {@code model} (basic
+ * types), {@code wire} (message encoding), {@code journal} (the journal's state), {@code group} (elections, rounds, joining and merging)
+ * and {@code order} (total ordering within a view). They request I/O through {@link sensornet.group.Effects}, and receive events through
+ * {@link sensornet.group.PeerEvents} and {@link sensornet.journal.StoreEvents}. {@code docs/protocol.md} explains the protocol.
  */
 package sensornet;

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Public only for other packages of this program: any release may change or remove it. The mark of a type covers its members and its
- * nested types. Whatever is public without this mark, and not under {@code sensornet.internal}, is a promise.
+ * Marks code that is public only for other packages of this program: any release may change or remove it. On a type, it also covers the
+ * members and nested types. All other public code outside {@code sensornet.internal} is stable API.
  */
 @Internal
 @Documented

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
 
-/** What the build has noted of this program. Each text is "unknown" if the build has not. */
+/** The version information that the build wrote into this program. A missing value is returned as "unknown". */
 @Internal
 public final class ThisRelease {
     private ThisRelease() {
     }
 
-    /** Such as "0.7.0". */
+    /** Returns the version number, such as "0.7.0". */
     public static String version() {
         return property("version");
     }
@@ -31,7 +31,7 @@ public final class ThisRelease {
                 properties.load(in);
             }
         } catch (IOException e) {
-            // A file that cannot be read says as little as none.
+            // An unreadable file is treated like a missing file.
         }
         return properties.getProperty(name, "unknown");
     }

@@ -8,8 +8,8 @@ import sensornet.model.Member;
 import sensornet.wire.Message;
 
 /**
- * Logs why a peer counts as failed, and each message of an election and of its round with what it means, at level DEBUG.
- * {@code --show-election} turns that on. The listeners get those messages at any log level.
+ * Logs and explains each election and view change message, and why a peer is considered failed. It logs at DEBUG level, which
+ * {@code --show-election} enables. Listeners receive the election steps at any log level.
  */
 public final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
@@ -55,7 +55,7 @@ public final class ElectionLog {
         listeners.forEach(listener -> listener.onElectionStep(step));
     }
 
-    /** In the words of the sender; null for a message that is no part of an election. */
+    /** Explains a message from the sender's point of view. Returns null if it is not part of an election or view change. */
     private static Explained explain(Message message) {
         if (message instanceof Message.Election m) {
             return new Explained("ELECTION", m.round() == Message.Election.ENOUGH_FOLLOW ? "enough peers for a quorum would follow me"

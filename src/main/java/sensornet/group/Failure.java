@@ -1,10 +1,10 @@
 package sensornet.group;
 
 /**
- * Why a member is taken for failed.
+ * The reason why a member is considered failed.
  *
- * @param silentMs for how long it had not answered, if that is known; else 0
- * @param text for the log
+ * @param silentMs how long the member had not answered, or 0 if unknown
+ * @param text the reason as it appears in log messages
  */
 public record Failure(Kind kind, long silentMs, String text) {
     public static final Failure KILLED = new Failure(Kind.ENDED, 0, "killed");
@@ -14,15 +14,15 @@ public record Failure(Kind kind, long silentMs, String text) {
     static final Failure NOT_IN_VIEW = new Failure(Kind.DROPPED, 0, "not in the new view");
 
     public enum Kind {
-        /** Its process has ended. */
+        /** The member's process has ended. */
         ENDED,
-        /** Another process has its id. */
+        /** A new process has the member's id. */
         RESTARTED,
-        /** It does not answer. */
+        /** The member does not answer. */
         SILENT,
-        /** It answers, and stores nothing. */
+        /** The member answers, but has stopped storing or committing readings. */
         STUCK,
-        /** The others have given it up, and this peer does not know why. */
+        /** The other members have removed the member from the view, for a reason unknown to this peer. */
         DROPPED,
         OTHER
     }
@@ -35,7 +35,7 @@ public record Failure(Kind kind, long silentMs, String text) {
         return new Failure(Kind.STUCK, 0, text);
     }
 
-    /** For the public methods of release 0.2.0, which take the text of the log. The protocol does not use it. */
+    /** Parses a reason from its log text. This supports the public methods of release 0.2.0; the protocol does not use it. */
     public static Failure ofText(String text) {
         for (Failure known : new Failure[] {KILLED, REFUSES, RESTARTED, SUSPECTED, NOT_IN_VIEW}) {
             if (known.text.equals(text)) {

@@ -3,10 +3,10 @@ package sensornet.group;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells people how far a {@link CatchUp} has come, if it takes long enough for them to wonder. It decides nothing. */
+/** Reports the progress of a long {@link CatchUp} to the user. It has no effect on the protocol. */
 final class FetchProgress {
     private static final Logger LOG = LoggerFactory.getLogger(FetchProgress.class);
-    /** Before that, the speed says little. */
+    /** No progress is reported for this long after a fetch begins, because the speed estimate is still unreliable. */
     private static final long SILENT_MS = 3_000;
     private static final long LOG_EVERY_MS = 10_000;
 
@@ -15,7 +15,7 @@ final class FetchProgress {
     private long logAt;
     private String text;
 
-    /** @param last of the own journal */
+    /** @param last the last sequence number in this peer's journal */
     void begin(long last, long now) {
         beganAt = now;
         hadAtFirst = last;
@@ -42,7 +42,7 @@ final class FetchProgress {
         text = null;
     }
 
-    /** Such as {@code from cellar: 40 % done, about 3 min left}; null if no long fetch is under way. */
+    /** Returns text such as {@code from cellar: 40 % done, about 3 min left}, or null if no long fetch is in progress. */
     String text() {
         return text;
     }

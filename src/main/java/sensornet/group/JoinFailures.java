@@ -10,7 +10,7 @@ import sensornet.model.Member;
  */
 final class JoinFailures implements ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(JoinFailures.class);
-    /** An election or a leader's restart can interrupt one or two attempts in a healthy group. */
+    /** Fewer failures are normal, since an election or a leader's restart can interrupt one or two attempts in a healthy group. */
     private static final int WARN_FROM_FAILURES = 3;
     private static final long WARN_EVERY_MS = 300_000;
 

@@ -78,13 +78,13 @@ final class MergeLog implements ViewListener {
         return merging.contains(member) || (joiners.containsKey(member) && hadDiverged(joiners.get(member)));
     }
 
-    /** Returns whether a journal that ended there was no prefix of this peer's current journal. */
+    /** Returns whether a journal that ended at {@code end} was not a prefix of this peer's current journal. */
     private boolean hadDiverged(Standing end) {
         if (end.last() <= group.journal().trimmed()) {
-            return false; // It was empty, or its readings have expired.
+            return false; // The joiner's journal was empty, or all of its readings have expired.
         }
         for (ViewMark mark : group.journal().views()) {
-            // A journal may end in a view that ordered nothing, and that this journal lacks. Another view then begins in its place.
+            // The joiner's last view may be an empty one that this journal lacks. Another view then begins at the same position.
             if (mark.id().equals(end.tag()) || mark.first() == end.last() + 1) {
                 return false;
             }
@@ -95,14 +95,14 @@ final class MergeLog implements ViewListener {
         return true;
     }
 
-    /** The journal again holds all readings that were cut from it. */
+    /** Called when all readings that were truncated from the journal have been appended to it again. */
     void onRestored(long readings) {
         String sentence = readings + (readings == 1 ? " renumbered reading is" : " renumbered readings are")
                 + " back in the log, which now ends at sequence " + group.journal().last();
         if (isRenumbering) {
             report(sentence);
         } else {
-            LOG.info(sentence); // A failed host's uncommitted readings are also cut, without any merge.
+            LOG.info(sentence); // This was not a merge: a failed host's uncommitted readings are also truncated and restored.
         }
         isRenumbering = false;
     }

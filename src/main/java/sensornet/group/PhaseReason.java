@@ -1,21 +1,21 @@
 package sensornet.group;
 
 /**
- * Why a peer enters a phase.
+ * The reason why a peer enters a {@link Phase}.
  *
- * @param leader with {@link Kind#OFFER} the id of the leader that made it, else empty
- * @param text for the log
+ * @param leader for {@link Kind#OFFER}, the id of the leader that made the offer; otherwise empty
+ * @param text the reason as it appears in log messages
  */
 public record PhaseReason(Kind kind, String leader, String text) {
     static final PhaseReason START = new PhaseReason(Kind.START, "", "start");
 
-    /** The reasons that listeners tell apart. */
+    /** The kinds of reason that listeners need to distinguish. */
     public enum Kind {
         /** The process has started. */
         START,
-        /** It has taken a leader's offer. */
+        /** The peer has accepted a leader's offer to join its group. */
         OFFER,
-        /** The leader holds a round for newcomers. */
+        /** The leader is running a view change round to admit new members. */
         ADMISSION,
         OTHER
     }
@@ -24,7 +24,7 @@ public record PhaseReason(Kind kind, String leader, String text) {
         return new PhaseReason(Kind.OTHER, "", text);
     }
 
-    /** For the public methods of release 0.2.0, which take the text of the log. The protocol does not use it. */
+    /** Parses a reason from its log text. This supports the public methods of release 0.2.0; the protocol does not use it. */
     public static PhaseReason ofText(String text) {
         if (text.equals(START.text)) {
             return START;

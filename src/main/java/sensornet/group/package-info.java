@@ -1,5 +1,8 @@
 /**
- * Who is in the group and who leads it: the bully election, the round that is the one way to a new view, joining, merging, and the failure
- * detector. Pure protocol: it gets messages and the time, and hands effects to queues. Start with {@link sensornet.group.GroupView}.
+ * Implements group membership and leadership: the bully election, view changes, joining, merging and failure detection. Start with
+ * {@link sensornet.group.GroupView}, whose monitor guards all protocol state.
+ *
+ * <p>Every new view is agreed in a {@code Round}. The package has no sockets, files, threads or clocks: it receives messages and the time
+ * as events, and queues its actions through {@link sensornet.group.Effects}. The simulation can therefore run the same classes.
  */
 package sensornet.group;

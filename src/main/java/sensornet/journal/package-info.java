@@ -1,5 +1,5 @@
 /**
- * The journal as the protocol sees it: its numbers and its newest entries in memory, and the operations that it asks of the disk
- * ({@link sensornet.journal.StoreOp}). Pure: no file is touched here. Start with {@link sensornet.journal.JournalState}.
+ * The protocol's in-memory model of the journal: its sequence numbers and newest entries. Start with
+ * {@link sensornet.journal.JournalState}. This package does no I/O; it requests disk operations as {@link sensornet.journal.StoreOp}s.
  */
 package sensornet.journal;

@@ -3,13 +3,13 @@ package sensornet.mdns;
 import java.util.Comparator;
 
 /**
- * A host that wants a name.
+ * A host that claims an mDNS name.
  *
- * @param address IPv4
- * @param mark of its group, from a TXT record; empty for other programs and earlier releases
+ * @param address the host's IPv4 address
+ * @param mark the tag that identifies the host's group, from a TXT record; empty for other programs and earlier releases
  */
 record Claimant(int address, String mark) {
-    /** By the bytes of the records, as RFC 6762, section 8.2, breaks a tie. The later one wins. */
+    /** Breaks ties by comparing the bytes of the DNS records, as in RFC 6762, section 8.2. The greater claimant wins. */
     static final Comparator<Claimant> ORDER = Comparator.comparing(Claimant::address, Integer::compareUnsigned)
             .thenComparingInt(claimant -> claimant.mark().length()).thenComparing(Claimant::mark);
 

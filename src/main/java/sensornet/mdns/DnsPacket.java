@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a DNS packet means for one name, and the answer for that name. */
+/** A received DNS packet, classified by what it says about one host name. Also encodes the answers and probes for that name. */
 sealed interface DnsPacket {
-    /** Seconds. Short, so that clients which miss an announcement soon ask again. */
+    /** The records' time to live, in seconds. It is short, so that a client that misses an announcement soon asks again. */
     int TTL = 5;
     int TYPE_A = 1;
     int TYPE_TXT = 16;
@@ -16,32 +16,32 @@ sealed interface DnsPacket {
     int TYPE_NSEC = 47;
     int TYPE_ANY = 255;
     int CLASS_IN = 1;
-    /** In the class of a record: it replaces what clients remember. */
+    /** The bit in a DNS record's class field that makes clients replace their cached records. */
     int CACHE_FLUSH = 0x8000;
     int RESPONSE = 0x8000;
     int AUTHORITATIVE = 0x0400;
     int OPCODE = 0x7800;
     int MAX_NAME = 255;
-    /** Begins the TXT record that says which group answers. */
+    /** The prefix of the TXT record that identifies the sender's group. */
     String MARK = "sensornet=";
 
-    /** Somebody asks for the address of the name. */
+    /** A query for the name's address. */
     record Question(int id, int type) implements DnsPacket {
     }
 
-    /** Somebody has told an address of the name. */
+    /** A response that gives an address for the name. */
     record Answer(Claimant from) implements DnsPacket {
     }
 
-    /** Somebody wants to take the name, and asks whether it is free. */
+    /** A query from a host that wants to claim the name, and checks whether it is free. */
     record Probe(Claimant from) implements DnsPacket {
     }
 
-    /** It is about something else, or malformed. */
+    /** An unrelated or malformed packet. */
     record Other() implements DnsPacket {
     }
 
-    /** Reads from the start of the buffer to its limit. */
+    /** Parses the packet, which must extend from the start of the buffer to its limit. */
     static DnsPacket read(ByteBuffer in, String name) {
         try {
             int id = in.getChar();
@@ -72,7 +72,7 @@ sealed interface DnsPacket {
         }
     }
 
-    /** Who has the name according to so many records, after some that do not count: a question lists the answers that it knows. */
+    /** Returns the host that the DNS records give for the name, if any. Skips {@code skipped} records first: a query's known answers. */
     private static Optional<Claimant> readClaimant(ByteBuffer in, String name, int skipped, int records) {
         Integer address = null;
         String mark = "";
@@ -94,7 +94,7 @@ sealed interface DnsPacket {
         return address == null ? Optional.empty() : Optional.of(new Claimant(address, mark));
     }
 
-    /** Follows compression pointers. The bound on the steps ends a loop of them. */
+    /** Reads a DNS name, following compression pointers. The step limit guards against pointer loops. */
     private static String readName(ByteBuffer in) {
         StringBuilder name = new StringBuilder();
         ByteBuffer at = in;
@@ -116,9 +116,9 @@ sealed interface DnsPacket {
     }
 
     /**
-     * The answer. Its NSEC record says that there is no IPv6 address, for which clients would otherwise wait.
+     * Encodes an answer. A multicast answer has an NSEC record, so that clients do not wait for an IPv6 address.
      *
-     * @param oneShot the question of a simple resolver, which wants it repeated in the answer; null for a multicast answer
+     * @param oneShot the question of a simple resolver, which expects it repeated in the answer; null for a multicast answer
      */
     static byte[] answer(String name, Claimant self, Question oneShot) {
         ByteBuffer out = ByteBuffer.allocate(6 * MAX_NAME);
@@ -143,7 +143,7 @@ sealed interface DnsPacket {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Asks for a multicast answer, since a unicast one to this port may go to Avahi. */
+    /** Encodes a probe. It requests a multicast answer, because Avahi shares the port and might get a unicast answer instead. */
     static byte[] probe(String name, Claimant self) {
         ByteBuffer out = ByteBuffer.allocate(6 * MAX_NAME);
         byte[] labels = labels(name);

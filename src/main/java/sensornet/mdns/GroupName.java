@@ -30,18 +30,18 @@ import sensornet.group.ViewListener;
 import sensornet.model.Member;
 
 /**
- * Answers for {@code GROUP.local}, or the name that {@link NameClaim} finds instead, when {@link ResponseScheduler} says so. One thread
- * owns the socket; the view's listener only wakes it.
+ * The mDNS responder for {@code GROUP.local}, or for the name that {@link NameClaim} picks after a conflict. {@link ResponseScheduler}
+ * decides when to answer. One thread owns the socket; the view callbacks only wake that thread.
  */
 public final class GroupName implements ViewListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupName.class);
     private static final InetSocketAddress MDNS = new InetSocketAddress("224.0.0.251", 5353);
     private static final int MAX_PACKET = 9_000;
     private static final int MAX_ONE_SHOTS = 16;
-    /** How soon a changed address is noticed without a new view, and a failed socket is opened again. */
+    /** The interval for checking whether this host's address has changed, and for reopening a failed socket. */
     private static final long CHECK_MS = 5_000;
 
-    /** A simple resolver, which asks from another port than 5353 and hears only what is sent to it. */
+    /** A query from a simple resolver, which does not use port 5353 and so needs a unicast answer. */
     private record OneShot(InetSocketAddress from, DnsPacket.Question question) {
     }
 
@@ -51,7 +51,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     private final GroupView group;
     private final Supplier<InetAddress> address;
     private final Selector selector = Selector.open();
-    /** This peer's rank in a view that the thread has not seen yet. */
+    /** This peer's rank after a view change that the mDNS thread has not processed yet, or null if there is no such change. */
     private final AtomicReference<Integer> newRank = new AtomicReference<>();
     private final ResponseScheduler turn = new ResponseScheduler();
     private final Map<OneShot, Boolean> oneShots = BoundedMap.of(MAX_ONE_SHOTS);
@@ -59,9 +59,9 @@ public final class GroupName implements ViewListener, AutoCloseable {
     private int rank = -1;
     /** The addresses of the last view's other members. */
     private volatile List<String> members = List.of();
-    /** The name that is probed or held. */
+    /** The name that this host is probing for or already holds. */
     private KeptName wanted;
-    /** The last that was held. */
+    /** The name that this host last claimed successfully; initially {@code GROUP.local}. */
     private volatile KeptName held;
     private volatile boolean closed;
 
@@ -75,28 +75,28 @@ public final class GroupName implements ViewListener, AutoCloseable {
         this.address = address;
     }
 
-    /** The host name of a group. */
+    /** Returns the group's default host name, {@code GROUP.local}. */
     public static String of(String group) {
         return KeptName.plain(group).name();
     }
 
-    /** The name that the peer with that data directory has last answered for. */
+    /** Returns the mDNS name saved in the data directory after a conflict, or else {@code GROUP.local}. */
     @Internal
     public static String kept(Path directory, String group) {
         return KeptName.read(directory, group).name();
     }
 
-    /** Call it before the first view. */
+    /** Starts a responder that does not save its name. Call this before the first view is installed. */
     public static GroupName start(String groupName, GroupView group, Supplier<InetAddress> address) throws IOException {
         return new GroupName(KeptName.plain(groupName), group, address, List.of(""), name -> { }).begin();
     }
 
     /**
-     * Call it before the first view.
+     * Starts the responder. Call this before the first view is installed.
      *
-     * @param marks by which the group's hosts know each other outside a view; this one sends the first
-     * @param directory keeps the name that a conflict has led to
-     * @param onRenamed gets that name
+     * @param marks the tags by which the group's hosts recognize each other without a common view; this host sends the first tag
+     * @param directory where the name chosen after a conflict is saved
+     * @param onRenamed called with the new name when the name changes
      */
     public static GroupName start(GroupView group, Supplier<InetAddress> address, List<String> marks, Path directory,
             Consumer<String> onRenamed) throws IOException {
@@ -114,7 +114,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
         return this;
     }
 
-    /** One line, if the group does not have its own name. Any thread. */
+    /** Returns a one-line warning if a conflict has forced the group to use another name. Thread-safe. */
     public Optional<String> conflict() {
         KeptName now = held;
         return now.number() == 1 ? Optional.empty() : Optional.of("The name " + of(now.group()) + " was taken by " + now.rival()
@@ -125,7 +125,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     public void onInstalled() {
         members = group.view().without(group.me()).stream().map(Member::host).toList();
         List<Member> followers = group.view().without(group.view().leader());
-        wake(1 + followers.stream().map(Member::identity).toList().indexOf(group.me())); // the leader is not among them: 0
+        wake(1 + followers.stream().map(Member::identity).toList().indexOf(group.me())); // The leader is not in the list, so its rank is 0.
     }
 
     @Override
@@ -163,16 +163,16 @@ public final class GroupName implements ViewListener, AutoCloseable {
         if (link == null || !(own instanceof Inet4Address)) {
             throw new IOException("--bind needs an IPv4 address of an interface");
         }
-        channel.setOption(StandardSocketOptions.SO_REUSEADDR, true); // Avahi has the port too
+        channel.setOption(StandardSocketOptions.SO_REUSEADDR, true); // Avahi binds the same port.
         channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, link);
         channel.setOption(StandardSocketOptions.IP_MULTICAST_TTL, 255);
-        // On Linux, this address keeps out unicast from other networks, and leaves Avahi's unicast to Avahi.
+        // On Linux, binding to the multicast address blocks unicast from other networks, and does not steal Avahi's unicast packets.
         channel.bind(System.getProperty("os.name").startsWith("Windows") ? new InetSocketAddress(MDNS.getPort()) : MDNS);
         channel.join(MDNS.getAddress(), link);
         channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
     }
 
-    /** Until the peer has another address. */
+    /** Handles mDNS traffic until this host's address changes or the responder is closed. */
     private void serve(DatagramChannel channel, InetAddress own) throws IOException {
         ByteBuffer packet = ByteBuffer.allocate(MAX_PACKET);
         Claimant self = new Claimant(ByteBuffer.wrap(own.getAddress()).getInt(), marks.get(0));
@@ -197,14 +197,15 @@ public final class GroupName implements ViewListener, AutoCloseable {
         if (changed != null) {
             rank = changed;
             turn.onView(rank, now());
-            if (members.contains(wanted.rival())) { // it was no stranger, but had an earlier release, or no key yet
+            // The rival belongs to this group after all: it ran an earlier release, or had no key yet.
+            if (members.contains(wanted.rival())) {
                 wanted = KeptName.plain(wanted.group());
                 claim.probe(wanted.number(), now());
             }
         }
     }
 
-    /** Probes wait for a view, which tells members from strangers. */
+    /** Sends any probe or answer that is due. Probing waits for a view, which is needed to distinguish members from other hosts. */
     private void speak(DatagramChannel channel, Claimant self) throws IOException {
         NameClaim.Step step = rank < 0 ? NameClaim.Step.NOTHING : claim.step(now());
         if (step == NameClaim.Step.PROBE) {
@@ -252,12 +253,12 @@ public final class GroupName implements ViewListener, AutoCloseable {
         }
     }
 
-    /** The same address is no conflict, whoever tells it. */
+    /** Returns whether the claimant is outside the group. A claim for this host's own address never conflicts, whoever sends it. */
     private boolean isStranger(Claimant other, Claimant self) {
         return other.address() != self.address() && !marks.contains(other.mark()) && !members.contains(other.host());
     }
 
-    /** By multicast in any case: that tells the other members to keep quiet. */
+    /** Sends the answer. It is multicast even if only simple resolvers asked, so that the other members suppress their answers. */
     private void answer(DatagramChannel channel, Claimant self) throws IOException {
         channel.send(ByteBuffer.wrap(DnsPacket.answer(held.name(), self, null)), MDNS);
         for (OneShot asker : oneShots.keySet()) {

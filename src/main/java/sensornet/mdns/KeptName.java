@@ -9,15 +9,15 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.file.FileChanges;
 
 /**
- * The name that a conflict has left to this host. It is kept in a file, so that two groups do not swap names after a power cut.
+ * This host's mDNS name. After a conflict it is saved in a file, so that two groups do not swap names after a power failure.
  *
- * @param number see {@link NameClaim#number}
- * @param rival the address of the host that has the group's own name
+ * @param number 1 for {@code GROUP.local}, 2 for {@code GROUP-2.local}, and so on
+ * @param rival the address of the host that took {@code GROUP.local}; empty if there was no conflict
  */
 record KeptName(String group, int number, String rival) {
     static final String FILE = "mdns-name";
 
-    /** The group's own name if the file is missing, damaged, or of another group. */
+    /** Returns the saved name, or {@code GROUP.local} if the file is missing, is damaged or belongs to another group. */
     static KeptName read(Path directory, String group) {
         try {
             Matcher kept = Pattern.compile(Pattern.quote(group) + "-([1-9]\\d?)\\.local ([\\d.]{7,15})\n")

@@ -1,22 +1,22 @@
 package sensornet.mdns;
 
 /**
- * Finds a name that no stranger has, as RFC 6762 says in sections 8 and 9: probe three times before using a name, probe again when
- * a stranger answers for it, and take the next one if a probe is answered. Pure; times are monotonic milliseconds.
+ * Finds a name that no stranger (a host outside the group) uses. It follows RFC 6762, sections 8 and 9: probe three times before using a
+ * name, probe again when a stranger answers for it, and try the next name if a probe is answered. Pure; times are monotonic milliseconds.
  */
 final class NameClaim {
     static final long PROBE_EVERY_MS = 250;
     static final int MOST_NAMES = 99;
     private static final int PROBES = 3;
     private static final long DEFER_MS = 1_000;
-    /** After so many lost names, each further try waits. */
+    /** The number of name conflicts after which each new attempt is delayed by {@link #SLOW_TRY_MS}. */
     private static final int QUICK_TRIES = 15;
     private static final long SLOW_TRY_MS = 5_000;
 
-    /** What to send. */
+    /** The kind of packet that the caller should send. */
     enum Step { NOTHING, PROBE, ANNOUNCE }
 
-    /** 1 for the group's own name, 2 for {@code GROUP-2}, and so on. */
+    /** The current name's number: 1 for {@code GROUP}, 2 for {@code GROUP-2}, and so on. */
     private int number = 1;
     private int lost;
     private int probes;
@@ -36,7 +36,7 @@ final class NameClaim {
         return due;
     }
 
-    /** Begins with a pause, in which answers that are still under way do not count. */
+    /** Starts probing for the name with the given number. It pauses first, so that answers still in flight are ignored. */
     void probe(int name, long from) {
         number = name;
         probes = 0;
@@ -62,7 +62,7 @@ final class NameClaim {
         }
     }
 
-    /** Of two that probe at once, the loser waits, and then finds the name taken. */
+    /** Breaks the tie when two hosts probe at once. The loser waits, probes again, and then finds the name taken. */
     void onStrangersProbe(Claimant self, Claimant stranger, long now) {
         if (!isHeld && Claimant.ORDER.compare(self, stranger) < 0) {
             probe(number, now + DEFER_MS);

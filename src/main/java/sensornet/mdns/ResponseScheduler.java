@@ -1,22 +1,22 @@
 package sensornet.mdns;
 
 /**
- * Decides when this host answers for the group's name. The leader answers at once. Each other one waits according
- * to its rank, and keeps quiet if it hears an answer meanwhile. So the name survives a leader that is dead and not yet removed,
- * or that runs without {@code --mdns}. Pure; times are monotonic milliseconds.
+ * Decides when this host answers for the group's name. The leader answers at once. Every other member waits according to its rank, and
+ * stays silent if it receives an answer meanwhile. So the name still resolves if the leader has failed but is still in the view, or runs
+ * without {@code --mdns}. Pure; times are monotonic milliseconds.
  */
 final class ResponseScheduler {
     static final long NEVER = Long.MAX_VALUE;
     static final long PER_RANK_MS = 200;
-    /** Bounds what a flood of questions makes this host send. */
+    /** The minimum time between answers, which limits the traffic that a flood of queries can cause. */
     static final long MIN_GAP_MS = 50;
 
-    /** In the view, from 0; -1 without a view. */
+    /** This host's position in the view, where the leader is 0, or -1 if there is no view. */
     private int rank = -1;
     private long due = NEVER;
     private long nextAllowed = Long.MIN_VALUE;
 
-    /** A new view is a reason to announce the name: the host that had it may be gone. */
+    /** Schedules an announcement after a view change, because the host that answered for the name may be gone. */
     void onView(int newRank, long now) {
         rank = newRank;
         due = NEVER;
@@ -29,7 +29,7 @@ final class ResponseScheduler {
         }
     }
 
-    /** A stranger who probes waits less long than a member of a high rank. */
+    /** Schedules an answer without the rank delay, which could be longer than the probing host waits. */
     void onProbe(long now) {
         due = Math.min(due, Math.max(nextAllowed, now));
     }
@@ -40,12 +40,12 @@ final class ResponseScheduler {
         }
     }
 
-    /** When to answer, or {@link #NEVER}. */
+    /** Returns the time at which the next answer is due, or {@link #NEVER}. */
     long due() {
         return due;
     }
 
-    /** Whether to answer now. */
+    /** Returns whether an answer is due, and if so treats it as sent. */
     boolean takeTurn(long now) {
         if (now < due) {
             return false;

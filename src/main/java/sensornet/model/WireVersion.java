@@ -6,24 +6,24 @@ import sensornet.base.Internal;
 public final class WireVersion {
     /** Release 0.1.0: temperature, humidity and pressure. */
     public static final int FIRST = 1;
-    /** Release 0.2.0: further quantities and retention. */
+    /** Release 0.2.0: adds extra fields ("further" quantities) and retention. */
     public static final int FURTHER = 2;
-    /** The messages of the logbook. */
+    /** Adds the messages that replicate the logbook. */
     public static final int LOGBOOK = 3;
-    /** Release 0.4.0. It has no new message, and says that a peer applies the offsets in the logbook. */
+    /** Release 0.4.0. Adds no message, but signals that a peer applies the calibration offsets in the logbook. */
     public static final int CALIBRATION = 4;
-    /** Release 0.5.0. It has no new message, and says that a peer reports its findings: without a report, it has none. */
+    /** Release 0.5.0. Adds no message, but signals that a peer reports its findings, so no report means no findings. */
     public static final int FINDINGS = 5;
-    /** Release 0.8.0. It has no new message, and says that a peer sends to the people in the logbook. */
+    /** Release 0.8.0. Adds no message, but signals that a peer notifies the people listed in the logbook. */
     @Internal
     public static final int PEOPLE = 6;
-    /** Release 0.9.0. It has no new message, and says that a peer knows drills, and snoozes that end with a recovery. */
+    /** Release 0.9.0. Adds no message, but signals that a peer supports drills, and snoozes that end with a recovery. */
     @Internal
     public static final int DRILLS = 7;
-    /** Release 0.10.0. It has no new message, and says that a peer knows sensor-only snoozes, and ignores retired probes. */
+    /** Release 0.10.0. Adds no message, but signals that a peer supports sensor-only snoozes, and ignores retired probes. */
     @Internal
     public static final int COVERAGE = 8;
-    /** What this release reads. */
+    /** The highest version that this release can read. */
     public static final int NEWEST = COVERAGE;
 
     private WireVersion() {

@@ -1,2 +1,2 @@
-/** The terms of the protocol as values: peers, views, entries. Immutable and thread-safe. Start with {@link sensornet.model.View}. */
+/** The protocol's value types, such as peers, views and entries. Immutable and thread-safe. Start with {@link sensornet.model.View}. */
 package sensornet.model;

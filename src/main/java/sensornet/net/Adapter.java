@@ -13,14 +13,14 @@ import sensornet.base.Internal;
 @Internal
 public record Adapter(String name, String address, Kind kind) {
     private static final Pattern VIRTUAL = Pattern.compile("docker|br-|virbr|veth|tun|tap|wg|tailscale|zt");
-    /** A modem or a phone has the same names as a cable on USB, and leads to no other host. */
+    /** Matches USB and modem interfaces. They rank low, because a modem or phone is named like USB Ethernet but reaches no peer. */
     private static final Pattern USB_OR_MODEM = Pattern.compile("enx|en\\w*u\\d|usb|ww|ppp");
 
-    /** The likeliest to reach the other hosts comes first. */
+    /** The types of interface, ordered from most to least likely to reach the other hosts. */
     @Internal
     public enum Kind { CABLE, WIFI_OR_OTHER, USB_OR_MODEM, NO_LINK, VIRTUAL, LOOPBACK }
 
-    /** In the order of their kinds. */
+    /** Returns the interfaces that have a usable address, sorted by kind and then by name. */
     public static List<Adapter> all() throws SocketException {
         List<Adapter> usable = new ArrayList<>();
         for (NetworkInterface nic : NetworkInterface.networkInterfaces().toList()) {
@@ -50,8 +50,8 @@ public record Adapter(String name, String address, Kind kind) {
     }
 
     /**
-     * What to append to the line that says that {@code bind} does not work; empty if no other interface does. The owner has to decide,
-     * since the other one may lead to a network in which the readings must not be.
+     * Returns a suggestion to append to the error about {@code bind}, or "" if no other interface works. The peer does not switch by
+     * itself, because the other interface may lead to a network that must not see the readings.
      */
     public static String adviceInsteadOf(String bind) throws SocketException {
         return all().stream().filter(other -> other.kind.compareTo(Kind.NO_LINK) < 0 && !other.name.equals(bind)).findFirst()

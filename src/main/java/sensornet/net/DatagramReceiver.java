@@ -15,7 +15,7 @@ final class DatagramReceiver implements AutoCloseable {
     private static final int MAX_DATAGRAM = 4_096;
     private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
 
-    /** Gives a new, bound socket. */
+    /** Opens and binds a new socket. */
     interface Opener {
         DatagramSocket open() throws IOException;
     }
@@ -27,7 +27,7 @@ final class DatagramReceiver implements AutoCloseable {
     private volatile DatagramSocket socket;
     private volatile boolean closed;
 
-    /** @throws IOException the first socket cannot be opened */
+    /** @throws IOException if the first socket cannot be opened */
     DatagramReceiver(String name, Opener opener, Consumer<DatagramPacket> handler, Counters counters) throws IOException {
         this.opener = opener;
         this.handler = handler;
@@ -45,7 +45,7 @@ final class DatagramReceiver implements AutoCloseable {
                     socket = opener.open();
                     failing = false;
                     LOG.info("receiving broadcasts again");
-                    continue; // close() may have seen the old socket
+                    continue; // Check the flag again: a concurrent close() may have closed only the old socket.
                 }
                 packet.setLength(MAX_DATAGRAM);
                 socket.receive(packet);

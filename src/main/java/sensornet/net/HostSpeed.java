@@ -7,18 +7,18 @@ import sensornet.group.Settings;
 import sensornet.tls.Tls;
 import sensornet.tls.TlsRehearsal;
 
-/** Gives a slow host more time to join a group with TLS. How slow it is shows in its {@link TlsRehearsal}. */
+/** Gives a slow host more time to join a group over TLS. The host's speed is measured by timing a {@link TlsRehearsal}. */
 @Internal
 public final class HostSpeed {
     private static final Logger LOG = LoggerFactory.getLogger(HostSpeed.class);
-    /** More than a desktop computer needs for its first handshake. */
+    /** The reference duration of a first TLS handshake. A desktop computer needs less. */
     private static final long USUAL_MS = 500;
     private static final int MOST_FACTOR = 8;
 
     private HostSpeed() {
     }
 
-    /** The given settings, with a join timeout that is as many times longer as this host is slower. Without TLS, {@code tls} is null. */
+    /** Returns the settings with the join timeout scaled up for a slow host. If {@code tls} is null, they are unchanged. */
     public static Settings adjust(Settings given, Tls tls) {
         if (tls == null) {
             return given;

@@ -12,24 +12,24 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import sensornet.base.Internal;
 
-/** Reaches all peers of this computer where its loopback interface carries no broadcast, as on macOS. Nothing leaves the computer. */
+/** Multicasts to the peers on this computer, for systems such as macOS that lack loopback broadcast. No packet leaves the host. */
 @Internal
 public final class LoopbackMulticast {
-    /** Of the range for local use. */
+    /** A multicast address from the range reserved for local use. */
     private static final String GROUP = "239.255.83.78";
 
     private LoopbackMulticast() {
     }
 
-    /** A socket for {@link #send}. It is IPv4 only, since systems differ in whether options of an IPv6 socket apply to IPv4 groups. */
+    /** Opens a socket for {@link #send}. It is IPv4 only, since not all systems apply an IPv6 socket's options to IPv4 groups. */
     public static DatagramSocket unbound() throws IOException {
         return DatagramChannel.open(StandardProtocolFamily.INET).socket();
     }
 
     /**
-     * A socket that gets what is sent to that port, as do all others of its kind.
+     * Opens a socket that receives the multicasts to the port. Every socket opened this way gets its own copy.
      *
-     * @throws IOException always on Windows, which binds no socket to a group, and has the broadcast
+     * @throws IOException always on Windows, which cannot bind to a multicast address, but supports loopback broadcast instead
      */
     public static DatagramSocket join(int port) throws IOException {
         DatagramSocket socket = unbound();
@@ -44,7 +44,7 @@ public final class LoopbackMulticast {
         }
     }
 
-    /** Sends to all that have joined. They can answer to the socket. */
+    /** Sends the line to every socket opened with {@link #join} on the port. Receivers can reply to {@code socket}. */
     public static void send(DatagramSocket socket, byte[] line, int port) throws IOException {
         socket.setOption(StandardSocketOptions.IP_MULTICAST_IF, loopback());
         socket.send(new DatagramPacket(line, line.length, new InetSocketAddress(GROUP, port)));

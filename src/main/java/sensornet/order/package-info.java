@@ -1,5 +1,6 @@
 /**
- * One order inside a view: the leader's sequencer, what a member does with ordered readings, and the outbox of readings not ordered yet.
- * Pure protocol, under the {@link sensornet.group.GroupView} monitor. Start with {@link sensornet.order.Sequencer}.
+ * Puts the readings of a view in one total order. It contains the leader's sequencer, each member's replica, and the outbox of readings not
+ * yet in the journal. It does no I/O, and runs under the {@link sensornet.group.GroupView} monitor. Start with
+ * {@link sensornet.order.Sequencer}.
  */
 package sensornet.order;

@@ -13,7 +13,7 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Replication;
 import sensornet.logbook.Roster;
 
-/** The logbook of a peer: the entry points of features and of the disk, each under the monitor of its {@link PeerProtocol}. */
+/** A peer's replicated {@link Logbook}, with the callbacks for its disk I/O. Thread-safe: it uses the {@link PeerProtocol}'s monitor. */
 public final class GroupLogbook implements Logbook {
     private final PeerProtocol protocol;
     private final EventLog log;
@@ -22,12 +22,12 @@ public final class GroupLogbook implements Logbook {
     private final Consumer<Predicate<LogbookEvent>> file;
 
     /**
-     * Make it before the protocol starts.
+     * Creates the logbook and attaches it to the protocol, which must not have started yet.
      *
-     * @param log with the events of the file
-     * @param origin random, and drawn anew at each start
-     * @param wallClock milliseconds since 1970
-     * @param file does the work of {@link #history}
+     * @param log the events loaded from the logbook's file
+     * @param origin a random number that is new at each startup
+     * @param wallClock supplies the time in milliseconds since 1970
+     * @param file reads the logbook's file for {@link #history}
      */
     public GroupLogbook(PeerProtocol protocol, EventLog log, LogbookEffects effects, long origin, LongSupplier wallClock,
                         Consumer<Predicate<LogbookEvent>> file) {
@@ -86,7 +86,7 @@ public final class GroupLogbook implements Logbook {
         }
     }
 
-    /** The events before that position are forced to disk. */
+    /** Called when the events before the given position have been synced to disk. */
     public void onStored(long position) {
         protocol.event(false, () -> replication.onStored(position));
     }
@@ -96,7 +96,7 @@ public final class GroupLogbook implements Logbook {
         protocol.event(false, () -> replication.onRepaired(left, wallClock.getAsLong()));
     }
 
-    /** Hands over the result of {@link LogbookEffects#read}. */
+    /** Passes the result of {@link LogbookEffects#read} to its callback, under the protocol's monitor. */
     public void onRead(Consumer<List<String>> done, List<String> events) {
         protocol.event(false, () -> done.accept(events));
     }

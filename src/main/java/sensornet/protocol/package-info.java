@@ -1,2 +1,2 @@
-/** The door to the protocol, through which every event of the world comes in. Start with {@link sensornet.protocol.PeerProtocol}. */
+/** The entry point for all network, disk, timer and sensor events of the protocol. Start with {@link sensornet.protocol.PeerProtocol}. */
 package sensornet.protocol;

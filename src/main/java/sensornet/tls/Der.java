@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Writes the few DER values of a certificate. The JDK reads certificates, and has no public way to make one. */
+/** Encodes the few ASN.1 DER types that a certificate needs. The JDK parses certificates, but has no public API to create them. */
 final class Der {
     static final int BIT_STRING = 0x03;
     static final int OCTET_STRING = 0x04;
@@ -20,7 +20,7 @@ final class Der {
     private Der() {
     }
 
-    /** Tag, length and content, which is shorter than 64 KiB. */
+    /** Encodes a tag, a length and the concatenated parts, which must total less than 64 KiB. */
     static byte[] value(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {
@@ -51,7 +51,7 @@ final class Der {
         return value(tag, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @param hex the identifier as DER encodes it */
+    /** @param hex the DER-encoded object identifier in hexadecimal, without tag and length */
     static byte[] oid(String hex) {
         return value(OID, bytes(hex));
     }

@@ -18,13 +18,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The one secret of a group: 256 random bits. The key of its CA and its two tokens are derived from it with HKDF-SHA256
- * (RFC 5869), each under a label of its own, so that none of them tells anything about another. Immutable.
+ * A group's shared secret: 256 random bits. The CA's private key and the two dashboard tokens are derived from it with HKDF-SHA256 (RFC
+ * 5869). Each uses its own label, so none reveals anything about another. Immutable.
  */
 public final class GroupKey {
     static final String OPTION = "--key-file";
     private static final String PREFIX = "sensornet-key-";
-    /** The fingerprint at the end shows a slip in copying. The fixed form keeps passphrases out, which could be guessed. */
+    /** The text format of a key. The trailing fingerprint detects copying errors, and the format rules out guessable passphrases. */
     private static final Pattern LINE = Pattern.compile(PREFIX + "(\\p{XDigit}{64})-(\\p{XDigit}{8})", Pattern.CASE_INSENSITIVE);
     private static final int SECRET_BYTES = 32;
     private static final int TOKEN_BYTES = 16;
@@ -45,13 +45,14 @@ public final class GroupKey {
     }
 
     /**
-     * The keys of a file, one a line. The first is used, and all are accepted: so a group can change its key host by host.
+     * Reads a file with one key per line. A host authenticates with the first key and accepts all of them, so a group can rotate its key
+     * host by host.
      *
-     * @throws TlsException one line, which has nothing of the file's content
+     * @throws TlsException with a one-line message that never quotes the file's content
      */
     public static List<GroupKey> read(Path file) throws TlsException {
         byte[] bytes = SecretFiles.bytes(OPTION, file);
-        boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe; // as PowerShell's > writes
+        boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe; // PowerShell's > redirection writes UTF-16 with a BOM.
         try {
             return parse(new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
@@ -59,7 +60,7 @@ public final class GroupKey {
         }
     }
 
-    /** @throws IllegalArgumentException what is wrong with the text, and what to do */
+    /** @throws IllegalArgumentException if the text is invalid; the message says why, and how to fix it */
     public static List<GroupKey> parse(String text) {
         List<GroupKey> keys = new ArrayList<>();
         List<String> lines = text.replace("\ufeff", "").lines().map(String::strip).toList();
@@ -84,9 +85,9 @@ public final class GroupKey {
     }
 
     /**
-     * Writes a new file that only its owner can read.
+     * Writes the key to a new file. On a POSIX file system, only the owner can read it.
      *
-     * @throws java.nio.file.FileAlreadyExistsException a key that is in use must not be replaced by a slip
+     * @throws java.nio.file.FileAlreadyExistsException if the file exists, so that a key in use is never overwritten by accident
      */
     public void write(Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -102,22 +103,22 @@ public final class GroupKey {
         }
     }
 
-    /** As in its file. This is the secret. */
+    /** Returns the key as a line for the key file. The result contains the secret. */
     public String line() {
         return PREFIX + HexFormat.of().formatHex(secret) + "-" + fingerprint();
     }
 
-    /** Tells keys apart in logs and certificates. It is no secret. */
+    /** Returns a short, non-secret identifier of this key, for logs and certificates. */
     public String fingerprint() {
         return HexFormat.of().formatHex(derive("fingerprint", FINGERPRINT_BYTES));
     }
 
-    /** Allows looking at the page. */
+    /** Returns the token that grants read-only access to the dashboard. */
     public String viewToken() {
         return HexFormat.of().formatHex(derive("view token", TOKEN_BYTES));
     }
 
-    /** Allows looking and changing. */
+    /** Returns the token that grants read and write access to the dashboard. */
     public String changeToken() {
         return HexFormat.of().formatHex(derive("change token", TOKEN_BYTES));
     }
@@ -126,7 +127,7 @@ public final class GroupKey {
         return hkdf("sensornet group key 1".getBytes(StandardCharsets.US_ASCII), secret, label.getBytes(StandardCharsets.US_ASCII), length);
     }
 
-    /** Java 17 has HMAC, and no HKDF. */
+    /** Implements HKDF-SHA256 on top of HMAC, because Java 17 does not provide HKDF. */
     static byte[] hkdf(byte[] salt, byte[] secret, byte[] info, int length) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -146,7 +147,7 @@ public final class GroupKey {
         }
     }
 
-    /** Without the secret. */
+    /** Shows only the fingerprint, never the secret. */
     @Override
     public String toString() {
         return "key " + fingerprint();

@@ -25,20 +25,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.KeyAgreement;
 
-/** The CA that follows from a {@link GroupKey}. Every host derives the same one, and issues its own certificate with it. */
+/** The certificate authority derived from a {@link GroupKey}. Every host derives the same CA, and issues itself a certificate. */
 final class KeyAuthority {
-    /** The name of such a CA; the key's fingerprint follows. */
+    /** The prefix of the CA's common name, which ends with the group key's fingerprint. */
     private static final String NAME = "Sensornet key ";
     private static final Pattern ISSUER = Pattern.compile("CN=" + NAME + "(\\p{XDigit}{8})");
     private static final ECGenParameterSpec P256 = new ECGenParameterSpec("secp256r1");
     private static final String SIGNATURE = "SHA256withECDSA";
-    /** 128 bits more than the curve's order has, so that the remainder has no bias (FIPS 186-5, A.2.1). */
+    /** The seed is 128 bits longer than the curve's order, so that the modulo bias is negligible (FIPS 186-5, A.2.1). */
     private static final int SEED_BYTES = 48;
     private static final int KEY_ID_BYTES = 20;
 
     private static final byte[] VERSION_3 = Der.value(0xa0, Der.integer(BigInteger.TWO));
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("2a8648ce3d040302"));
-    /** The widest that X.509 allows. A key does not expire, so no clock, however wrong, keeps a host out. */
+    /** The widest validity period that X.509 allows. Group keys do not expire, and a wrong clock must not lock a host out. */
     private static final byte[] ALWAYS = Der.sequence(Der.text(Der.UTC_TIME, "500101000000Z"),
             Der.text(Der.GENERALIZED_TIME, "99991231235959Z"));
     private static final byte[] TRUE = Der.bytes("0101ff");
@@ -53,7 +53,7 @@ final class KeyAuthority {
     private static final byte[] SIGNS_HANDSHAKES = Der.value(Der.BIT_STRING, Der.bytes("0780"));
     private static final byte[] SERVER_AND_CLIENT = Der.sequence(Der.oid("2b06010505070301"), Der.oid("2b06010505070302"));
 
-    /** A peer's own key, which is new at each start, and its certificate. */
+    /** A peer's private key, which is generated at each startup, and its certificate. */
     record Issued(PrivateKey key, X509Certificate certificate) {
     }
 
@@ -69,7 +69,7 @@ final class KeyAuthority {
                 extension(SUBJECT_KEY_ID, Der.value(Der.OCTET_STRING, keyId(keys.getPublic()))));
     }
 
-    /** Of the key whose CA the certificate names as its issuer. That is a claim, good for a log line. */
+    /** Returns the group key fingerprint in the certificate's issuer name, if any. It is unverified, so use it only in messages. */
     static Optional<String> fingerprintOf(X509Certificate certificate) {
         return Optional.of(ISSUER.matcher(certificate.getIssuerX500Principal().getName())).filter(Matcher::matches).map(m -> m.group(1));
     }
@@ -89,8 +89,8 @@ final class KeyAuthority {
     }
 
     /**
-     * The JDK has no call for the public key of a private one. But ECDH with the curve's generator yields its x, two points have
-     * that x, and a signature shows which of them it is.
+     * Derives a P-256 key pair from the seed. The JDK has no API to compute a public key from a private key, but ECDH with the curve's
+     * generator yields the public point's x coordinate. Two points have that x, and a test signature identifies the right one.
      */
     private static KeyPair keyPair(BigInteger seed) throws GeneralSecurityException {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");

@@ -6,18 +6,18 @@ import javax.net.ssl.SSLException;
 import sensornet.base.Internal;
 
 /**
- * The first handshake of a JVM loads hundreds of classes, and on a slow host takes longer than the other end waits. A handshake with
- * itself does that work while no deadline runs.
+ * Warms up TLS with an in-memory handshake, where no timeout applies. A JVM's first handshake loads hundreds of classes, which on a slow
+ * host takes longer than a remote peer would wait.
  */
 @Internal
 public final class TlsRehearsal {
-    /** Each end sends one record in a turn, and fewer than ten in all. */
+    /** Enough turns to finish a handshake: each side sends one TLS record per turn, and fewer than ten in total. */
     private static final int TURNS = 16;
 
     private TlsRehearsal() {
     }
 
-    /** One handshake in memory; whether it succeeded. */
+    /** Performs one handshake in memory, and returns whether it succeeded. */
     public static boolean run(Tls tls) {
         SSLEngine client = tls.context().createSSLEngine();
         client.setUseClientMode(true);
@@ -34,7 +34,7 @@ public final class TlsRehearsal {
             }
             return tls.peerName(server.getSession()).equals(tls.name());
         } catch (SSLException e) {
-            return false; // a handshake with a peer will say why
+            return false; // A real handshake with a peer will report the cause.
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The messages between peers: one sealed family of records, and the codec that turns them into text. Pure and thread-safe. Start with
- * {@link sensornet.wire.Message}.
+ * Defines the messages between peers as a sealed family of records, and the codec for their text format. Thread-safe and free of I/O. Start
+ * with {@link sensornet.wire.Message}.
  */
 package sensornet.wire;

@@ -12,14 +12,17 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.base.Threads;
 
-/** The one way to replace, delete or write a file that others may have open. Only Windows needs more than a call: {@link WindowsFiles}. */
+/**
+ * Replaces, deletes and opens files that others may have open; use it for all such changes. Only Windows needs special handling
+ * ({@link WindowsFiles}), and the constants differ in how long they retry there.
+ */
 @Internal
 public enum FileChanges {
-    /** Waits out a virus scanner. */
+    /** Retries long enough for a virus scanner to release the file. */
     PATIENT(5_000),
-    /** For a caller that has another way. */
+    /** Retries briefly, for callers that have a fallback. */
     BRIEF(1_000),
-    /** For a caller that tries again by itself. */
+    /** Does not retry, for callers that have their own retry logic. */
     AT_ONCE(0);
 
     public static final boolean WINDOWS = File.separatorChar == '\\';
@@ -34,10 +37,10 @@ public enum FileChanges {
     }
 
     /**
-     * Renames a file, whether or not another has that name. Whoever has the other open keeps reading it. After a crash and
-     * {@link #recoverAll}, one of the two has the name.
+     * Renames {@code from} to {@code to}, replacing any existing file. Readers that have the old file open can keep reading it. After a
+     * crash and {@link #recoverAll}, {@code to} is either the old or the new file.
      *
-     * @throws FileHeld both are as they were
+     * @throws FileHeld if another program has locked either file; both files are then unchanged
      */
     public void replace(Path from, Path to) throws IOException {
         if (WINDOWS) {
@@ -47,7 +50,7 @@ public enum FileChanges {
         }
     }
 
-    /** Deletes a file if it exists. Its name is free at once. */
+    /** Deletes a file if it exists. Its name can be reused immediately, even if the file is still open. */
     public void delete(Path file) throws IOException {
         if (WINDOWS) {
             windows().delete(file.toString());
@@ -59,12 +62,15 @@ public enum FileChanges {
         return WINDOWS ? windows().patiently(() -> FileChannel.open(file, options)) : FileChannel.open(file, options);
     }
 
-    /** Gives a file its name back if a crash came while it was being replaced. */
+    /** Restores a file's name if a crash interrupted its replacement. */
     public void recover(Path file) throws IOException {
         windows().recover(file + WindowsFiles.ASIDE);
     }
 
-    /** The same for a directory in which nobody else changes anything. On every system, since it may be a copy from Windows. */
+    /**
+     * Cleans up all interrupted replacements and deletions in a directory, which nothing else may be changing. It runs on every operating
+     * system, because the directory may have been copied from Windows.
+     */
     public void recoverAll(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (String leftover : files.map(Path::toString).filter(WindowsFiles::isLeftover).toList()) {
@@ -86,7 +92,7 @@ public enum FileChanges {
 
         @Override
         public void remove(String name) throws IOException {
-            if (!new File(name).delete()) { // unlike Files, it also deletes a read-only file
+            if (!new File(name).delete()) { // Unlike Files.delete, File.delete also deletes a read-only file.
                 Files.deleteIfExists(Path.of(name));
             }
         }

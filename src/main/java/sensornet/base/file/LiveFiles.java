@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 
 /**
- * Finds the files of a peer for those who read them while it runs, in its process or another. A file is not always under its name: it
- * may be {@link #BESIDE} it, or have {@linkplain WindowsFiles stepped aside} for a moment.
+ * Locates a running peer's files for readers in any process. A file is not always under its usual name: it may have the suffix
+ * {@link #BESIDE}, or be {@linkplain WindowsFiles moved aside} briefly while it is replaced.
  */
 @Internal
 public final class LiveFiles {
-    /** The ending of a file whose own name is taken by something that cannot be moved. */
+    /** The suffix of a file whose usual name is occupied by something that cannot be moved. */
     public static final String BESIDE = ".beside";
-    /** A file can move on between two looks. To be missed, it has to be replaced again and again in step with them. */
+    /** A file can be renamed between finding and opening it. With retries, it is missed only if that happens on every attempt. */
     private static final int LOOKS = FileChanges.WINDOWS ? 4 : 1;
 
     private interface Access<T> {
@@ -44,7 +44,7 @@ public final class LiveFiles {
         }
     }
 
-    /** As {@link Files#list}, with a file that has stepped aside under its own name, and without deleted ones. */
+    /** Like {@link Files#list}, but lists a file that was moved aside under its usual name, and omits files pending deletion. */
     public static Stream<Path> list(Path directory) throws IOException {
         return Files.list(directory).filter(file -> !WindowsFiles.isDeleted(file.toString()))
                 .map(file -> WindowsFiles.isLeftover(file.toString()) ? Path.of(WindowsFiles.ownName(file.toString())) : file).distinct();
@@ -57,7 +57,7 @@ public final class LiveFiles {
                 return access.to(!Files.exists(place) && new File(place + WindowsFiles.ASIDE).exists()
                         ? Path.of(place + WindowsFiles.ASIDE) : place);
             } catch (NoSuchFileException e) {
-                // It is missing, or it has just moved.
+                // The file is missing or has just been renamed, so try again.
             }
         }
         return access.to(file);
@@ -68,7 +68,7 @@ public final class LiveFiles {
         if (!beside.exists()) {
             return file;
         }
-        // Where case is ignored, that may be the file of another sensor. Only the directory has the true spelling.
+        // On a case-insensitive file system, the match may be another sensor's file. Only a listing shows the exact name.
         try (Stream<Path> files = Files.list(file.toAbsolutePath().resolveSibling(""))) {
             return files.anyMatch(each -> each.toFile().getName().equals(beside.getName())) ? beside.toPath() : file;
         }

@@ -3,13 +3,13 @@ package sensornet.base.file;
 import java.io.IOException;
 import sensornet.base.Internal;
 
-/** Tells a disk that cannot read a place of an open file from the other reasons for which reading fails. */
+/** Distinguishes disk errors, such as a bad sector, from other causes of a failed read. */
 @Internal
 public final class ReadErrors {
     private ReadErrors() {
     }
 
-    /** Java has a subclass for a closed channel, an interrupt and all that concerns a file's name, and none for the system's EIO. */
+    /** Returns whether this looks like a disk error (EIO). Java uses subclasses for closed channels, interrupts and path errors. */
     public static boolean isDamage(IOException e) {
         return e.getClass() == IOException.class;
     }

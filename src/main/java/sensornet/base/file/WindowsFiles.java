@@ -6,54 +6,54 @@ import java.nio.file.FileSystemException;
 import sensornet.base.Internal;
 
 /**
- * Replaces and deletes files under Windows' three rules for a file that is open:
+ * Replaces and deletes files despite Windows' three restrictions on open files:
  *
  * <ol>
- * <li>Nothing can be renamed onto it, but it can be renamed itself. So it steps aside first, and its readers keep reading it.
- * <li>If it is deleted, it blocks its name until it is closed. So it first gets a name that nobody needs.
- * <li>A program that does not share it forbids all of this. A virus scanner soon lets go, so each step is repeated for a while.
+ * <li>An open file cannot be overwritten by a rename, but can be renamed itself. So it is moved aside first, and its readers continue.
+ * <li>A deleted file blocks its name until it is closed. So it is first renamed to a unique temporary name.
+ * <li>A program that opens the file without sharing blocks all of this. A virus scanner soon closes it, so each step is retried.
  * </ol>
  *
- * <p>A file that has stepped aside counts for as long as nothing has its name. So a crash at any step leaves the old file or the new
- * one, and {@link #recover} only has to put names in order.
+ * <p>A file that was moved aside remains the valid version until another file has its original name. A crash at any step therefore leaves
+ * the old or the new file, and {@link #recover} only has to tidy up the names.
  */
 @Internal
 public final class WindowsFiles {
-    /** The ending of a file that has stepped aside. */
+    /** The suffix of a file that was moved aside for its replacement. */
     static final String ASIDE = ".being-replaced";
     private static final String DELETED = ".being-deleted";
     private static final int PAUSE_MS = 20;
     private final Steps steps;
     private final int patienceMs;
 
-    /** What the system does at once or not at all. Tests have it in memory. */
+    /** The atomic system operations that this class uses. Tests implement them in memory. */
     public interface Steps {
         boolean isFile(String name);
 
         void move(String from, String to) throws IOException;
 
-        /** A missing file is no failure. */
+        /** Deletes the file if it exists. */
         void remove(String name) throws IOException;
 
-        /** A number that no earlier call has given. */
+        /** Returns a unique number for a temporary file name. */
         long fresh();
 
-        /** False if the thread is to end. */
+        /** Sleeps, and returns false if the thread was interrupted. */
         boolean pause(int millis);
     }
 
-    /** Something that a virus scanner may be in the way of. */
+    /** A file operation that may fail temporarily, for example while a virus scanner has the file open. */
     public interface Attempt<T> {
         T run() throws IOException;
     }
 
-    /** @param patienceMs for how long a step is repeated */
+    /** @param patienceMs how long to retry each step */
     public WindowsFiles(Steps steps, int patienceMs) {
         this.steps = steps;
         this.patienceMs = patienceMs;
     }
 
-    /** @throws FileHeld both files are as they were */
+    /** Renames {@code from} to {@code to}, replacing any existing file. After a {@link FileHeld}, both files are unchanged. */
     public void replace(String from, String to) throws IOException {
         discard(from + ASIDE);
         if (!patiently(() -> movesAtOnce(from, to))) {
@@ -89,13 +89,13 @@ public final class WindowsFiles {
         try {
             move(name + ASIDE, name);
         } catch (FileHeld e) {
-            throw new IOException(e.getMessage(), e); // a caller must not go on as if nothing had changed
+            throw new IOException(e.getMessage(), e); // FileHeld would wrongly tell the caller that nothing has changed.
         }
     }
 
-    /** Frees the name, if a file has it. */
+    /** Deletes the file if it exists, so that its name can be reused immediately. */
     public void delete(String name) throws IOException {
-        discard(name + ASIDE); // it would count again
+        discard(name + ASIDE); // Otherwise an old version that was moved aside would become valid again.
         discard(name);
     }
 
@@ -118,26 +118,29 @@ public final class WindowsFiles {
                 discard(leftover);
             }
         } catch (FileSystemException e) {
-            // It does not count any more, and the next start removes it.
+            // The leftover is obsolete, and is removed at the next startup.
         }
     }
 
-    /** Whether the name is that of a deleted file which somebody still has open. */
+    /** Returns whether the name marks a file that is pending deletion, for example because it is still open. */
     public static boolean isDeleted(String name) {
         return name.endsWith(DELETED);
     }
 
-    /** The name that a file had before it stepped aside; any other stays as it is. */
+    /** Returns the original name of a file that was moved aside. Other names are returned unchanged. */
     static String ownName(String name) {
         return name.endsWith(ASIDE) ? name.substring(0, name.length() - ASIDE.length()) : name;
     }
 
-    /** Whether only an unfinished change leaves such a name. */
+    /** Returns whether this is a temporary name from an unfinished replacement or deletion. */
     public static boolean isLeftover(String name) {
         return isDeleted(name) || name.endsWith(ASIDE);
     }
 
-    /** Gives a {@linkplain #isLeftover leftover} its name back if it counts, and deletes it otherwise. Nobody else may be changing it. */
+    /**
+     * Restores a file that was moved aside if its original name is free, and deletes any other {@linkplain #isLeftover leftover}. Nothing
+     * else may be changing the file.
+     */
     public void recover(String leftover) throws IOException {
         if (steps.isFile(leftover) && !steps.isFile(ownName(leftover))) {
             move(leftover, ownName(leftover));
@@ -153,13 +156,13 @@ public final class WindowsFiles {
         });
     }
 
-    /** Repeats an attempt for as long as it is refused in a way that may pass, and patience lasts. */
+    /** Runs the operation, and retries sharing violations and denied access for up to {@link #patienceMs}. */
     public <T> T patiently(Attempt<T> attempt) throws IOException {
         for (int waited = 0; ; waited += PAUSE_MS) {
             try {
                 return attempt.run();
             } catch (FileSystemException e) {
-                // A sharing violation has no class of its own, and its text is in the user's language.
+                // A sharing violation has no exception subclass, and its message is localized.
                 boolean isHeld = e.getClass() == FileSystemException.class;
                 boolean mayPass = (isHeld || e instanceof AccessDeniedException) && steps.isFile(e.getFile());
                 if (!mayPass || waited >= patienceMs || !steps.pause(PAUSE_MS)) {

@@ -20,51 +20,51 @@ import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
 
 /**
- * Remembers from one process to the next which channels know why this host exits. A service manager starts it again and again, and the
- * repeats would use up the quota that a real alarm needs.
+ * Remembers across restarts which channels were notified of why this host exits. A service manager restarts a failing peer repeatedly, and
+ * repeated messages would use up the quota that a real alarm needs.
  *
- * <p>The logbook cannot do this, since the disk may be the reason. A mark is an empty file, which needs no block of a full disk, in the
- * first directory that takes it. If none does, the message is sent. Any thread.
+ * <p>The logbook cannot store this, since the disk may be what failed. A mark is an empty file, which fits even on a full disk, in the
+ * first writable directory. If no directory is writable, the message is always sent. May be called on any thread.
  */
 @Internal
 public final class ExitMarks {
-    /** A host that has worked so long was repaired, so its next exit is news. */
+    /** A host that has run for this long counts as repaired, so its next exit is reported again. */
     public static final Duration REPAIRED = Duration.ofMinutes(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(ExitMarks.class);
     private static final long TOLD_MS = Duration.ofDays(1).toMillis();
-    /** The process may end before a channel has answered. Nobody knows then whether the message has arrived. */
+    /** How long repeats are suppressed if the process ended before the channel responded, so that delivery is uncertain. */
     private static final long UNANSWERED_MS = Duration.ofMinutes(30).toMillis();
 
     private final List<Path> directories;
     private final String prefix;
 
-    /** @param host the same at each start, and different for each peer of this machine */
+    /** @param host an identifier that is stable across restarts, and different for each peer on this machine */
     ExitMarks(List<Path> directories, String host) {
         this.directories = directories;
         prefix = ".sensornet-exit-" + digest(host) + "-";
     }
 
     /**
-     * The directory of the systemd unit comes first: it is in memory, so it neither fails with the card nor is cloned with it.
+     * Creates a peer's marks. It prefers systemd's runtime directory, which is in RAM and neither fails nor is cloned with an SD card.
      *
-     * @param peerId empty if each start may make up a new one
+     * @param peerId the peer id, or empty if each startup may generate a new id
      */
     public static ExitMarks of(String peerId, Path dataDir, Path logDir) {
         return new ExitMarks(Stream.of(System.getenv("RUNTIME_DIRECTORY"), dataDir, logDir, System.getProperty("java.io.tmpdir"))
                 .filter(Objects::nonNull).map(name -> Path.of(name.toString())).toList(), dataDir.toAbsolutePath() + " " + peerId);
     }
 
-    /** What stays the same in a reason that comes again. Its further words name files, numbers and addresses. */
+    /** Returns the stable part of an exit reason: its first two words, without digits. The rest names files, numbers and addresses. */
     public static String cause(String reason) {
         return Stream.of(reason.split(" ")).limit(2).collect(Collectors.joining(" ")).replaceAll("\\d", "");
     }
 
     /**
-     * Sends, unless the channel was told of that cause within a day.
+     * Sends the exit message, unless the channel was notified of the same cause within the last day.
      *
-     * @param now milliseconds since 1970; a clock that was set back by more than a day ends the silence too
-     * @param send says whether the channel took the message
+     * @param now milliseconds since 1970; if the clock was set back by more than a day, the message is also sent again
+     * @param send sends the message, and returns whether the channel accepted it
      */
     public void once(String reason, String channel, long now, BooleanSupplier send) {
         for (Path directory : directories) {
@@ -81,7 +81,7 @@ public final class ExitMarks {
         send.getAsBoolean();
     }
 
-    /** The trouble is over. */
+    /** Deletes this peer's marks, so that its next exit is reported again. */
     public void forget() {
         for (Path directory : directories) {
             try (DirectoryStream<Path> marks = Files.newDirectoryStream(directory, prefix + "*")) {

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Set;
 import sensornet.base.Internal;
 
-/** How a peer starts the programs of its user. */
+/** Helpers for launching the external programs that the user has configured. */
 @Internal
 public final class Programs {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
-    /** The passwords of the channels, and the means to speak to systemd in the peer's name. */
+    /** The environment variables hidden from child processes: channel secrets, and the peer's access to systemd. */
     private static final Set<String> WITHHELD = Set.of("PEER_NOTIFY", "PEER_PING", "NOTIFY_SOCKET", "WATCHDOG_USEC", "WATCHDOG_PID");
 
     private Programs() {
     }
 
     /**
-     * Java usually starts programs through a helper in its own directory. An update replaces the helper by one that refuses the
-     * running JVM. A fork needs none. Java reads the setting once: Java 17 when it starts its first program, and Java 21
-     * already at the first {@code System.getenv}. So a program that embeds a peer should set it on its command line.
+     * Makes Java launch programs with fork on Linux, so that launching still works after a Java update. By default Java uses a helper
+     * executable, and an updated helper rejects the running JVM. Java reads the setting once: Java 17 at the first launch, and Java 21 at
+     * the first {@code System.getenv}. A program that embeds a peer should therefore set it on its command line.
      */
     public static void surviveJavaUpdates() {
         if (System.getProperty("os.name", "").equals("Linux") && System.getProperty(LAUNCH_MECHANISM) == null) {
@@ -25,7 +25,7 @@ public final class Programs {
         }
     }
 
-    /** With the peer's environment, except for its secrets, also those under a mistyped name. */
+    /** Returns a builder with the peer's environment minus its secrets, including misspellings of {@code PEER_NOTIFY}. */
     public static ProcessBuilder builder(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> WITHHELD.contains(name) || name.startsWith("PEER_NOTI"));

@@ -18,55 +18,55 @@ import sensornet.base.Internal;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 
-/** Tells systemd that the peer has started, and then that it still works. When these messages stop, systemd restarts the peer. */
+/** Notifies systemd that the peer has started, and then sends heartbeats. If the heartbeats stop, systemd restarts the peer. */
 @Internal
 public final class ServiceWatchdog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceWatchdog.class);
     private static final RateLimitedLog LIMITED = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final String ALIVE = "WATCHDOG=1";
-    /** A repair at the start takes as long as the record needs. */
+    /** Extends systemd's startup timeout, because repairing a large history at startup can take a long time. */
     private static final String STILL_STARTING = "EXTEND_TIMEOUT_USEC=120000000";
     private static final long MOST_PAUSE_MS = 20_000;
     private static final long LEAST_PAUSE_MS = 50;
-    /** In the time that systemd waits: a single slow moment must not cost a restart. */
+    /** The number of checks per watchdog timeout. There are several, so that one slow moment does not cause a restart. */
     private static final int CHECKS = 5;
-    /** Ends a start that goes round in circles: two hours at the usual pause. */
+    /** Limits a startup that is stuck in a busy loop to two hours, at the usual interval of 20 s. */
     private static final int MOST_START_CHECKS = 360;
 
     private final Predicate<List<String>> systemd;
     private final LongSupplier startWork;
     private final Semaphore news = new Semaphore(0);
-    /** Null while the peer starts. */
+    /** The check that names a stalled component, or null during startup. */
     private volatile Supplier<Optional<String>> stalled;
     private volatile boolean isClosed;
     private boolean hasToldReady;
     private long lastWork = -1;
     private int startChecks;
 
-    /** Make it on the thread that starts the peer. */
+    /** Must be called on the thread that starts the peer, because that thread's CPU time measures startup progress. */
     public ServiceWatchdog() {
         this(ServiceWatchdog::notifySystemd);
     }
 
-    /** @param systemd sends one message, and says whether that worked */
+    /** @param systemd sends one message to systemd, and returns whether that succeeded */
     ServiceWatchdog(Predicate<List<String>> systemd) {
         this(systemd, processorTimeOf(Thread.currentThread().getId()));
     }
 
-    /** @param startWork grows while the start gets on; negative if that is unknown */
+    /** @param startWork a counter that grows while startup makes progress, or a negative number if progress is unknown */
     ServiceWatchdog(Predicate<List<String>> systemd, LongSupplier startWork) {
         this.systemd = systemd;
         this.startWork = startWork;
     }
 
-    /** A thread that waits for a disk or a lock uses none, wherever it waits. */
+    /** Supplies the thread's CPU time, or -1 if unavailable. The time stops growing whenever the thread blocks on a disk or lock. */
     private static LongSupplier processorTimeOf(long thread) {
         return () -> ModuleLayer.boot().findModule("java.management").isPresent()
                 && ManagementFactory.getThreadMXBean().isThreadCpuTimeSupported()
                 ? ManagementFactory.getThreadMXBean().getThreadCpuTime(thread) : -1;
     }
 
-    /** Does nothing unless systemd listens. */
+    /** Starts the heartbeat thread, if systemd is listening. */
     public void start(Map<String, String> environment) {
         if (environment.containsKey("NOTIFY_SOCKET")) {
             String micros = environment.getOrDefault("WATCHDOG_USEC", "");
@@ -75,7 +75,10 @@ public final class ServiceWatchdog implements AutoCloseable {
         }
     }
 
-    /** @param stalledPart names a part that has made no progress since the last call; to block has the same effect */
+    /**
+     * Reports that startup is complete. From then on, no heartbeat is sent while {@code stalledPart} blocks, or names a component that has
+     * made no progress since the previous call.
+     */
     public void ready(Supplier<Optional<String>> stalledPart) {
         stalled = stalledPart;
         news.release();
@@ -114,7 +117,7 @@ public final class ServiceWatchdog implements AutoCloseable {
         LIMITED.warn(part, part + " makes no progress: if that lasts, systemd restarts the peer");
     }
 
-    /** Through a program, because Java cannot send a datagram to a Unix socket. */
+    /** Sends the message by running {@code systemd-notify}, because Java cannot send a datagram to a Unix socket. */
     private static boolean notifySystemd(List<String> message) {
         try {
             Process process = new ProcessBuilder(Stream.concat(Stream.of("systemd-notify"), message.stream()).toList())
@@ -124,7 +127,7 @@ public final class ServiceWatchdog implements AutoCloseable {
             } finally {
                 process.destroyForcibly();
             }
-        } catch (IOException | OutOfMemoryError e) { // there may be no thread to wait for it
+        } catch (IOException | OutOfMemoryError e) { // The JVM may be unable to create the thread that waits for the process.
             LIMITED.warn("notify", "systemd cannot be told that the peer works, and may restart it: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

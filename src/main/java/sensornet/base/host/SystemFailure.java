@@ -16,19 +16,19 @@ import java.util.concurrent.TimeUnit;
 import sensornet.base.Internal;
 
 /**
- * Failures that Java tells from others only by the system's text, which is in the user's language. To learn that text, each is caused
- * once on purpose, within this computer. Any thread.
+ * Failures that Java distinguishes only by the operating system's error message, which may be localized. To learn the localized message,
+ * each failure is provoked once on this computer. Thread-safe.
  */
 @Internal
 public enum SystemFailure {
-    /** Nobody listens on that port. The same exception also stands for "timed out", which proves nothing. */
+    /** Nothing listens on the port. Java throws the same exception type for a timeout, which does not prove that. */
     REFUSED("Connection refused"),
-    /** The same exception also stands for a port that only root may have, and for an address of another host. */
+    /** The port is already bound. Java throws the same exception type for a privileged port or another host's address. */
     PORT_IN_USE("in use"),
     /** The reader has closed its end. */
     BROKEN_PIPE("pipe");
 
-    /** No system gives up a connection by itself so soon. */
+    /** Shorter than any system's connect timeout, so a failure within this time is a refusal. */
     private static final int REFUSAL_MS = 500;
     private static final int MORE_THAN_A_PIPE_HOLDS = 1 << 20;
 
@@ -39,7 +39,7 @@ public enum SystemFailure {
         this.english = english;
     }
 
-    /** False in doubt. */
+    /** Returns whether the exception's message indicates this failure, or false if that is uncertain. */
     public boolean isCauseOf(Throwable failure) {
         String text = textOf(failure);
         // Where the locale's encoding lacks the letters of its language, "refused" and "timed out" can both be "????".
@@ -50,7 +50,7 @@ public enum SystemFailure {
         return PORT_IN_USE.texts().stream().anyMatch(text -> !text.contains(PORT_IN_USE.english));
     }
 
-    /** Without the address or the call that Java may have appended. */
+    /** Returns the exception's message without the address or system call that Java may have appended. */
     private static String textOf(Throwable failure) {
         return String.valueOf(failure.getMessage()).split(": | \\(", 2)[0];
     }
@@ -64,7 +64,7 @@ public enum SystemFailure {
                     case BROKEN_PIPE -> System.getProperty("os.name", "").startsWith("Windows") ? writeToEndedProgram() : writeToNobody();
                 };
             } catch (IOException e) {
-                return List.of(); // another failure came first, such as too many open files: the next question tries again
+                return List.of(); // An unrelated error occurred, such as too many open files. The next call tries again.
             }
         }
         return learnt;
@@ -84,7 +84,7 @@ public enum SystemFailure {
             channel.socket().connect(closed, REFUSAL_MS);
             return List.of();
         } catch (ConnectException e) {
-            // If this process was paused meanwhile, it may be the system's "timed out".
+            // If this process was paused during the attempt, the exception may be a timeout and not a refusal.
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < REFUSAL_MS ? List.of(textOf(e)) : List.of();
         }
     }
@@ -111,7 +111,10 @@ public enum SystemFailure {
         }
     }
 
-    /** Java's own pipe is a socket on Windows. A real one has one text if its reader goes during a write, and another afterwards. */
+    /**
+     * Provokes a broken pipe on Windows with a child process, because Java's {@code Pipe} is a socket there. It writes twice, since the
+     * message depends on whether the reader exits during or before the write.
+     */
     private static List<String> writeToEndedProgram() throws IOException {
         List<String> texts = new ArrayList<>();
         try (OutputStream pipe = new ProcessBuilder("cmd.exe", "/d", "/c", "exit").start().getOutputStream()) {

@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.util.Objects;
 import sensornet.base.Internal;
 
-/** What the terminal on standard output can show. A console of Windows has a code page, such as 850, and takes UTF-8 for garbage. */
+/** Detects what the terminal on standard output can show. A Windows console uses a code page, such as 850, and garbles UTF-8. */
 @Internal
 public final class Terminal {
     private Terminal() {
     }
 
-    /** The terminal's encoding. Files and pipes get UTF-8, and so does a terminal without a locale. */
+    /** Returns the terminal's encoding, or UTF-8 for a file, a pipe or a terminal without a locale. */
     public static Charset charset() {
-        String named = System.getProperty("sun.stdout.encoding"); // Java 17 sets it for a terminal, even if the input is a file
+        String named = System.getProperty("sun.stdout.encoding"); // Java 17 sets this if stdout is a terminal, even if stdin is a file.
         Console console = System.console();
         Charset found = StandardCharsets.UTF_8;
         if (named == null && console != null && isSureOfConsole()) {
@@ -30,12 +30,12 @@ public final class Terminal {
         return found.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : found;
     }
 
-    /** Whether a person types the input and reads the output. */
+    /** Returns whether both standard input and standard output are a terminal. */
     public static boolean isInteractive() {
         return System.console() != null && isSureOfConsole();
     }
 
-    /** Whether a person reads the output, wherever the input comes from. The launcher sets the property, since it passes the lines on. */
+    /** Returns whether the output reaches a terminal. The launcher relays the output, so it signals a terminal with a property. */
     public static boolean showsOutput() {
         if (Boolean.getBoolean("sensornet.terminal") || isInteractive()) {
             return true;
@@ -43,17 +43,17 @@ public final class Terminal {
         try {
             return Path.of("/dev/stdout").toRealPath().toString().matches("/dev/(pts/|tty).*");
         } catch (IOException e) {
-            return false; // a pipe, or a system that does not tell
+            return false; // The output is a pipe, or the system has no /dev/stdout.
         }
     }
 
-    /** Java 22 to 24 have a console even if the output goes to a file, which must not be recoded. */
+    /** Returns whether a console implies a terminal. Java 22 to 24 also have one for output to a file, which must not be recoded. */
     private static boolean isSureOfConsole() {
         int java = Runtime.version().feature();
         return java < 22 || java > 24 || !Objects.equals(System.getProperty("stdout.encoding"), System.getProperty("native.encoding"));
     }
 
-    /** A piece of UTF-8 text as the terminal needs it. If it ends inside a character, {@code rest} is read until it does not. */
+    /** Converts a chunk of UTF-8 to the terminal's encoding. A character cut off at the end is completed from {@code rest}. */
     public static byte[] recoded(byte[] piece, InputStream rest) throws IOException {
         if (charset().equals(StandardCharsets.UTF_8)) {
             return piece;
@@ -66,7 +66,7 @@ public final class Terminal {
         return whole.toString(StandardCharsets.UTF_8).getBytes(charset());
     }
 
-    /** Whether it obeys escape sequences. Windows Terminal does, and the classic console prints them. */
+    /** Returns whether the terminal supports ANSI escape sequences. Windows Terminal does, but the classic console prints them. */
     public static boolean takesEscapes() {
         return System.console() != null && (File.separatorChar == '/' || System.getenv("WT_SESSION") != null);
     }

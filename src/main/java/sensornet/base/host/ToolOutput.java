@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import sensornet.base.Internal;
 
 /**
- * What a program of the system has answered.
+ * The result of running a system command.
  *
- * @param text standard output and error together, or why there is none
+ * @param text standard output and standard error combined, or the reason why the command did not complete
  */
 @Internal
 public record ToolOutput(boolean succeeded, String text) {
@@ -26,7 +26,7 @@ public record ToolOutput(boolean succeeded, String text) {
         return new ToolOutput(false, "there is no " + program);
     }
 
-    /** For programs whose whole output fits into a pipe. */
+    /** Runs a command with a timeout. The output is read only after the command exits, so it must fit into the pipe's buffer. */
     public static ToolOutput of(Duration limit, String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -34,7 +34,8 @@ public record ToolOutput(boolean succeeded, String text) {
                 if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     return new ToolOutput(false, command[0] + " has not ended in " + limit.toSeconds() + " s");
                 }
-                byte[] text = output.readNBytes(Math.min(MAX_BYTES, output.available())); // a child may keep the pipe open
+                // Do not wait for EOF: a child of the command may keep the pipe open.
+                byte[] text = output.readNBytes(Math.min(MAX_BYTES, output.available()));
                 return new ToolOutput(process.exitValue() == 0, new String(text, StandardCharsets.UTF_8).strip());
             } finally {
                 process.destroy();

@@ -1,2 +1,2 @@
-/** What a peer has to know of the system that runs it. Start with {@link Programs}. */
+/** Operating system integration: child processes, systemd and the terminal. Start with {@link Programs}. */
 package sensornet.base.host;

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import sensornet.base.Internal;
 
 /**
- * Lengths of time as people write them: {@code 500ms}, {@code 1.5s}, {@code 15min}, {@code 1h30m}, {@code 2 days}. A refusal is an
- * IllegalArgumentException whose message continues a sentence that begins with the value.
+ * Parses and formats durations such as {@code 500ms}, {@code 1.5s}, {@code 15min}, {@code 1h30m} and {@code 2 days}. Invalid input causes
+ * an IllegalArgumentException whose message is meant to follow the value, such as "is longer than a year".
  */
 @Internal
 public final class DurationText {
-    /** Keeps every sum of deadlines far away from overflow. */
+    /** The default maximum duration, which keeps deadline arithmetic far from overflow. */
     public static final Duration YEAR = Duration.ofDays(366);
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
@@ -25,7 +25,7 @@ public final class DurationText {
     private record Part(long millis, String spellings) {
     }
 
-    /** Each at most once, and in this order. A capital M alone could be months. */
+    /** The units, which may each appear once and in this order. A capital M alone is rejected, since it could mean months. */
     private static final List<Part> PARTS = List.of(new Part(DAY, "(?i:d|days?)"), new Part(HOUR, "(?i:h|hrs?|hours?)"),
             new Part(MINUTE, "(?:m|(?i:mins?|minutes?))"), new Part(1000, "(?i:s|secs?|seconds?)"), new Part(1, "ms"));
     private static final Pattern FORM = Pattern.compile("(?=\\d)" + PARTS.stream()
@@ -34,12 +34,12 @@ public final class DurationText {
     private DurationText() {
     }
 
-    /** From 0 to a year. A bare number is seconds. */
+    /** Parses a duration from 0 to one year. A number without a unit means seconds. */
     public static Duration parse(String text) {
         return parse(text, YEAR);
     }
 
-    /** @param longest whole years */
+    /** @param longest the maximum duration, which should be whole years because the error message states it in years */
     public static Duration parse(String text, Duration longest) {
         Duration duration = withUnit(text.matches("[\\d.]+") ? text + "s" : text)
                 .orElseThrow(() -> new IllegalArgumentException("is not a duration such as 500ms, 5s, 2m or 30d"));
@@ -50,7 +50,7 @@ public final class DurationText {
         return duration;
     }
 
-    /** Of any length; empty for a bare number, and for all that is no duration. */
+    /** Parses a duration without enforcing a maximum. Returns empty if the text is invalid or has no unit. */
     public static Optional<Duration> withUnit(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
@@ -65,17 +65,17 @@ public final class DurationText {
         return Optional.of(Duration.ofSeconds(seconds.longValue(), seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue()));
     }
 
-    /** The nearest whole number of milliseconds. */
+    /** Rounds a duration to the nearest millisecond. */
     public static long millis(Duration duration) {
         return duration.plusNanos(500_000).toMillis();
     }
 
-    /** Whether the word may belong to a duration that has begun. */
+    /** Returns whether the word can continue a duration of several words, as "h" and "30" do in "1 h 30 min". */
     public static boolean continues(String word) {
         return word.matches("\\d.*") || PARTS.stream().anyMatch(part -> word.matches(part.spellings));
     }
 
-    /** In at most two units, such as {@code 1 h 20 min}. */
+    /** Formats a duration with at most two units, such as {@code 1 h 20 min}. */
     public static String words(long ms) {
         if (ms < 10_000 && ms % 1000 != 0) {
             return String.format(Locale.ROOT, "%.1f s", Math.max(0, ms) / 1000.0);
@@ -93,7 +93,7 @@ public final class DurationText {
         return amount == 0 ? "" : " " + amount + unit;
     }
 
-    /** A length that was learned, as people should see it: to the second, and from ten minutes on to the minute. */
+    /** Rounds a duration for display: to whole seconds from one second up, and to whole minutes from ten minutes up. */
     public static long rounded(long ms) {
         long unit = ms >= 600_000 ? 60_000 : 1_000;
         return ms < unit ? ms : (ms + unit / 2) / unit * unit;

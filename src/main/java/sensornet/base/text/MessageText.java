@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.base.Internal;
 
-/** Makes text fit a message. */
+/** Truncates text to fit the size limits of notification messages. */
 @Internal
 public final class MessageText {
-    /** Room for the line that counts what was left out. */
+    /** The bytes reserved for the final "... and N more" line. */
     private static final int RESERVE = 60;
     private static final Pattern MORE = Pattern.compile("\\.\\.\\. and (\\d{1,9}) more: see the page, or peer alarm list");
 
     private MessageText() {
     }
 
-    /** One line of valid Unicode with at most {@code limit} chars. */
+    /** Returns the text as one line of valid Unicode, truncated with "..." to at most {@code limit} chars. */
     public static String line(String text, int limit) {
         StringBuilder line = new StringBuilder();
         text.codePoints().limit(limit + 1L).forEach(c -> line.appendCodePoint(switch (Character.getType(c)) {
@@ -31,7 +31,7 @@ public final class MessageText {
         return line.substring(0, Character.isLowSurrogate(line.charAt(limit - 3)) ? limit - 4 : limit - 3) + "...";
     }
 
-    /** The first lines, and one that counts the rest. Services count bytes or characters; a limit in bytes of UTF-8 fits both. */
+    /** Returns the lines that fit, plus a line that counts any others. A limit in UTF-8 bytes also suits services that count chars. */
     public static List<String> fit(List<String> all, int maxBytes) {
         if (String.join("\n", all).getBytes(UTF_8).length <= maxBytes) {
             return all;
@@ -53,7 +53,7 @@ public final class MessageText {
         return lines;
     }
 
-    /** The line that counts the lines left out. The {@code last} of them may be such a count, of an earlier cut. */
+    /** Returns the "... and N more" line. If {@code last}, the last omitted line, is itself such a line, its count is included. */
     public static String more(int lines, String last) {
         Matcher earlier = MORE.matcher(last);
         return "... and " + (earlier.matches() ? lines - 1 + Integer.parseInt(earlier.group(1)) : lines)

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.base.Internal;
 
-/** Points in time as people write them: ISO 8601, a day (its beginning), or a duration with a unit (so long ago). */
+/** Parses points in time: ISO 8601, a date (meaning the start of that day), or a duration such as {@code 2h} (that long ago). */
 @Internal
 public final class MomentText {
     private static final Instant FIRST = Instant.parse("0000-01-01T00:00:00Z");
@@ -26,16 +26,16 @@ public final class MomentText {
     }
 
     /**
-     * @param name of the option or parameter
-     * @param zone for a time that names none
-     * @throws IllegalArgumentException with one line that begins with the name
+     * @param name the name of the option or parameter, for the error message
+     * @param zone the time zone to use if the text specifies none
+     * @throws IllegalArgumentException if the text is invalid; the message is one line that begins with {@code name}
      */
     public static Instant parse(String name, String text, ZoneId zone, Instant now) {
         return ago(text, now).or(() -> absolute(text, zone)).orElseThrow(() -> new IllegalArgumentException(
                 name + " must be a time such as 2026-03-01T09:30:00Z, or a date, but is '" + text + "'"));
     }
 
-    /** In whole seconds; empty unless the text is a duration with a unit. */
+    /** Returns {@code now} minus the duration, in whole seconds, or empty unless the text is a duration with a unit, up to 100 years. */
     public static Optional<Instant> ago(String text, Instant now) {
         return DurationText.withUnit(text).filter(length -> length.compareTo(LONGEST_AGO) <= 0)
                 .map(length -> now.minus(length).truncatedTo(ChronoUnit.SECONDS));
@@ -52,9 +52,9 @@ public final class MomentText {
     }
 
     private static Optional<Instant> iso(String text, ZoneId zone) {
-        // A plus in a query means a space. In front of a time of day it is a space.
+        // URL decoding turns an offset's "+" into a space, so restore it. A space before the time of day stands for "T".
         String iso = text.replaceFirst("(:\\d.*) (\\d\\d:?\\d\\d)$", "$1+$2").replace(' ', 'T')
-                .replaceFirst("(T.*[+-]\\d\\d)(\\d\\d)$", "$1:$2"); // as date +%z writes it
+                .replaceFirst("(T.*[+-]\\d\\d)(\\d\\d)$", "$1:$2"); // Accept an offset such as +0100, as printed by date +%z.
         try {
             if (iso.matches("\\d{4}-\\d\\d-\\d\\d")) {
                 return Optional.of(LocalDate.parse(iso).atStartOfDay(zone).toInstant());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import sensornet.base.Internal;
 
-/** Finds the name that somebody meant. */
+/** Finds the closest known word to a mistyped word, for "did you mean" hints. */
 @Internal
 public final class NearestWord {
     private static final int FEW_ERRORS = 2;
@@ -16,7 +16,7 @@ public final class NearestWord {
     private NearestWord() {
     }
 
-    /** The name that the fewest edits lead to, however many. Case and the stars of a pattern do not count. */
+    /** Returns the closest name by edit distance, however far. Ignores case and {@code *}, and favours names containing the text. */
     public static Optional<String> of(String typed, Collection<String> names) {
         String wanted = typed.replace("*", "").toLowerCase(Locale.ROOT);
         return names.stream().min(Comparator.<String>comparingInt(name -> {
@@ -26,20 +26,20 @@ public final class NearestWord {
         }).thenComparing(Comparator.naturalOrder()));
     }
 
-    /** The end of a refusal, if a word is a slip of the finger away; otherwise empty. */
+    /** Returns "; did you mean X?" for an error message if the closest word is within two edits, and "" otherwise. */
     public static String hint(String typed, Collection<String> words) {
         return of(typed, words).filter(w -> typed.length() > FEW_ERRORS
                         && edits(typed.toLowerCase(Locale.ROOT), w.toLowerCase(Locale.ROOT)) <= FEW_ERRORS)
                 .map(w -> "; did you mean " + w + "?").orElse("");
     }
 
-    /** The word that is two edits away at most, or begins like the text. */
+    /** Returns the closest word that is within two edits of the text, or that starts with a text of three or more characters. */
     public static Optional<String> completing(String typed, Collection<String> words) {
         return words.stream().filter(w -> (typed.length() > FEW_ERRORS && w.startsWith(typed)) || edits(typed, w) <= FEW_ERRORS)
                 .min(Comparator.comparingInt(w -> edits(typed, w)));
     }
 
-    /** The nearest word, if the text is surely a slip for it. Two edits make too many others of a short word, such as setup of stop. */
+    /** Returns the word of which the text is clearly a typo. Short text allows only one edit, since two would turn "stop" into "setup". */
     public static Optional<String> slip(String typed, Collection<String> words) {
         int allowed = typed.length() < SHORT_WORD ? 1 : FEW_ERRORS;
         return words.stream().filter(word -> typed.length() > FEW_ERRORS && word.charAt(0) == typed.charAt(0))

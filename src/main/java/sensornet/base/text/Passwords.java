@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sensornet.base.Internal;
 
-/** Finds the passwords in a sensor's command, by the options, names and headers that usual programs take them with. */
+/** Finds and masks passwords in a sensor's command, by the options, variable names and headers that common programs use. */
 @Internal
 public final class Passwords {
     private static final String HIDDEN = "****";
     private static final String NAME = "(?i:pass(?:w(?:oo?r)?[dt]|phrase|key|code)?|kennwort|pwd?|psk|token|secret|key|appid|auth"
             + "|community|bearer)";
-    /** Up to the sign before the password. Only in quotes can it have blanks. */
+    /** Matches the user name in {@code user:password}. It may contain spaces only if they are quoted or escaped. */
     private static final String USER = "(?:'[^':]{0,200}?|\"[^\":]{0,200}?|(?:\\\\ |[^\\s:]){0,200}?)";
-    /** A secret begins behind each of these, and runs to the end of the shell's word. */
+    /** Patterns for the text that precedes a secret. The secret extends from there to the end of the shell word. */
     private static final List<Pattern> LEADS = Stream.of(
-            "(?<!\\S)(?<!\\bgrep |\\bgrep -[a-zA-Z]{1,9} )-P\\s*+(?!(?:none|even|odd)(?![^\\s|;]))", // for Modbus it is the parity
+            "(?<!\\S)(?<!\\bgrep |\\bgrep -[a-zA-Z]{1,9} )-P\\s*+(?!(?:none|even|odd)(?![^\\s|;]))", // Modbus tools use -P for parity.
             "(?<!\\S)(?<!\\bdate )(?:-[a-zA-Z]{0,5}[uU]\\s*+|--(?:proxy-)?user[\\s=]++)" + USER + ":(?!//)",
             "(?<!\\S)--?[\\w-]{0,30}" + NAME + "\\s++(?!-)", NAME + "=|" + NAME + "\\\\?[\"']\\s*+:\\s*+", "[?&]p=",
             "(?i:authorization|cookie|[a-z]-(?:key|token|secret|auth)|apikey|password):\\s*+|\\bBearer\\s++",
-            // Each service has its own header for a secret, so it is the harmless ones that are known.
+            // Services invent their own headers for secrets, so every header is secret unless it is known to be harmless.
             "(?<!\\S)(?:-[a-zA-Z]{0,5}H\\s*+|--(?:proxy-)?header[\\s=]++)\\\\?[\"']?"
                     + "(?!(?i:accept[\\w-]{0,20}|content-type|user-agent|host|cache-control):)[\\w-]{1,60}+:(?!//)\\s*+",
             option("sshpass|mysql|mariadb|mongo(?:sh|export)?", "-p"), option("redis-cli|https?|xh", "-a"), option("influx", "-t"),
@@ -30,29 +30,29 @@ public final class Passwords {
             option("smbclient|smbget|rpcclient", "-U|--user") + USER + "%",
             option("snmp[a-z]{1,9}", "-c"), option("snmp[a-z]{1,9}", "-A"), option("snmp[a-z]{1,9}", "-X"))
             .map(Pattern::compile).toList();
-    /** The first group of each is secret. Over HTTP, a user without a password is a token. */
+    /** Patterns for credentials in a URL, with the secret in group 1. In an HTTP URL, a user name without a password is a token. */
     private static final List<Pattern> IN_URL = List.of(Pattern.compile("://[^:/\\s]{0,200}+:(?!\\d{1,5}/)(\\S{1,200})@"),
             Pattern.compile("(?i)\\b(?:http|ws)s?://([^:/@\\s]{1,2000}+):?@"));
     private static final Pattern WORD = Pattern.compile("(?s)(?:'[^']*+'?|\"(?:[^\"\\\\]|\\\\.?)*+\"?|\\\\.?|[^\\s'\"\\\\|;])++");
 
-    /** The first word behind plain variables. It is no variable itself, whose value the shell might have to compute. */
+    /** Captures the program name, after any simple {@code VAR=value} assignments. It does not match after {@code VAR=$(...)}. */
     private static final Pattern PROGRAM = Pattern.compile("^(?:\\s*+\\w++=(?:'[^']*+'|\"[^\"\\\\(`]*+\"|[\\w./:,+-]++)*+\\s)*+[\\s('\"]*+"
             + "((?:[\\P{ASCII}\\w./\\\\~+-]++|:\\\\)++)(?![=:])");
 
     private Passwords() {
     }
 
-    /** An option that takes a secret only in these programs. */
+    /** Returns a regex for options that take a secret only in the given programs. */
     private static String option(String programs, String names) {
         return "\\b(?:" + programs + ")(?:\\.exe)?[\"']?\\s(?:[^|;]{0,200}?\\s)??(?:" + names + ")\\s*+";
     }
 
-    /** The command as logs and findings show it. Any argument may be a password, so it is only the name of the program. */
+    /** Returns only the command's program name, for logs and findings, because any argument may be a password. */
     public static String program(String command) {
         return PROGRAM.matcher(command).results().map(found -> found.group(1)).findFirst().orElse(HIDDEN);
     }
 
-    /** The command as its owner is shown it, who has to tell it from others. */
+    /** Returns the command with recognized secrets masked, so that its owner can still distinguish it from other commands. */
     public static String hide(String command) {
         BitSet secret = places(command);
         StringBuilder shown = new StringBuilder();
@@ -62,13 +62,13 @@ public final class Passwords {
         return shown.toString();
     }
 
-    /** The secrets of the command, as they are written there. */
+    /** Returns the recognized secrets exactly as they are written in the command. */
     public static Stream<String> in(String command) {
         BitSet secret = places(command);
         return secret.stream().filter(i -> i == 0 || !secret.get(i - 1)).mapToObj(i -> command.substring(i, secret.nextClearBit(i)));
     }
 
-    /** The message without any piece of those secrets: a shell or an option may have cut them at a blank, a comma or a quote. */
+    /** Masks the secrets in a message piece by piece, because a shell or option parser may have split them at spaces or punctuation. */
     public static String remove(Stream<String> secrets, String message) {
         List<String> pieces = secrets.flatMap(secret -> Stream.of(secret.split("[\\s,;=:@&'\"\\\\]+"))).filter(piece -> piece.length() > 1)
                 .distinct().sorted(Comparator.comparingInt(String::length).reversed()).toList();

@@ -17,7 +17,7 @@ public record SensorPattern(String text) {
         return matches(text, name);
     }
 
-    /** Takes time in proportion to the product of both lengths at worst, whatever the pattern. */
+    /** Returns whether the name matches the pattern {@code text}. The worst-case time is O(pattern length * name length). */
     public static boolean matches(String text, String name) {
         int p = 0;
         int star = -1;

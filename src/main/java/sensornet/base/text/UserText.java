@@ -5,24 +5,24 @@ import java.util.Arrays;
 import java.util.List;
 import sensornet.base.Internal;
 
-/** One spelling for names, notes and comments that look the same. */
+/** Normalizes the names, notes and comments that users type, so that text that looks the same is stored the same way. */
 @Internal
 public final class UserText {
     private UserText() {
     }
 
-    /** Names are kept with composed accents, and a Mac may send a letter and its accent apart. ASCII does not load the tables. */
+    /** Normalizes text to Unicode NFC, since a Mac may send a letter and its accent separately. ASCII skips loading Unicode tables. */
     public static String composed(String text) {
         return text.chars().allMatch(c -> c < 0x80) ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
-    /** On one line, and without the marks that set the direction: they would reverse what follows in a table or a message. */
+    /** Returns the text as one line without bidirectional controls, which would reverse what follows in a table or message. */
     public static String line(String text) {
         return composed(text).replaceAll("[\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]", "").replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ")
                 .strip();
     }
 
-    /** What stands between commas, without blanks around it, and without empty parts. */
+    /** Splits a comma-separated list, trims each item and drops empty items. */
     public static List<String> list(String text) {
         return Arrays.stream(text.split(",")).map(String::strip).filter(part -> !part.isEmpty()).toList();
     }

@@ -16,13 +16,13 @@ public final class Weekdays {
     private Weekdays() {
     }
 
-    /** Three letters of its English name or more, in any case. */
+    /** Parses a day from the first three or more letters of its English name, ignoring case. */
     public static Optional<DayOfWeek> day(String word) {
         return Arrays.stream(DayOfWeek.values()).filter(day -> word.length() >= 3 && day.name().startsWith(word.toUpperCase(Locale.ROOT)))
                 .findFirst();
     }
 
-    /** Empty if the text is no list of days and ranges. A range may span the weekend. */
+    /** Parses a list of days and ranges, or returns an empty set if it is invalid. A range may wrap around, as in Fri-Mon. */
     public static Set<DayOfWeek> parse(String text) {
         Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
         for (String part : text.replace('\u2013', '-').split(",", -1)) {
@@ -40,7 +40,7 @@ public final class Weekdays {
         return days;
     }
 
-    /** As {@link #parse} reads it. */
+    /** Formats the days in the syntax that {@link #parse} accepts. */
     public static String text(Set<DayOfWeek> days) {
         List<DayOfWeek> sorted = days.stream().sorted().toList();
         List<String> words = sorted.stream().map(day -> day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH)).toList();

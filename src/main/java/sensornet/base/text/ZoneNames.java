@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.base.Internal;
 
-/** Names of time zones in titles, remarks, cells and options. */
+/** Recognizes time zone names in options, and in the column titles, remarks and cells of imported files. */
 @Internal
 public final class ZoneNames {
-    /** An abbreviation is one offset all year. Some have several meanings. */
+    /** The fixed UTC offset of each abbreviation. Ambiguous abbreviations, such as CST, list several offsets. */
     private static final String ABBREVIATIONS = "UTC=+0 GMT=+0 Z=+0 WET=+0 WEST=+1 BST=+1 CET=+1 MEZ=+1 CEST=+2 MESZ=+2 EET=+2 EEST=+3"
             + " MSK=+3 SAST=+2 WAT=+1 EAT=+3 PKT=+5 IST=+5:30,+1,+2 WIB=+7 SGT=+8 HKT=+8 AWST=+8 JST=+9 KST=+9 ACST=+9:30 ACDT=+10:30"
             + " AEST=+10 AEDT=+11 NZST=+12 NZDT=+13 HST=-10 AKST=-9 AKDT=-8 PST=-8 PDT=-7 MST=-7 MDT=-6 CST=-6,+8 CDT=-5 EST=-5 EDT=-4"
             + " AST=-4,+3 ADT=-3 NST=-3:30 NDT=-2:30 BRT=-3";
-    /** Winter and summer time together, as in EST/EDT, mean a clock that changes. */
+    /** The region for a pair such as EST/EDT, which implies daylight saving time, keyed by the summer abbreviation. */
     private static final Map<String, String> BY_SUMMER_TIME = Map.ofEntries(Map.entry("EDT", "America/New_York"),
             Map.entry("CDT", "America/Chicago"), Map.entry("MDT", "America/Denver"), Map.entry("PDT", "America/Los_Angeles"),
             Map.entry("AKDT", "America/Anchorage"), Map.entry("ADT", "America/Halifax"), Map.entry("BST", "Europe/London"),
@@ -89,7 +89,7 @@ public final class ZoneNames {
         return region != null ? List.of(ZoneId.of(region)) : OFFSETS.getOrDefault(capitals, List.of());
     }
 
-    /** Null if the text has none. */
+    /** Returns the UTC offset in the text, or null if there is no valid offset. */
     private static ZoneId offset(String text) {
         Matcher found = OFFSET.matcher(text);
         if (!found.find() || Integer.parseInt(found.group(2)) > 14) {
@@ -98,14 +98,14 @@ public final class ZoneNames {
         int minutes = 0;
         if (found.group(3) != null) {
             minutes = Integer.parseInt(found.group(3));
-        } else if (found.group().contains(".5")) { // as in UTC+5.5
+        } else if (found.group().contains(".5")) { // The offset is in decimal hours, as in UTC+5.5.
             minutes = 30;
         }
         int seconds = (Integer.parseInt(found.group(2)) * 60 + minutes) * 60;
         return ZoneOffset.ofTotalSeconds(found.group(1).equals("+") ? seconds : -seconds);
     }
 
-    /** A zone that the user gives: a region, an offset, or an abbreviation with one meaning. Empty for all else. */
+    /** Parses a region, an offset or an unambiguous abbreviation. Returns empty for anything else. */
     public static Optional<ZoneId> parse(String text) {
         try {
             return Optional.of(ZoneId.of(text));
@@ -115,7 +115,7 @@ public final class ZoneNames {
         }
     }
 
-    /** Also takes {@code local}. Not for what the group stores, since its hosts may be set to different zones. */
+    /** Parses a zone, and also accepts "local". Do not use it for group-wide settings, since hosts may have different local zones. */
     public static Optional<ZoneId> parse(String text, ZoneId local) {
         return text.equals("local") ? Optional.of(local) : parse(text);
     }

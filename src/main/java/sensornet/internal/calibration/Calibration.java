@@ -17,12 +17,12 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * What was last said about the accuracy of one probe. It belongs to the id, so a new probe under an old name has none.
+ * One probe's calibration data. It belongs to the probe's id, so a replacement probe under the same name starts uncalibrated.
  *
- * @param offset in °C, added to {@code temperature_c}
- * @param certificate empty if there is none
- * @param at in milliseconds since 1970
- * @param column the one that the offset corrects
+ * @param offset the correction to add, in °C
+ * @param column the column that the offset corrects
+ * @param certificate a reference to the calibration certificate, or empty
+ * @param at when the calibration was entered, in epoch milliseconds
  */
 public record Calibration(String id, Optional<BigDecimal> offset, String column, Optional<LocalDate> due, String certificate, String by,
         long at) {
@@ -34,12 +34,12 @@ public record Calibration(String id, Optional<BigDecimal> offset, String column,
     private static final String CERTIFICATE = "certificate";
     static final BigDecimal FAHRENHEIT_PER_DEGREE = new BigDecimal("1.8");
 
-    /** Of a sensor that has none. */
+    /** Returns the placeholder for an uncalibrated probe. */
     public static Calibration none(String id) {
         return new Calibration(id, Optional.empty(), MAIN_COLUMN, Optional.empty(), "", "", 0);
     }
 
-    /** @param event of {@link #KIND}. A field in the form of a later release counts as missing */
+    /** Parses an event of kind {@link #KIND}. A field in an unknown format, as from a later release, counts as missing. */
     public static Calibration of(LogbookEvent event) {
         return new Calibration(event.key(),
                 Optional.of(event.field(OFFSET)).filter(text -> text.matches("-?\\d{1,3}(?:\\.\\d{1,9})?")).map(BigDecimal::new),
@@ -55,12 +55,12 @@ public record Calibration(String id, Optional<BigDecimal> offset, String column,
         }
     }
 
-    /** Those in force. */
+    /** Returns the current calibrations. */
     public static List<Calibration> all(Logbook logbook) {
         return logbook.all(KIND).stream().map(Calibration::of).toList();
     }
 
-    /** Every change, the oldest first. Reads the logbook's file. */
+    /** Returns every calibration change, oldest first. Reads the logbook's file. */
     public static List<Calibration> history(Logbook logbook) {
         return Past.ask(logbook, past -> {
             List<LogbookEvent> events = new ArrayList<>();
@@ -81,7 +81,7 @@ public record Calibration(String id, Optional<BigDecimal> offset, String column,
         return offset.isEmpty() && due.isEmpty() && certificate.isEmpty();
     }
 
-    /** Such as "offset -0.4 °C, certificate K-17, due 2027-03-01". */
+    /** Returns a description such as "offset -0.4 °C, certificate K-17, due 2027-03-01". */
     public String text(TemperatureScale scale) {
         StringJoiner parts = new StringJoiner(", ").setEmptyValue("no calibration");
         offset.map(celsius -> scale == TemperatureScale.C ? celsius
@@ -95,7 +95,7 @@ public record Calibration(String id, Optional<BigDecimal> offset, String column,
         return parts.toString();
     }
 
-    /** What puts it in force. */
+    /** Returns the logbook edit that stores this calibration, or that removes the entry if {@link #isRemoved}. */
     public Edit edit(String summary) {
         return isRemoved() ? Edit.remove(KIND, id, Map.of(Edit.SUMMARY, summary))
                 : Edit.put(KIND, id, Map.of(OFFSET, offset.map(BigDecimal::toPlainString).orElse(""), COLUMN, column,

@@ -10,7 +10,7 @@ import sensornet.base.text.UserText;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 
-/** What a user has typed. A part that is null stays as it is, and an empty one is removed. */
+/** A calibration change as the user typed it. A null component keeps the current value, and an empty one removes it. */
 public record CalibrationChange(String offset, String due, String certificate) {
     public static final CalibrationChange UNDO = new CalibrationChange("", "", "");
     private static final Pattern OFFSET = Pattern.compile("([-+]?(?:\\d{1,9}(?:\\.\\d{1,6})?|\\.\\d{1,6})) ?(\\D{0,20})");
@@ -25,8 +25,8 @@ public record CalibrationChange(String offset, String due, String certificate) {
     }
 
     /**
-     * @param scale in which the group shows temperatures
-     * @throws IllegalArgumentException with one line
+     * @param scale the scale in which the group shows temperatures
+     * @throws IllegalArgumentException with a one-line message, if a component is invalid
      */
     public Calibration appliedTo(Calibration before, TemperatureScale scale) {
         String text = certificate == null ? before.certificate() : UserText.line(certificate);

@@ -17,14 +17,14 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
-/** The offsets in force, for the threads that take readings. It has none until it follows a logbook. Any thread. */
+/** Provides the current calibration offsets to the threads that take readings. Empty until {@link #follow} is called. Thread-safe. */
 public final class TemperatureOffsets {
-    /** For sensors without a group. */
+    /** An instance without offsets, for sensors that are read outside a group. */
     public static final TemperatureOffsets NONE = new TemperatureOffsets();
-    /** A host that finds no group must still measure. */
+    /** The maximum wait for the group's logbook at startup, because a host that finds no group must still take readings. */
     private static final long CATCH_UP_SECONDS = 5;
 
-    /** What is added to the values of one column, in its unit. */
+    /** The amount to add to one column's values, in that column's unit. */
     public record Offset(String column, BigDecimal amount) {
         static Optional<Offset> of(Calibration one) {
             boolean isFahrenheit = ColumnMeaning.of(one.column()).unit() == UnitOfMeasure.FAHRENHEIT;
@@ -32,7 +32,7 @@ public final class TemperatureOffsets {
                     isFahrenheit ? celsius.multiply(Calibration.FAHRENHEIT_PER_DEGREE).stripTrailingZeros() : celsius));
         }
 
-        /** Null for another column. */
+        /** Returns the amount if this offset applies to the given column, or null otherwise. */
         public BigDecimal of(String wanted) {
             return column.equals(wanted) ? amount : null;
         }
@@ -40,12 +40,12 @@ public final class TemperatureOffsets {
 
     private volatile CountDownLatch caughtUp = new CountDownLatch(0);
     private volatile Map<String, Offset> byId = Map.of();
-    /** As many as the logbook has, which is bounded. */
+    /** All current and past offsets by sensor id. The size is bounded because the logbook is. */
     private final Map<String, Set<Offset>> ever = new ConcurrentHashMap<>();
-    /** The logbook until its past is needed, which most peers never do. */
+    /** The logbook, or null once its past offsets are loaded. They are loaded lazily, because most peers never need them. */
     private volatile Logbook unread;
 
-    /** Call it once, before the protocol starts. */
+    /** Loads the offsets from the logbook, and keeps them up to date. Call it once, before the protocol starts. */
     public void follow(Logbook logbook) {
         caughtUp = new CountDownLatch(1);
         unread = logbook;
@@ -90,8 +90,8 @@ public final class TemperatureOffsets {
     }
 
     /**
-     * By sensor id. After a start it waits for the group's logbook, or the first readings would go uncorrected. That comes with the
-     * first view, before which nothing can be recorded anyway.
+     * Returns the current offsets by sensor id. At startup, waits briefly for the group's logbook so that the first readings are corrected
+     * too. The logbook arrives with the first view, before which nothing can be recorded anyway.
      */
     public Map<String, Offset> await() {
         try {
@@ -104,7 +104,7 @@ public final class TemperatureOffsets {
         return byId;
     }
 
-    /** The value with the offset that is known now; as it is if it is empty, or its sensor has none for that column. */
+    /** Adds the current offset to the value. Returns the value unchanged if it is empty or the column has no offset. */
     public String corrected(String id, String column, String value) {
         Offset offset = byId.get(id);
         String sum = offset == null || offset.of(column) == null || value.isEmpty() ? null
@@ -112,7 +112,7 @@ public final class TemperatureOffsets {
         return sum == null ? value : sum;
     }
 
-    /** The same for the further values of a reading. */
+    /** Returns a reading's extra fields with the sensor's current offset applied. */
     public SortedMap<String, String> corrected(String id, SortedMap<String, String> further) {
         Offset offset = byId.get(id);
         if (offset == null || !further.containsKey(offset.column)) {

@@ -1,4 +1,2 @@
-/**
- * Offsets, certificates and due dates of sensors, as the logbook holds them. Start with {@link sensornet.internal.calibration.Calibration}.
- */
+/** Stores calibration offsets, certificates and due dates in the logbook. Start with {@link Calibration}. */
 package sensornet.internal.calibration;

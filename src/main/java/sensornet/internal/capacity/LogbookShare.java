@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A part of the memory that the logbook's state may take. Each has a limit of its own, so nothing that piles up over the years can take
- * the room of an alarm. No limit is below the 8 MiB that release 0.4.0 had for everything, so whatever it has written fits.
+ * A memory quota for one category of logbook state. Each has its own limit, so data that accumulates over the years cannot crowd out
+ * alarms. Every limit is at least 8 MiB, the total in release 0.4.0, so any logbook from that release fits.
  */
 public enum LogbookShare {
     /**
-     * All that it takes to judge and to tell. Whoever writes one of these kinds has to bound it; the limit only guards the heap. It
-     * holds the 2,000 alarms that can be open, with their reminders, acknowledgements, all-clears and receipts.
+     * Everything needed to evaluate rules and send notifications. Code that writes these kinds must bound them itself; this limit only
+     * protects the heap. It fits the maximum of 2,000 open alarms, with their reminders, acknowledgements, all-clears and receipts.
      */
     ALARMS(64, "alarms and messages", "repair or hide the sensors that have alarms, and repair the channels that fail",
             "alarm", "rule", "host", "retire", "message", "delivery", "sender", "channels", "notify", "findings", "summary", "check",
             "person"),
-    /** Old imports are folded, so only those that were undone pile up. */
+    /** Old imports are compacted, so only undone imports accumulate. */
     IMPORTS(16, "imports", "each import that was undone stays in it, so check the plan before you import", "import"),
     NOTES(8, "notes", "remove notes that are not needed any more", "note"),
-    /** Also the kinds of later releases. */
+    /** All other kinds, including unknown kinds from later releases. */
     OTHER(8, "names and settings", "remove names, places or calibrations that are not needed any more"),
-    /** The ids of all events: one range for each start that wrote any. Own events are never refused for them. */
+    /** The ids of all events, as one range per peer process that wrote any. This limit never rejects this peer's own events. */
     STARTS(64, "the starts of hosts", "find the host that keeps restarting, and repair it");
 
-    /** Events of other peers are taken so far beyond a limit, since two full sides may merge. */
+    /** How far other peers' events may exceed a limit, because two sides of a partition may both be full when they merge. */
     public static final long MERGE_BYTES = 8 << 20;
 
     private static final Map<String, LogbookShare> BY_FAMILY = new HashMap<>();
@@ -40,7 +40,7 @@ public enum LogbookShare {
     private final String remedy;
     private final List<String> families;
 
-    /** @param families kinds up to their first dot */
+    /** @param families the event kinds in this share, each given as the part before its first dot */
     LogbookShare(int mebibytes, String content, String remedy, String... families) {
         this.limit = (long) mebibytes << 20;
         this.content = content;
@@ -53,7 +53,7 @@ public enum LogbookShare {
         return BY_FAMILY.getOrDefault(dot < 0 ? kind : kind.substring(0, dot), OTHER);
     }
 
-    /** In bytes of heap, by an estimate. */
+    /** Returns the limit, in estimated bytes of heap. */
     public long limit() {
         return limit;
     }
@@ -66,7 +66,7 @@ public enum LogbookShare {
         return remedy;
     }
 
-    /** One line for the user. */
+    /** Returns the one-line error message to show when this share is full. */
     public String refusal() {
         return "the logbook is full of " + content + "; " + remedy;
     }

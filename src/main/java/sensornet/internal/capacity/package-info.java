@@ -1,2 +1,2 @@
-/** How the memory of the logbook is divided among its kinds. Pure. Start with {@link sensornet.internal.capacity.LogbookShare}. */
+/** Divides the logbook's memory into quotas by event kind. Uses no I/O, threads or clocks. Start with {@link LogbookShare}. */
 package sensornet.internal.capacity;

@@ -8,18 +8,18 @@ import sensornet.internal.quantity.Conversion;
 import sensornet.internal.quantity.UnitOfMeasure;
 
 /**
- * A field that fills a main column because of its title, as {@code freezer_temp} fills {@code temperature_c}. Rules and queries also find
- * it under its own name, since release 0.3.0 gave it a column of that name.
+ * A device field that was chosen by its title to fill a main column, as {@code freezer_temp} fills {@code temperature_c}. Rules and queries
+ * also accept the field's own name, because release 0.3.0 gave it a column of that name.
  *
- * @param name of that column; that of the main column once a field with a plain name has taken it
- * @param unit in which the device sends it
+ * @param name the field's own name, or the main column's name once a plainly named field has taken that column over
+ * @param unit the unit in which the device sends the field
  * @param hasPlace whether the title names one of several possible temperatures, as "Box temp" does
- * @param rivals the columns of temperatures that had the same claim and came later. A rule without a quantity watches them too
+ * @param rivals equally suitable temperature columns that appeared later. A rule without a quantity monitors them too
  */
 public record ChosenTitle(String column, String name, UnitOfMeasure unit, boolean hasPlace, List<String> rivals) {
     public static final List<String> COLUMNS = List.of("temperature_c", "humidity_pct", "pressure_hpa");
 
-    /** Empty if these are not the {@link #fields} of one, as a later release may write them. */
+    /** Parses the output of {@link #fields}. Returns empty for any other format, such as one from a later release. */
     public static Optional<ChosenTitle> of(Map<String, String> fields) {
         String column = fields.getOrDefault("column", "");
         List<String> rivals = Stream.of(fields.getOrDefault("rivals", "").split(" ")).filter(each -> !each.isEmpty()).toList();
@@ -33,7 +33,7 @@ public record ChosenTitle(String column, String name, UnitOfMeasure unit, boolea
                 "rivals", String.join(" ", rivals));
     }
 
-    /** A value of the main column in the device's unit. It is rounded, since 33 °F is recorded as 0.56 °C and must not become 33.01. */
+    /** Converts a recorded value back to the device's unit. It rounds, so that 33 °F, recorded as 0.56 °C, does not become 33.01. */
     public double asSent(double recorded) {
         Conversion sent = unit.conversion().orElseThrow();
         double shift = unit == UnitOfMeasure.FAHRENHEIT ? 10 : 100;

@@ -18,29 +18,32 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
 
 /**
- * Keeps in the logbook what a parser has chosen, so that neither a restart nor another host chooses anew. It keeps nothing until it
- * follows a logbook. Any thread.
+ * Stores the columns and ids that parsers have chosen for sensors in the logbook, so that they stay the same after a restart and on other
+ * hosts. It stores nothing until it is given a logbook. Thread-safe.
  */
 public final class FirstChoices {
-    /** For sensors without a group. */
+    /** An instance that stores nothing, for sensors that are read outside a group. */
     public static final FirstChoices NONE = new FirstChoices();
     public static final String KIND = "choice";
 
-    /** Of the share that names and calibrations need too. Each has its own limit, since rules depend on the titles. */
+    /**
+     * Choices are limited because they share a logbook quota with names and calibrations. Column titles are counted separately from ids,
+     * because rules depend on the titles.
+     */
     private static final int MOST_TITLES = 2000;
     private static final int MOST_IDS = 1000;
-    /** A host that finds no group must still measure. */
+    /** The maximum wait for the group's data at startup, because a host that finds no group must still take readings. */
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private volatile Logbook logbook;
     private volatile OwnProbes probes;
-    /** Null once it has been waited for. */
+    /** Whether this host has the group's history and logbook. Set to null after {@link #awaitRecord} has waited once. */
     private BooleanSupplier hasRecord;
     private final Set<String> toldFull = ConcurrentHashMap.newKeySet();
     private final Map<String, Finding> doubts = new ConcurrentSkipListMap<>();
 
-    /** @param caughtUp whether this host's files show the group's record */
+    /** @param caughtUp whether this host's files have caught up with the group's history */
     public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
         logbook = followed;
         hasRecord = () -> caughtUp.getAsBoolean() && followed.roster().caughtUp();
@@ -50,7 +53,7 @@ public final class FirstChoices {
         probes = own;
     }
 
-    /** See {@link OwnProbes}. */
+    /** Returns the sensor id that {@link OwnProbes} assigns to the probe. May wait for the group at startup. */
     public String idOf(OwnProbes.Probe probe, boolean isThere) {
         if (probes == null) {
             return probe.id();
@@ -61,7 +64,10 @@ public final class FirstChoices {
         return probes.idOf(probe, isThere);
     }
 
-    /** Call it before asking the disk about a sensor: a host that starts empty would take each one for new. It waits only once. */
+    /**
+     * Waits, once and with a timeout, until this host has caught up with the group. Call it before looking up a sensor on disk, or a host
+     * that starts without data would treat every sensor as new.
+     */
     public synchronized void awaitRecord() {
         long began = System.nanoTime();
         while (hasRecord != null && !hasRecord.getAsBoolean() && System.nanoTime() - began < CATCH_UP_NANOS
@@ -71,7 +77,7 @@ public final class FirstChoices {
         hasRecord = null;
     }
 
-    /** By sensor. */
+    /** Returns the chosen titles by sensor id. */
     public static Map<String, List<ChosenTitle>> titles(Logbook logbook) {
         Map<String, List<ChosenTitle>> titles = new HashMap<>();
         logbook.all(KIND).forEach(event -> ChosenTitle.of(event.edit().fields())
@@ -79,12 +85,12 @@ public final class FirstChoices {
         return titles;
     }
 
-    /** Empty if nothing was chosen. */
+    /** Returns the fields of the stored choice, or an empty map if there is none. */
     public Map<String, String> get(String sensor, String subject) {
         return logbook == null ? Map.of() : logbook.get(KIND, sensor + ' ' + subject).map(event -> event.edit().fields()).orElse(Map.of());
     }
 
-    /** @param fields none to forget the choice */
+    /** Stores a choice, or removes it if {@code fields} is empty. */
     public void put(String sensor, String subject, Map<String, String> fields, String summary) {
         String key = sensor + ' ' + subject;
         if (logbook == null) {
@@ -103,7 +109,7 @@ public final class FirstChoices {
         }
     }
 
-    /** Notes that a kept choice may be wrong, once for each sensor and matter. It lasts until {@link #endDoubt} or a restart. */
+    /** Adds a finding that a choice may be wrong, once per sensor and topic. It lasts until {@link #endDoubt} or a restart. */
     public void doubt(String matter, Finding trouble) {
         if (logbook != null && doubts.size() < MOST_TITLES) {
             doubts.putIfAbsent(trouble.subject() + ' ' + matter, trouble);
@@ -119,7 +125,7 @@ public final class FirstChoices {
         return List.copyOf(doubts.values());
     }
 
-    /** Models are counted apart, or passing Bluetooth thermometers would leave no room for the ids of the owner's sensors. */
+    /** Whether the key's category is full. Models count separately, so passing Bluetooth thermometers cannot crowd out sensor ids. */
     private boolean isFullFor(String key) {
         long alike = logbook.all(KIND).stream()
                 .filter(event -> isTitle(event.key()) == isTitle(key) && isModel(event.key()) == isModel(key))
@@ -141,8 +147,8 @@ public final class FirstChoices {
 
     private void sayFull(String sensor, String key) {
         String what = isTitle(key) || isFields(key) ? "columns" : "ids";
-        if (!isModel(key) && toldFull.add(what)) { // The log has each model already, and no map stands in for one.
-            // No constant: this class is loaded with the options, before the log is set up.
+        if (!isModel(key) && toldFull.add(what)) { // Models are already logged, and map= cannot set one.
+            // The logger is not a constant, because this class is loaded with the options, before logging is configured.
             LoggerFactory.getLogger(FirstChoices.class)
                     .warn("The logbook takes no more choices of {}, from that for {} on: give new sensors map=", what, sensor);
         }

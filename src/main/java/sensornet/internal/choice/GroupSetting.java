@@ -11,11 +11,11 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 
 /**
- * The table of what {@code peer set} decides for the whole group. The command and its help, {@code POST /set}, the entry in the logbook
- * and the member of {@code GET /catalog} all follow from it, so a new setting is one more constant.
+ * The group-wide settings of {@code peer set}. The command, its help, {@code POST /set}, the logbook entry and the member of
+ * {@code GET /catalog} are all derived from this enum, so a new setting needs only a new constant.
  */
 public enum GroupSetting {
-    /** "C" or "F": what people are shown. Files, JSON numbers and metrics stay in °C. */
+    /** The display unit of temperatures, "C" or "F". Files, JSON numbers and metrics stay in °C. */
     UNIT("unit", "C", new Help("the unit of temperatures", "C or F", "Celsius",
             "F", "for messages, status, reports and the dashboard; files stay in Celsius")) {
         @Override
@@ -38,7 +38,7 @@ public enum GroupSetting {
         }
     },
 
-    /** What people call the site; empty if it has none. */
+    /** The site's display name, or empty if it has none. */
     TITLE("title", "", new Help("the title", "the title, in quotes", "no title", "'Virology, 2nd floor'", "")) {
         @Override
         String summary(String value) {
@@ -47,13 +47,13 @@ public enum GroupSetting {
     };
 
     /**
-     * The words of {@code peer set --help}.
+     * A setting's text in {@code peer set --help}.
      *
-     * @param subject ends the sentence "Sets ..."
-     * @param values what may be given
-     * @param undone ends the sentence "Back to ..."
+     * @param subject completes the sentence "Sets ..."
+     * @param values describes the accepted values
+     * @param undone completes the sentence "Back to ..."
      * @param example a value as it is typed in a shell
-     * @param remark stands below the example; may be empty
+     * @param remark a note shown below the example; may be empty
      */
     public record Help(String subject, String values, String undone, String example, String remark) {
     }
@@ -75,17 +75,17 @@ public enum GroupSetting {
         return Arrays.stream(values()).filter(setting -> setting.key.equals(key)).findAny();
     }
 
-    /** Joins one part of each setting, such as the keys to "unit or title". */
+    /** Joins one property of every setting. For example, joining the keys with " or " gives "unit or title". */
     public static String listed(Function<GroupSetting, String> part, String separator) {
         return Arrays.stream(values()).map(part).collect(Collectors.joining(separator));
     }
 
-    /** The {@link #UNIT} that is in force. */
+    /** Returns the group's current {@link #UNIT}. */
     public static TemperatureScale scale(Logbook logbook) {
         return TemperatureScale.valueOf(UNIT.valueIn(logbook));
     }
 
-    /** Its name in the command, in JSON and in the logbook. */
+    /** Returns the setting's name on the command line, in JSON and in the logbook. */
     public String key() {
         return key;
     }
@@ -98,30 +98,30 @@ public enum GroupSetting {
         return help;
     }
 
-    /** The value that is in force. This is a look-up in memory, so callers need no copy that could go stale. */
+    /** Returns the current value. This is an in-memory lookup, so callers need not cache it. */
     public String valueIn(Logbook logbook) {
         return logbook.get(KIND, key).map(event -> event.field(VALUE)).filter(this::isKnown).orElse(defaultValue);
     }
 
-    /** @param value as {@link #parse} gave it, or the default */
+    /** Returns the logbook edit that stores the value, which must come from {@link #parse} or be the default. */
     public Edit edit(String value) {
         return Edit.put(KIND, key, Map.of(VALUE, value, Edit.SUMMARY, summary(value)));
     }
 
     /**
-     * Turns a line that a user typed into the value that is stored.
+     * Converts user input to the value that is stored.
      *
-     * @throws IllegalArgumentException one line that says what to give instead
+     * @throws IllegalArgumentException if the input is invalid, with a one-line message that says what to enter instead
      */
     public String parse(String typed) {
         return typed;
     }
 
-    /** A later release may store a value that this one cannot use. The default then holds here. */
+    /** Whether this release understands a stored value, which may come from a later release. If not, the default applies. */
     boolean isKnown(String value) {
         return true;
     }
 
-    /** The sentence that answers the command, and that stands in the logbook. */
+    /** Returns the sentence that describes the new value in the command's response and in the logbook. */
     abstract String summary(String value);
 }

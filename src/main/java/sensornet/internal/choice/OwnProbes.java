@@ -12,22 +12,23 @@ import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 
 /**
- * Gives the probes of this host their ids, and tells the group. An id that the owner wrote holds. Otherwise a probe has the id that the
- * group remembers, and a new one never gets another's. It is asked for each reading, so a merge corrects a guess. Any thread.
+ * Assigns sensor ids to this host's probes, and publishes them as {@link ProbeClaim}s. An explicitly configured id always wins. Otherwise a
+ * probe keeps the id that the group remembers. A new probe gets another probe's id only if it replaces a host's sole thermometer. The id is
+ * looked up for every reading, so a wrong guess is corrected after a merge. Thread-safe.
  */
 public final class OwnProbes {
     private static final int MOST_CLAIMS = 2_000;
-    /** For one probe and start. Two hosts whose options want the same id would take it from each other for ever. */
+    /** Limits the claims per probe and process. Otherwise two hosts configured with the same id would take it back and forth forever. */
     private static final int MOST_WRITES = 8;
 
     /**
-     * A device, and what the options of this host say about it.
+     * A device, and how this host's options select it.
      *
-     * @param address empty if it is not known
-     * @param option the id of the {@code --sensor} that selects it
-     * @param id the one that follows from that option
-     * @param isOnlyOne whether the option has no other device, and so gives it its own id
-     * @param isAnyOne whether the option takes whichever 1-Wire probe there is
+     * @param address the device's address, or empty if unknown
+     * @param option the id of the {@code --sensor} option that selects the device
+     * @param id the sensor id derived from that option
+     * @param isOnlyOne whether this is the option's only device, which then gets the option's id
+     * @param isAnyOne whether the option accepts any 1-Wire probe
      */
     public record Probe(String address, String option, String id, boolean isOnlyOne, boolean isAnyOne) {
     }
@@ -37,16 +38,16 @@ public final class OwnProbes {
     private final LongSupplier wallClock;
     private final Map<String, Integer> writes = new HashMap<>();
 
-    /** @param byPlace the ids of the options that name none */
+    /** @param byPlace the ids of the {@code --sensor} options that have no explicit id, and so get one from their position */
     public OwnProbes(Logbook logbook, Set<String> byPlace, LongSupplier wallClock) {
         this.logbook = logbook;
         this.byPlace = Set.copyOf(byPlace);
         this.wallClock = wallClock;
     }
 
-    /** @param isThere if not, it may be dead or on another host, and takes nothing from anybody */
+    /** Returns the probe's id. An absent probe may have failed or moved to another host, so it never overrides an existing claim. */
     synchronized String idOf(Probe probe, boolean isThere) {
-        Roster roster = logbook.roster(); // first: the claims must be as new as what it says
+        Roster roster = logbook.roster(); // Read this first, so that the claims are at least as new as the roster.
         ProbeIds known = new ProbeIds(logbook.all(ProbeClaim.KIND));
         boolean isWritten = probe.isOnlyOne() && !byPlace.contains(probe.option());
         String id = isWritten ? probe.id() : choose(probe, known, roster.self());
@@ -70,7 +71,7 @@ public final class OwnProbes {
         if (held.isPresent()) {
             return held.get().id();
         }
-        // The only thermometer of a host goes on under its id when it is replaced, and so stays watched.
+        // A replacement for a host's only thermometer inherits its id, and so stays monitored.
         boolean takesPlace = probe.isOnlyOne() && probe.isAnyOne()
                 && known.ofId(probe.id()).map(owner -> owner.host().equals(host)).orElse(true);
         if (takesPlace || !known.isTaken(probe.id())) {

@@ -8,23 +8,23 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.payload.Ids;
 
 /**
- * A host's word that a probe has an id. Claims may contradict each other, and {@link ProbeIds} decides between them.
+ * A host's claim that a probe has a given sensor id. Claims may conflict, and {@link ProbeIds} decides between them.
  *
- * @param host where the probe was seen last
- * @param isSure false for an id that a host gave by place while it was alone, since it may not have met its group yet
- * @param generation above that of every claim to the id or the probe that the host knew
- * @param since milliseconds since 1970
- * @param inherited the event of the calibration that the id had from another probe; or empty
- * @param mistakenUntil when the host learned that the id had been another probe's all along; or 0
+ * @param host the host on which the probe was last seen
+ * @param isSure false if the host assigned the id by position while alone, since it may not have connected to its group yet
+ * @param generation higher than that of every claim to this id or probe that the host knew of
+ * @param since when the claim was first made, in epoch milliseconds
+ * @param inherited the event id of a calibration left over from the id's previous probe, or empty
+ * @param mistakenUntil when the host learned that the id had belonged to another probe all along, in epoch milliseconds, or 0
  */
 public record ProbeClaim(String id, String serial, String host, boolean isSure, long generation, long since, String inherited,
         long mistakenUntil) {
     public static final String KIND = "probe";
-    /** The best comes first. The logbook's own order will not do: a host with a new card starts its logical clock anew. */
+    /** Sorts the strongest claim first. Logbook order is unsuitable, because a host with a new SD card restarts its logical clock. */
     static final Comparator<ProbeClaim> RANK = Comparator.comparing(ProbeClaim::isSure).thenComparingLong(ProbeClaim::generation).reversed()
             .thenComparingLong(ProbeClaim::since).thenComparing(ProbeClaim::id).thenComparing(ProbeClaim::serial);
 
-    /** Empty for an event of another kind or form. */
+    /** Parses a logbook event. Returns empty if it is not a valid claim. */
     static Optional<ProbeClaim> of(LogbookEvent event) {
         if (!event.kind().equals(KIND) || !Ids.isId(event.field("id")) || !ProbeIds.isSerial(event.field("serial"))) {
             return Optional.empty();
@@ -48,7 +48,7 @@ public record ProbeClaim(String id, String serial, String host, boolean isSure, 
         return new ProbeClaim(id, serial, on, sure, generation, since, inherited, until);
     }
 
-    /** Where file names ignore case, ids that differ only in case would share one file. */
+    /** Whether this claim is for the given id. Case is ignored, since on some file systems "A" and "a" would share one file. */
     boolean has(String other) {
         return id.equalsIgnoreCase(other);
     }

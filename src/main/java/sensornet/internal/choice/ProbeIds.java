@@ -15,15 +15,15 @@ import sensornet.base.Internal;
 import sensornet.logbook.LogbookEvent;
 import sensornet.payload.Ids;
 
-/** Which probe has which id, by the claims in the logbook. Hosts that hold the same claims give the same answers. */
+/** Resolves the logbook's claims to decide which probe has which id. Hosts with the same claims get the same result. */
 public final class ProbeIds {
-    /** That of a 1-Wire device. Other addresses name a socket, and are the same on every host. */
+    /** A 1-Wire serial number. Other device addresses only identify a connector, and are not unique across hosts. */
     private static final Pattern SERIAL = Pattern.compile("\\p{XDigit}{2}-\\p{XDigit}{12}");
 
     private final List<ProbeClaim> claims;
     private final Map<String, ProbeClaim> bySerial = new HashMap<>();
 
-    /** @param events the newest of each key; for {@link #succession}, the earlier ones too */
+    /** @param events the newest claim event of each key; {@link #succession} also needs the earlier events */
     public ProbeIds(Collection<LogbookEvent> events) {
         claims = events.stream().flatMap(event -> ProbeClaim.of(event).stream()).sorted(ProbeClaim.RANK).toList();
         Set<String> given = new HashSet<>();
@@ -38,46 +38,46 @@ public final class ProbeIds {
         return SERIAL.matcher(text).matches();
     }
 
-    /** For a device whose place in the list gives an id that {@link #isTaken}. */
+    /** Returns a fallback id for a device whose default id {@link #isTaken}, shortening {@code begin} if necessary. */
     public static String spareId(String begin, String end) {
         return begin.substring(0, Math.min(begin.length(), Ids.MAX_LENGTH - end.length() - 1)) + '-' + end;
     }
 
-    /** Also those that do not hold. */
+    /** Returns all claims, including overruled ones, strongest first. */
     public List<ProbeClaim> claims() {
         return claims;
     }
 
-    /** The claim that holds for that probe. */
+    /** Returns the winning claim for the probe, if any. */
     public Optional<ProbeClaim> ofProbe(String serial) {
         return Optional.ofNullable(bySerial.get(serial));
     }
 
-    /** The claim that holds for that id. */
+    /** Returns the winning claim for the id, if any. */
     public Optional<ProbeClaim> ofId(String id) {
         return bySerial.values().stream().filter(claim -> claim.has(id)).findAny();
     }
 
     /**
-     * The probes that had that id one after the other, each with the time at which it took over.
-     * That needs all events of the logbook, and not only the newest of each key.
+     * Returns the claims of the probes that have had this id, in the order in which they took it over. This instance must have been built
+     * from all claim events, not only the newest of each key.
      */
     @Internal
     public List<ProbeClaim> succession(String id) {
         List<ProbeClaim> own = claims.stream().filter(claim -> claim.has(id)).toList();
         Set<Long> skipped = own.stream().filter(claim -> claim.mistakenUntil() != 0).map(ProbeClaim::since)
                 .collect(Collectors.toCollection(HashSet::new));
-        // A claim is written again when its probe moves to another host, and keeps its time.
+        // A claim is rewritten with the same time when its probe moves to another host, so keep one claim per time.
         return own.stream().filter(claim -> skipped.add(claim.since()))
                 .sorted(Comparator.comparingLong(ProbeClaim::generation).thenComparingLong(ProbeClaim::since)).toList();
     }
 
-    /** Whether a probe has that id or had it. Its name, limits and calibration then belong to that probe's freezer. */
+    /** Whether any probe has or had this id. If so, the id's name, limits and calibration must not pass to an unrelated probe. */
     public boolean isTaken(String id) {
         return claims.stream().anyMatch(claim -> claim.has(id));
     }
 
-    /** Whether the id was another probe's when the claim was made, and its host did not know. */
+    /** Whether the claiming host was unaware that the id already belonged to another probe. */
     boolean isMistake(ProbeClaim claim) {
         return ofId(claim.id()).filter(owner -> !owner.serial().equals(claim.serial())
                 && (owner.generation() <= claim.generation() || (!claim.isSure() && owner.since() < claim.since()))).isPresent();

@@ -19,17 +19,17 @@ public final class SeenFields {
     public static final String MAPPED = "mapped_";
     /** Follows {@link #MAPPED} in the name of the list that all extra columns share. */
     public static final String EXTRA = "extra";
-    /** The prefix of the list of plain names that have filled a column since the measured field was last sent. */
+    /** The prefix of a column's list of substitutes: plainly named fields that have filled it since its usual field was last sent. */
     public static final String SUBSTITUTES = "substitutes_";
     public static final String SET_POINTS = "set_points";
-    /** The main columns whose substitute is still so new that it may be a set point. */
+    /** The list of main columns whose substitute field is so new that it may still turn out to be a set point. */
     public static final String IN_DOUBT = "in_doubt";
-    /** The fields that have arrived beside a mapped field which takes their name. */
+    /** The list of fields that have arrived in the same message as another field that is mapped to their name. */
     public static final String DISPLACED = "displaced";
     static final String SUBJECT = "fields";
 
     private static final int MOST_SENSORS = 3000;
-    /** All lists of a sensor must fit into one logbook event. */
+    /** The maximum length of one list. All lists of a sensor must fit into one logbook event. */
     private static final int MOST_CHARACTERS = 750;
 
     private final FirstChoices group;

@@ -4,9 +4,9 @@ import java.util.Optional;
 import sensornet.base.Internal;
 import sensornet.logbook.Logbook;
 
-/** Where the readings of an id come from, as far as the logbook knows: of watched sensors, and of probes with a serial number. */
+/** Looks up where a sensor's readings come from. The logbook has the host only for monitored sensors and 1-Wire probes. */
 public final class SensorOrigins {
-    /** What the alarms remember of a watched id. */
+    /** The logbook kind under which the alarm engine stores what it knows about a monitored id. */
     public static final String MEMO = "alarm.sensor";
 
     private final Logbook logbook;
@@ -22,7 +22,10 @@ public final class SensorOrigins {
                 .filter(host -> !host.isEmpty());
     }
 
-    /** Of a Bluetooth thermometer. The logbook keeps only so many models, and the page needs one to offer a new thermometer a name. */
+    /**
+     * Returns a Bluetooth thermometer's model, or empty for other sensors. It falls back to a generic label, because the logbook stores a
+     * limited number of models, and the dashboard needs a model to offer naming a new thermometer.
+     */
     public Optional<String> model(String id) {
         return choice(id, BluetoothIds.MODEL, BluetoothIds.MODEL)
                 .or(() -> BluetoothIds.isThermometer(id) ? Optional.of("Bluetooth thermometer") : Optional.empty());
@@ -43,7 +46,7 @@ public final class SensorOrigins {
         return logbook.get(FirstChoices.KIND, id + ' ' + subject).map(event -> event.field(member)).filter(text -> !text.isEmpty());
     }
 
-    /** Its serial number. */
+    /** Returns the serial number of the probe that has this id, if known. */
     public Optional<String> probe(String id) {
         return probes.ofId(id).map(ProbeClaim::serial);
     }

@@ -11,16 +11,17 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * What the logbook says of hosts that run, but do not do all their work. A host is <em>stalled</em> if it has noticed that itself, and
- * <em>relieved</em> if another had to act in its place. Each host has at most one value of each kind, under its id. Any thread.
+ * The logbook's entries about hosts that are running but not doing all their work. A host is <em>stalled</em> if it detected the problem
+ * itself, and <em>relieved</em> if another host had to take over. Each host has at most one entry of each kind, keyed by its id.
+ * Thread-safe.
  */
 public record DegradedHosts(Logbook logbook) {
-    /** A host's own word, from its {@link SelfCheck}. */
+    /** The logbook kind that a host's {@link SelfCheck} writes about that host. */
     static final String STALLED = "host.stalled";
-    /** The word of the member that had to act in its place. */
+    /** The logbook kind that a member writes about a host whose work it had to take over. */
     static final String RELIEVED = "host.relieved";
 
-    /** The best comes first. */
+    /** A host's health, from best to worst. */
     public enum Standing { SOUND, RELIEVED, STALLED }
 
     /** @param work what was overdue, such as "an alarm" */
@@ -28,7 +29,7 @@ public record DegradedHosts(Logbook logbook) {
         return Edit.put(RELIEVED, host, Map.of(Edit.SUMMARY, by + " had to take over from " + host + ", since " + work + " was overdue"));
     }
 
-    /** @param partners the hosts with which it cannot exchange events */
+    /** @param partners the hosts with which {@code host} cannot exchange logbook events */
     static Edit stalled(String host, Collection<Part> parts, Collection<String> partners) {
         Stream<String> lag = partners.isEmpty() ? Stream.empty() : Stream.of("cannot bring its logbook level with that of "
                 + partners.stream().limit(5).collect(Collectors.joining(", ")));
@@ -44,7 +45,7 @@ public record DegradedHosts(Logbook logbook) {
         return List.of(stalledParts(host).split(" ")).contains(part.name());
     }
 
-    /** @param since a logical clock: that the host was relieved before then does not count */
+    /** @param since a value of the logbook's logical clock; only a later takeover makes the host count as relieved */
     public Standing standing(String host, long since) {
         if (!stalledParts(host).isEmpty()) {
             return Standing.STALLED;
@@ -53,13 +54,13 @@ public record DegradedHosts(Logbook logbook) {
         return wasRelieved ? Standing.RELIEVED : Standing.SOUND;
     }
 
-    /** Whether this peer removes what delivery needs no more: it is the first keeper that can. */
+    /** Whether this peer cleans up obsolete delivery entries. The first logbook keeper whose notifier is not stalled does so. */
     public boolean sweeps(Roster roster) {
         return roster.caughtUp() && roster.keepers().stream().filter(host -> !isStalled(host, Part.NOTIFY)).findFirst()
                 .filter(roster.self()::equals).isPresent();
     }
 
-    /** Of the whole view, since a degraded host may not be able to report itself. */
+    /** Returns the findings for all degraded hosts in the view, because a degraded host may be unable to report its own. */
     public List<Finding> findings() {
         List<String> keepers = logbook.roster().keepers();
         return all().stream().filter(event -> keepers.contains(event.key())).map(DegradedHosts::finding).toList();

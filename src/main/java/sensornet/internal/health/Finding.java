@@ -6,22 +6,23 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 
 /**
- * One thing that is wrong, or could be better. It reaches every host, so it holds no secret, and names a host where it means one.
+ * An open alarm, a problem or a recommendation. Findings reach every host, so they must contain no secrets, and must name the host that
+ * they refer to.
  *
- * @param kind a fixed word for programs, such as {@code channel_failing}. It is no enum, since a later release may report further kinds
+ * @param kind a stable identifier, such as {@code channel_failing}. It is not an enum, because later releases may report new kinds
  * @param subject the sensor, host, channel or rule; empty for the whole group
- * @param text what it means for the owner's sensors, without a full stop. Its first sentence names no id, option or column
- * @param remedy what to do, perhaps after the technical cause; without a full stop
- * @param maintenance the maintenance windows that fully explain the finding. Views for people show those instead
- * @param candidates for a doubt about which field is meant, the columns that a rule can name to settle it; otherwise empty
- * @param command the command that the remedy names, if the dashboard needs it to choose a button; otherwise empty. The dashboard may put
- *     the button's name in its place. {@link HostReports} does not carry it
+ * @param text the effect on the user's sensors, without a final full stop. Its first sentence names no id, option or column
+ * @param remedy what to do, optionally preceded by the technical cause; without a final full stop
+ * @param maintenance the maintenance windows that fully explain the finding. User-facing views show the windows instead
+ * @param candidates if it is unclear which field to monitor, the columns that a rule can name to resolve that; otherwise empty
+ * @param command the command that the remedy names, if the dashboard needs it to choose a button; otherwise empty. The dashboard may
+ *     replace it with the button's name. {@link HostReports} does not transmit it
  */
 public record Finding(String kind, Severity severity, String subject, String text, String remedy, @Internal List<Maintenance> maintenance,
                       @Internal List<String> candidates, @Internal String command) {
     @Internal
     public static final String TEST_COMMAND = "peer alarm test";
-    // The kinds that more than one class names.
+    // These finding kinds are used by more than one class.
     public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
     public static final String BUTTONS_REFUSED = "buttons_refused";
@@ -33,16 +34,16 @@ public record Finding(String kind, Severity severity, String subject, String tex
     public static final String UNNAMED = "bluetooth_unnamed";
     public static final String UNWATCHED = "no_rule";
 
-    /** The worst comes first. */
+    /** How serious a finding is, from most to least severe. */
     public enum Severity {
         /** An alarm is open. */
         ALARM,
-        /** Something does not work, so that an excursion might not be recorded or told. */
+        /** Something is not working, so an excursion might not be recorded or reported. */
         TROUBLE,
-        /** Everything works, and could be safer. */
+        /** A recommendation: everything works, but the setup could be safer. */
         ADVICE;
 
-        /** A word of a later release counts as trouble: in doubt, tell. */
+        /** Parses a severity. An unknown one, as from a later release, becomes {@link #TROUBLE} so that it is not overlooked. */
         public static Severity of(String word) {
             return Stream.of(values()).filter(each -> each.word().equals(word)).findAny().orElse(TROUBLE);
         }
@@ -74,12 +75,12 @@ public record Finding(String kind, Severity severity, String subject, String tex
         return new Finding(kind, Severity.ADVICE, subject, text, remedy);
     }
 
-    /** Both the group's membership and the alarms notice it. In the same words, it is listed once. */
+    /** Shared by the membership check and the alarm engine, so that their findings are identical and are listed only once. */
     public static Finding hostMissing(String host) {
         return trouble(HOST_MISSING, host, "host " + host + " is missing", "start it, or run peer retire " + host);
     }
 
-    /** Puts the owner's words first. The present text, which only an admin understands, then begins the remedy. */
+    /** Returns a copy with a plain-language text. The current, technical text moves to the start of the remedy. */
     @Internal
     public Finding meaning(String plain) {
         return new Finding(kind, severity, subject, plain, remedy.isEmpty() ? text : text + "; " + remedy,
@@ -101,7 +102,7 @@ public record Finding(String kind, Severity severity, String subject, String tex
         return new Finding(kind, severity, subject, text, remedy, maintenance, candidates, named);
     }
 
-    /** Text and remedy in one line. */
+    /** Returns the text and the remedy as one line. */
     public String line() {
         return remedy.isEmpty() ? text : text + ": " + remedy;
     }

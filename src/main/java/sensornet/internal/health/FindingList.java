@@ -10,18 +10,20 @@ import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.json.JsonWriter;
 
-/** The group's list, worst first, and the only place that decides whether all is well. It is the answer of {@link #PATH}. */
+/** The group's findings, most severe first, as served at {@link #PATH}. Only this class decides whether all is well. */
 public record FindingList(List<Finding> all) {
     public static final String PATH = "/findings";
-    /** Twice as many as alarms can be open, so that they push out no trouble. */
+    /** Twice the maximum number of open alarms, so that alarms cannot push other problems off the list. */
     private static final int MAX_LISTED = 4_000;
-    /** Every host reports these alike, at most once per subject. Only their wording differs between releases. */
+    /**
+     * Finding kinds that are listed once per subject regardless of wording. Every host reports them, but releases word them differently.
+     */
     private static final Set<String> ONCE_PER_SUBJECT = Set.of(Finding.BUTTONS_REFUSED, "buttons_local", Finding.DARK_LOCAL,
             "dark_stretched", "low_priority", "name_taken");
 
-    /** Findings of one severity keep their order. What several hosts say alike counts once. */
+    /** Sorts the findings by severity (a stable sort), and removes duplicates, such as those from several hosts. */
     public FindingList {
-        // Not distinct(): Java links the hashCode of a record at its first use, which takes a tenth of the time of "peer status".
+        // Avoid distinct(): Java links a record's hashCode on first use, which costs a tenth of the run time of "peer status".
         Set<List<?>> seen = new HashSet<>();
         all = List.copyOf(all.stream()
                 .filter(each -> seen.add(ONCE_PER_SUBJECT.contains(each.kind()) ? List.of(matter(each))
@@ -50,7 +52,7 @@ public record FindingList(List<Finding> all) {
         return new FindingList(all.stream().filter(finding -> finding.maintenance().isEmpty()).toList());
     }
 
-    /** Adds those that are about something else. The same matter in other words, as with a newer number, is left out. */
+    /** Returns this list plus those findings whose combination of severity, kind and subject it does not contain yet. */
     public FindingList plus(List<Finding> more) {
         Set<String> known = all.stream().map(FindingList::matter).collect(Collectors.toSet());
         return new FindingList(Stream.concat(all.stream(), more.stream().filter(finding -> !known.contains(matter(finding)))).toList());
@@ -60,7 +62,7 @@ public record FindingList(List<Finding> all) {
         return finding.severity() + " " + finding.kind() + " " + finding.subject();
     }
 
-    /** In one sentence, such as "1 open alarm, 2 problems." */
+    /** Returns a one-sentence summary, such as "1 open alarm, 2 problems." */
     public String verdict() {
         return isWell() ? "All is well." : Stream.of(count(Finding.Severity.ALARM, "open alarm"),
                 count(Finding.Severity.TROUBLE, "problem")).filter(part -> !part.isEmpty()).collect(Collectors.joining(", ", "", "."));

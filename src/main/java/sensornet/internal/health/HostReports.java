@@ -11,28 +11,29 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.Roster;
 
 /**
- * Carries each host's own findings to the others, as one value a host in the logbook. A host without findings writes nothing.
+ * Shares each host's own findings with the group, as one logbook entry per host. A host without findings has no entry.
  *
- * <p>The logbook keeps its history for good, so a fault that comes and goes must not be written each time. A new finding is written at
- * once. Taking one back is paced, and so is a change of its words: an unsteady fault then stays in the list, which is the safe side.
+ * <p>The logbook keeps its history forever, so an intermittent problem must not be written every time it changes. A new finding is written
+ * immediately, but retractions and changes of wording are rate-limited. An intermittent problem therefore stays listed, which errs on the
+ * safe side.
  */
 public final class HostReports {
     public static final String KIND = "findings";
-    /** Findings can be taken back so many times in a row, and then once in {@link #RETRACTION_MS}. */
+    /** The number of retractions allowed in a burst. After that, one is allowed every {@link #RETRACTION_MS}. */
     private static final int BURST = 10;
     private static final long RETRACTION_MS = 1_800_000;
-    /** For a text that has only another number, such as the free space. */
+    /** The minimum time before a report is rewritten only because a text has changed, such as the amount of free space. */
     private static final long REWORDING_MS = 6 * 3_600_000;
     private static final int MAX_PART = 350;
-    /** It may hold the cause too, and a command at its end must not be cut. */
+    /** The maximum length of a remedy. It is larger because a remedy may start with the cause, and its final command must stay whole. */
     private static final int MAX_REMEDY = 2 * MAX_PART;
     private static final int PARTS = 5;
-    /** What is left of an event after its key, its names and the line on those that do not fit. */
+    /** The space for findings in one event, after a reserve for the key, the field names and the {@link #MORE} finding. */
     private static final int ROOM_BYTES = Edit.MAX_BYTES - 1_000;
     private static final String MORE = "more_findings";
 
     private final Logbook logbook;
-    /** When the retractions so far are paid off. */
+    /** The steady time at which the full {@link #BURST} of retractions is available again. */
     private long paidAt = Long.MIN_VALUE;
     private long rewordAt = Long.MIN_VALUE;
 
@@ -40,7 +41,7 @@ public final class HostReports {
         this.logbook = logbook;
     }
 
-    /** What that host has last reported. Any thread. */
+    /** Returns the findings that the host last reported. Thread-safe. */
     public List<Finding> of(String host) {
         return logbook.get(KIND, host).stream().flatMap(event -> event.fields().values().stream()).map(field -> field.split("\n", -1))
                 .filter(parts -> parts.length >= PARTS)
@@ -49,10 +50,10 @@ public final class HostReports {
     }
 
     /**
-     * Brings this host's report up to date. One thread only.
+     * Brings this host's report up to date. Call it from one thread only.
      *
-     * @param now steady, in milliseconds
-     * @throws sensornet.logbook.LogbookFullException nothing was written
+     * @param now the steady time in milliseconds
+     * @throws sensornet.logbook.LogbookFullException if the logbook has no room for the report
      */
     public void publish(List<Finding> own, long now) {
         Roster roster = logbook.roster();
@@ -71,13 +72,13 @@ public final class HostReports {
             paidAt = replaces && retracts ? paid : paidAt;
             rewordAt = now + REWORDING_MS;
         }
-        if (roster.isWatcher()) { // hosts without a fixed id never come back, and one that does reports anew
+        if (roster.isWatcher()) { // Remove departed hosts' reports. Hosts without a fixed id never return, and others report again.
             logbook.all(KIND).stream().filter(report -> !roster.members().contains(report.key()))
                     .forEach(report -> logbook.append("", Edit.remove(KIND, report.key())));
         }
     }
 
-    /** The worst of them, as they fit into one event. */
+    /** Returns as many findings as fit into one logbook event, most severe first, with long texts shortened. */
     public static List<Finding> fitting(String host, List<Finding> found) {
         List<Finding> kept = new ArrayList<>();
         int room = ROOM_BYTES;
@@ -98,7 +99,8 @@ public final class HostReports {
 
     private static Edit edit(String host, List<Finding> found) {
         Map<String, String> fields = new HashMap<>();
-        found.forEach(finding -> fields.put((fields.size() < 10 ? "f0" : "f") + fields.size(), field(finding))); // events sort their fields
+        // Zero-pad the names, because events sort their fields.
+        found.forEach(finding -> fields.put((fields.size() < 10 ? "f0" : "f") + fields.size(), field(finding)));
         return found.isEmpty() ? Edit.remove(KIND, host) : Edit.put(KIND, host, fields);
     }
 

@@ -19,16 +19,16 @@ import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 
 /**
- * Asks each {@link Part} of this host whether it makes progress, and tells the group of those that do not. Alarms do not wait for this
- * check. It serves the owner, the watchdog, and duties such as the ping, whose neglect no other host can see. It counts its own rounds
- * instead of time, so a process that was paused does not blame its parts.
+ * Checks that each {@link Part} of this host makes progress, and reports stalled parts to the group. Alarm failover does not wait for this
+ * check. The result is for the user, the watchdog, and tasks such as the ping, whose failure no other host can see. It counts checks
+ * instead of elapsed time, so pausing the process does not make its parts look stalled.
  */
 public final class SelfCheck {
     public static final long LOOK_MS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
-    /** Sooner than a feed that hangs makes the sensors look silent. */
+    /** Consecutive failed checks that count as a stall. It is low enough to detect a hung feed before sensors appear silent. */
     private static final int STALLED_LOOKS = 3;
-    /** A day, so that a daily summary names it. */
+    /** How long a past stall or takeover stays in the logbook: one day's checks, so that a daily summary includes it. */
     private static final int KEPT_LOOKS = (int) (86_400_000 / LOOK_MS);
 
     private final Logbook logbook;
@@ -38,12 +38,12 @@ public final class SelfCheck {
     private final Map<String, Integer> laggingLooks = new HashMap<>();
     private final Map<EventId, Integer> lapseLooks = new HashMap<>();
     private volatile List<Part> stalled = List.of();
-    /** A start or a recovery has probably ended the fault for which a host was relieved. */
+    /** Whether this host has just started or recovered, which has probably fixed the cause of any takeover that involved it. */
     private volatile boolean isMended = true;
 
     /**
-     * @param probes each says whether its part has done its work since the last call, and does not block
-     * @param lagging as {@link sensornet.logbook.Replication#lagging}
+     * @param probes for each part, a non-blocking test of whether it has done its work since the last call
+     * @param lagging supplies the result of {@link sensornet.logbook.Replication#lagging}
      */
     public SelfCheck(Logbook logbook, Map<Part, BooleanSupplier> probes, Supplier<List<String>> lagging) {
         this.logbook = logbook;
@@ -55,7 +55,7 @@ public final class SelfCheck {
         });
     }
 
-    /** Call it every {@link #LOOK_MS}, from one thread. */
+    /** Runs one check. Call it every {@link #LOOK_MS}, from one thread. */
     public void look() {
         Roster roster = logbook.roster();
         stalled = lasting(idleLooks, probes.keySet().stream().filter(part -> !probes.get(part).getAsBoolean()).toList(), STALLED_LOOKS);
@@ -71,7 +71,7 @@ public final class SelfCheck {
         }
     }
 
-    /** Counts one more look, and returns those that were there at so many in a row. */
+    /** Updates the counts, and returns the items that have appeared in at least {@code least} consecutive checks. */
     private static <T> List<T> lasting(Map<T, Integer> looks, Collection<T> present, int least) {
         looks.keySet().retainAll(present);
         present.forEach(each -> looks.merge(each, 1, Integer::sum));
@@ -97,7 +97,7 @@ public final class SelfCheck {
         lapses.removeIf(lapse -> lapse.kind().equals(DegradedHosts.STALLED) && roster.keepers().contains(lapse.key()));
         List<EventId> old = lasting(lapseLooks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_LOOKS);
         for (LogbookEvent lapse : lapses) {
-            // The fault may have been with the one that stood in: it did not hear that the work was done.
+            // Either host's recovery clears the entry, since the host that took over may just have missed that the work was done.
             if (old.contains(lapse.id()) || (isMended && List.of(lapse.key(), lapse.host()).contains(roster.self()))) {
                 logbook.append("", Edit.remove(lapse.kind(), lapse.key()));
             }
@@ -105,12 +105,12 @@ public final class SelfCheck {
         isMended = false;
     }
 
-    /** Any thread. */
+    /** Returns the parts that were stalled at the last check. Thread-safe. */
     public List<Part> stalled() {
         return stalled;
     }
 
-    /** Whether this host would notice an excursion. Any thread. */
+    /** Whether this host would notice an excursion. Thread-safe. */
     public boolean canJudge() {
         return stalled.stream().noneMatch(List.of(Part.ALARM, Part.FEED, Part.CATCH_UP)::contains);
     }

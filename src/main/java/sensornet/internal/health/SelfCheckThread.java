@@ -25,7 +25,7 @@ public final class SelfCheckThread implements AutoCloseable {
         });
     }
 
-    /** For the watchdog: a part that a restart of this peer may mend. */
+    /** Returns the name of a stalled part that restarting this peer might fix, if any. The watchdog uses it. */
     public Optional<String> stalledPart() {
         if (System.nanoTime() - lookedAt > LATE_NANOS) {
             return Optional.of("The self-check");

@@ -5,26 +5,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Measures how long another host has left some work undone, such as raising an alarm, so that this host can take it over. It never asks why
- * the work is not done, so it also covers faults that nobody has thought of. Times are on this host's steady clock. One thread at a time.
+ * Measures how long another host has left work pending, such as raising an alarm, so that this host can take over. It ignores the cause, so
+ * it also covers unforeseen failures. Times are on this host's steady clock. Not thread-safe.
  */
 public final class StallDetector {
-    /** Longer than any request for an alarm takes, so a host that works is not overtaken. */
+    /** The wait before a takeover. It exceeds the duration of any request for an alarm, so a working host is not preempted. */
     public static final long PATIENCE_MS = 60_000;
-    /** Enough for each further member to learn that the one before it has acted. */
+    /** The extra wait for each successive member, long enough for it to learn that the previous member has acted. */
     private static final long STAGGER_MS = 15_000;
 
     private Map<Object, Long> since = Map.of();
 
-    /** @param place 1 for the member after the one that has the duty */
+    /** Returns how long a member waits before it takes over. {@code place} is 1 for the first member after the responsible one. */
     public static long waitMs(int place) {
         return PATIENCE_MS + (place - 1) * STAGGER_MS;
     }
 
     /**
-     * Notes all that is owed now, and forgets the rest.
+     * Replaces the set of pending work. Items that were already pending keep their start time.
      *
-     * @return when the oldest of it will have been owed for {@code waitMs}; {@link Long#MAX_VALUE} if nothing is owed
+     * @return the time at which the oldest item will have been pending for {@code waitMs}, or {@link Long#MAX_VALUE} if there is none
      */
     public long at(Collection<?> owed, long waitMs, long now) {
         Map<Object, Long> before = since;
@@ -33,7 +33,6 @@ public final class StallDetector {
         return since.values().stream().mapToLong(time -> time + waitMs).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Nothing is owed. */
     public void clear() {
         since = Map.of();
     }

@@ -1,5 +1,5 @@
 /**
- * Whether all is well, and which hosts only half work. Features report findings; only this package gives the verdict, and every view shows
- * it. Start with {@link sensornet.internal.health.FindingList}.
+ * Collects the group's findings, and detects hosts that are running but only partly working. Features only report findings. This package
+ * alone decides whether all is well, so every display shows the same verdict. Start with {@link sensornet.internal.health.FindingList}.
  */
 package sensornet.internal.health;

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Somebody has tapped a button of a message on their phone. Whoever knows the topic can make one up.
+ * A tap on a button in a phone notification. It is untrusted, because anyone who knows the topic can forge one.
  *
- * @param ids of alarms, each perhaps followed by a {@link #word}; or the id of a test, or the key of a summary or a drill
- * @param device empty if the service does not name it
- * @param timeMs by the service's clock
- * @param isFresh false for an old one that the service replays
+ * @param ids alarm ids, each optionally followed by a value from {@link #word}; or a test's id, or the key of a summary or drill
+ * @param device the name of the phone, or empty if the service does not provide it
+ * @param timeMs the time of the tap, on the service's clock
+ * @param isFresh false for an old tap that the service replays
  */
 public record ButtonTap(Button button, List<String> ids, String device, long timeMs, boolean isFresh) {
-    /** So many ids fit a reply, and a field of the logbook. */
+    /** The maximum number of ids per tap, chosen to fit in a button's reply and in one logbook field. */
     public static final int MAX_IDS = 100;
     public static final ButtonTap UNREADABLE = new ButtonTap(Button.UNKNOWN, List.of(), "", 0, false);
 
-    /** A button posts its word, and then its ids. */
+    /** The kind of button. When tapped, a button posts its keyword followed by its ids. */
     public enum Button {
         ACKNOWLEDGE("ack"), STATUS("status"), CHECKED("checked"), HEARD("heard"), UNKNOWN("");
 
@@ -36,18 +36,18 @@ public record ButtonTap(Button button, List<String> ids, String device, long tim
         ids = List.copyOf(ids);
     }
 
-    /** The value that a reminder gave, to follow the id of its alarm. Release 0.4.0 takes it for an id that it does not know. */
+    /** Encodes the value that a reminder shows, to be placed after the alarm's id. Release 0.4.0 treats it as an unknown id. */
     public static String word(double value) {
         return "-" + HexFormat.of().toHexDigits(Float.floatToIntBits((float) value));
     }
 
-    /** Empty if the button gave no value for that alarm. */
+    /** Returns the value that the message showed for the alarm, or empty if the tap includes none. */
     public Optional<Double> shown(String alarm) {
         return ids.stream().dropWhile(id -> !id.equals(alarm)).skip(1).findFirst().filter(next -> next.matches("-[0-9a-f]{8}"))
                 .map(next -> Double.valueOf(Float.toString(Float.intBitsToFloat(HexFormat.fromHexDigits(next, 1, next.length())))));
     }
 
-    /** Reads {@link Button#body} back. */
+    /** Parses the output of {@link Button#body}. Returns {@link #UNREADABLE} for malformed text. */
     public static ButtonTap parse(String body, long timeMs, boolean isFresh) {
         List<String> words = List.of(body.strip().split(" ", MAX_IDS + 1));
         List<String> ids = words.subList(1, words.size());

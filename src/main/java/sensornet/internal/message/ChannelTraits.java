@@ -3,17 +3,17 @@ package sensornet.internal.message;
 import java.util.List;
 
 /**
- * What the group knows of a channel besides its name, kind and delay: the service behind it, and what its URL has switched on. Members of
- * release 0.3.0 do not read this, and take a chat for a webhook.
+ * A channel's service and URL options, which the group shares in addition to its name, kind and delay. Members on release 0.3.0 ignore this
+ * data, and treat a chat channel as a webhook.
  *
- * @param service such as {@code ntfy} or {@code slack}
- * @param target six digits of a hash: equal where two URLs reach the same receiver through the same server
- * @param hasButtons {@code reply=yes}
- * @param darkMs {@code dark=}, or 0
+ * @param service the service's name, such as {@code ntfy} or {@code slack}
+ * @param target a six-digit hash that is equal for URLs that reach the same recipient through the same server
+ * @param hasButtons whether the URL has {@code reply=yes}
+ * @param darkMs the delay of the dead man's switch ({@code dark=}), or 0 if it is off
  */
 public record ChannelTraits(String service, String target, boolean hasButtons, long darkMs) {
 
-    /** People get a burst as one message, and programs get each message at once. */
+    /** Whether people read this channel. They get a burst of alarms as one message, while programs get each one immediately. */
     public boolean isReadByPeople() {
         return !List.of("webhook", "run", "ping").contains(service);
     }

@@ -7,16 +7,15 @@ import java.util.Optional;
 import sensornet.base.Internal;
 
 /**
- * A request to a notification service that is no new message of an alarm, such as sending a summary or checking the connection. Such
- * requests run beside the alarms of their channel, and never hold one up.
+ * A background request to a notification service, such as sending a summary or checking the connection: anything except a new alarm
+ * message. Errands run in parallel with the channel's alarms, and never delay them.
  */
 public sealed interface Errand {
 
-    /** Sends a memo. */
     record Tell(Memo memo) implements Errand {
     }
 
-    /** Sends the open alarms that come with the request a second time. */
+    /** Resends the open alarms that accompany this request. */
     record Repeat() implements Errand {
     }
 
@@ -25,8 +24,8 @@ public sealed interface Errand {
     }
 
     /**
-     * The connection check: it tries whether this host can reach the service and log in, as far as that goes without a message. If it
-     * works but has found something that the owner may mend at the server, {@code retryAfterMs} of the result says when to look again.
+     * Checks that this host can reach the service and log in, as far as possible without sending a message. If the check succeeds but finds
+     * something that the user could fix on the server, the result's {@code retryAfterMs} says when to check again.
      */
     record Prove() implements Errand {
     }
@@ -36,18 +35,18 @@ public sealed interface Errand {
     }
 
     /**
-     * Moves the message of {@code dark=} further ahead. The answer is a {@link ServiceAnswer.Scheduled}.
+     * Postpones the scheduled message of the dead man's switch ({@code dark=}). The answer is a {@link ServiceAnswer.Scheduled}.
      *
-     * @param last null for the first
+     * @param last the previously scheduled message, or null if there is none
      */
     record Renew(ServiceAnswer.Scheduled last, long darkMs) implements Errand {
     }
 
-    /** Takes the message of {@code dark=} back, unless it has gone out. */
+    /** Cancels the scheduled message of the dead man's switch ({@code dark=}), unless it has already been delivered. */
     record Unschedule(ServiceAnswer.Scheduled message) implements Errand {
     }
 
-    /** Asks Pushover whether somebody has acknowledged the message. The answer is the emergency again while it still repeats. */
+    /** Asks Pushover whether the message was acknowledged. While it is still repeating, the answer is the same {@code emergency}. */
     record AskReceipt(ServiceAnswer.Emergency emergency) implements Errand {
     }
 
@@ -55,7 +54,7 @@ public sealed interface Errand {
     record StopRepeats(ServiceAnswer.Emergency emergency) implements Errand {
     }
 
-    /** What a sender may need for an errand or a message. */
+    /** The data and callbacks that a sender can use while it runs an errand or sends a message. */
     interface Context {
         /** The name of the group. */
         String group();
@@ -66,13 +65,13 @@ public sealed interface Errand {
             return "";
         }
 
-        /** The address of the page, or empty. */
+        /** Returns the dashboard's URL, or an empty string if there is none. */
         String link();
 
-        /** The name and place of the sensor; if the sensor is empty, the name of the host, which may be empty too. */
+        /** Returns the sensor's name and place. If {@code sensor} is empty, returns the host's name, which may also be empty. */
         SensorLabel label(String sensor, String host);
 
-        /** The open alarms that are neither acknowledged nor snoozed, by id. */
+        /** Returns the labels of the open alarms that are neither acknowledged nor snoozed, by alarm id. */
         Map<String, SensorLabel> ringing();
 
         /** See {@link WatchedSite#lastValues}. */
@@ -80,12 +79,12 @@ public sealed interface Errand {
             return List.of();
         }
 
-        /** Empty if there is none, or if it cannot be made in time. */
+        /** Returns the memo's email attachment, or empty if it has none or it cannot be generated in time. */
         Optional<SummaryHooks.Attachment> attachment(Memo memo);
 
         void tapped(ButtonTap tap);
 
-        /** Closes the connection when the errand is called off, also if it has been already. */
+        /** Registers a connection to close when the errand is aborted. If it is already aborted, closes the connection immediately. */
         void closeOnAbort(Closeable connection);
     }
 }

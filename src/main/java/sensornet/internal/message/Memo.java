@@ -10,22 +10,22 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A message to people that is no alarm, such as a daily summary or "Acknowledged by Anna". Only a drill makes a sound. A memo has a kind of
- * its own in the logbook, so that members of release 0.3.0 leave it alone.
+ * A notification other than an alarm, such as a daily summary or "Acknowledged by Anna". All memos except drills are silent. Memos have
+ * their own logbook kind, so that members on release 0.3.0 ignore them.
  *
- * @param key from {@code Notice.digest}, and the same on every host; each channel gets a key once
+ * @param key a deduplication key from {@code Notice.digest}, equal on every host; each channel gets each key once
  * @param subject a newer memo with the same subject replaces this one
- * @param text lines, the most important first; what does not fit is counted
- * @param to names of channels with commas between them, or empty for all that people read except escalations
- * @param isSummary it has the button {@code Checked}, and waits a week for a channel instead of minutes
- * @param attachment what {@link SummaryHooks#attachment} makes a mail's file of, or empty
+ * @param text the lines of the body, most important first; lines that do not fit are replaced by their count
+ * @param to comma-separated channel names, or empty for all channels that people read, except escalations
+ * @param isSummary whether this is a summary, which has a {@code Checked} button and waits a week for a channel instead of minutes
+ * @param attachment the token from which {@link SummaryHooks#attachment} generates an email attachment, or empty
  * @param alarmSubjects for each of a summary's first lines, the name of the sensor or host whose open alarm it shows, or "". The list is
  *     empty for other memos, and for the summaries of releases up to 0.10.0
  */
 public record Memo(String key, String subject, String title, String text, String to, boolean isSummary, String attachment,
         @Internal List<String> alarmSubjects) {
     public static final String KIND = "notify.memo";
-    /** Fits one message of ntfy, and two fields of the logbook. */
+    /** The maximum size of the text, chosen to fit in one ntfy message and in two logbook fields. */
     public static final int MAX_BYTES = 3_990;
     private static final int MAX_TITLE = 120;
     private static final String DRILL = "drill";
@@ -42,12 +42,12 @@ public record Memo(String key, String subject, String title, String text, String
         this(key, subject, title, text, to, isSummary, attachment, List.of());
     }
 
-    /** One that is no summary. */
+    /** Returns a memo that is not a summary and has no attachment. */
     public static Memo brief(String key, String subject, String title, String text, String to) {
         return new Memo(key, subject, title, text, to, false, "");
     }
 
-    /** It rings as an alarm does, and has the button {@code I hear it}. It is made when it is sent, and is never appended. */
+    /** Returns a drill, which sounds like an alarm and has an {@code I hear it} button. It is built at send time and never stored. */
     public static Memo drill(String key) {
         return drill(key, "");
     }
@@ -63,7 +63,7 @@ public record Memo(String key, String subject, String title, String text, String
         return subject.equals(DRILL);
     }
 
-    /** Reports the end of a defrost. */
+    /** Returns the memo that announces the end of a sensor's maintenance window, such as a defrost. */
     public static Memo watchedAgain(String key, String sensor, String name, String text) {
         return brief(key, WATCHED + sensor, "Watched again: " + name, text, "");
     }
@@ -72,7 +72,7 @@ public record Memo(String key, String subject, String title, String text, String
         return !isSummary && subject.startsWith(WATCHED);
     }
 
-    /** Once this is appended to the logbook, the group sends the memo. */
+    /** Returns the logbook edit that, once appended, makes the group send this memo. */
     public Edit edit() {
         int half = text.length() / 2;
         int cut = half > 0 && Character.isLowSurrogate(text.charAt(half)) ? half - 1 : half;
@@ -81,7 +81,7 @@ public record Memo(String key, String subject, String title, String text, String
                 "alarms", alarmSubjects.stream().map(name -> name + "\n").collect(Collectors.joining())));
     }
 
-    /** Reads {@link #edit} back. */
+    /** Parses an event written with {@link #edit}. Returns empty if the memo's key is invalid. */
     public static Optional<Memo> of(LogbookEvent event) {
         return Optional.of(new Memo(event.field("key"), event.key(), event.field(Edit.SUMMARY), event.field("text") + event.field("rest"),
                 event.field("to"), Boolean.parseBoolean(event.field("scheduled")), event.field("attachment"),

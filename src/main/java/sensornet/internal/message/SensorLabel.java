@@ -1,10 +1,10 @@
 package sensornet.internal.message;
 
 /**
- * What people call the sensor or the host that a message is about.
+ * The display name and details of the sensor or host that a message is about.
  *
- * @param place empty if it has none
- * @param instruction what to do at its alarm; empty if nobody has said so
+ * @param place its location, or empty if none is set
+ * @param instruction what to do when it raises an alarm, or empty if none is set
  */
 public record SensorLabel(String name, String place, String instruction) {
     public static final SensorLabel NONE = new SensorLabel("", "");

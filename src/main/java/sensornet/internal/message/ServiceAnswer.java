@@ -2,26 +2,26 @@ package sensornet.internal.message;
 
 import java.util.List;
 
-/** What a service has answered that matters later. It holds no secret, so it may go into the logbook. */
+/** The data from a notification service's response that is needed later. It has no secrets, so the logbook may store it. */
 public sealed interface ServiceAnswer {
 
     /** @param left the share of today's messages that may still be sent, from 0 to 1 */
     record Quota(double left) implements ServiceAnswer {
-        /** The share of the quota below which messages are saved. */
+        /** When less than this fraction of the quota is left, fewer messages are sent to conserve it. */
         public static final double SCARCE = 0.5;
-        /** The share that is kept for new alarms. */
+        /** The fraction of the quota that is reserved for new alarms. */
         public static final double RESERVE = 0.25;
     }
 
-    /** @param atMs when the server took a message, by its own clock */
+    /** @param atMs when the server accepted the message, on the server's clock */
     record Taken(long atMs) implements ServiceAnswer {
     }
 
     /**
-     * A message that waits on an ntfy server.
+     * A message that is scheduled for later delivery on an ntfy server.
      *
-     * @param dueMs when it goes out, by the server's clock: after a power cut ours may be wrong
-     * @param renewMs the longer time between renewals while the quota is short; else 0
+     * @param dueMs the delivery time on the server's clock, because this host's clock may be wrong after a power failure
+     * @param renewMs the extended renewal interval while the quota is low; otherwise 0
      */
     record Scheduled(String id, long dueMs, long renewMs) implements ServiceAnswer {
     }

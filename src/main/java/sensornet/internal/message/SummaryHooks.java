@@ -2,21 +2,21 @@ package sensornet.internal.message;
 
 import java.io.IOException;
 
-/** What the channels ask of the feature that writes summaries. Called on their threads, with no lock held. */
+/** Callbacks from notification channels to the summary feature. Called on the channels' threads, with no lock held. */
 public interface SummaryHooks {
 
-    /** A page that goes with a mail. */
+    /** An HTML file to attach to an email. */
     record Attachment(String fileName, String html) {
     }
 
-    /** May be slow. If it fails, or the server refuses the file, the mail goes without it. */
+    /** Generates an attachment, which may be slow. If this fails or the server rejects the file, the email is sent without it. */
     Attachment attachment(String token) throws IOException;
 
     /**
-     * Somebody has tapped {@code Checked}. The key may be made up, and a tap comes again whenever a host begins to listen.
+     * Handles a tap on a summary's {@code Checked} button. The key may be forged, and taps are replayed whenever a host starts listening.
      *
-     * @param timeMs of the tap, by the service's clock
-     * @return false if it was ignored
+     * @param timeMs the time of the tap, on the service's clock
+     * @return false if the tap was ignored
      */
     boolean checked(String key, String by, long timeMs);
 }

@@ -3,24 +3,24 @@ package sensornet.internal.message;
 import java.util.List;
 import java.util.Map;
 
-/** What the channels ask of a running peer. Called on their threads, with no lock held. */
+/** Callbacks from notification channels to the running peer. Called on the channels' threads, with no lock held. */
 public interface WatchedSite {
     String group();
 
-    /** It does not block, since alarms wait for it. */
+    /** Returns the sensor's label. Must not block, because that would delay alarms. */
     SensorLabel label(String sensor);
 
     /**
-     * Acknowledges those alarms that have exactly these ids, are open, and are not acknowledged yet. Returns their ids.
+     * Acknowledges the open, unacknowledged alarms whose ids match exactly, and returns their ids.
      *
-     * @param shown by id, the value that the message gave; NaN for none
+     * @param shown maps each alarm id to the value that the message showed, or to NaN if it showed none
      */
     List<String> acknowledge(Map<String, Double> shown, String by);
 
-    /** Open alarms and present values, one a line. */
+    /** Returns the open alarms and current values, one per line. */
     String status();
 
-    /** For the message of {@code dark=}: a line with the time, and the last value of each sensor, those with a rule first. */
+    /** Returns lines for the {@code dark=} message: the time, then each sensor's last value, with monitored sensors first. */
     default List<String> lastValues() {
         return List.of();
     }

@@ -1,5 +1,5 @@
 /**
- * What the parts of {@code notify} and a peer hand each other beside alarms: quiet messages such as summaries, taps on buttons, and
- * requests to services. Start with {@link sensornet.internal.message.Errand}.
+ * Types that {@code notify} and the rest of a peer exchange, other than alarms: memos such as summaries, button taps, and requests to
+ * notification services. Start with {@link sensornet.internal.message.Errand}.
  */
 package sensornet.internal.message;

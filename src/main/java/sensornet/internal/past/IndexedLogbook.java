@@ -10,7 +10,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
-/** A logbook together with the index of its file. {@link Logbook} is released, so the index cannot be a method of it. */
+/** Pairs a logbook with the index of its file. {@link Logbook} is released API, so it cannot gain a method for the index. */
 public record IndexedLogbook(Logbook logbook, Past.Indexed index) implements Logbook, Past.Indexed {
     @Override
     public <R> R ask(Function<Past, R> question) {

@@ -11,27 +11,27 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The events of {@link Logbook#history}, for the length of one question. A position grows with the order of arrival, and means nothing
- * to another question. All methods throw {@link java.io.UncheckedIOException} if the file cannot be read.
+ * Access to the events of {@link Logbook#history} for the duration of one query. Positions increase in arrival order, and are valid only
+ * within that query. All methods throw {@link java.io.UncheckedIOException} if the file cannot be read.
  */
 public interface Past {
 
-    /** A logbook that can answer without reading all of its history. */
+    /** A logbook that can run queries without reading its whole history. */
     interface Indexed {
         /** See {@link Past#ask}. */
         <R> R ask(Function<Past, R> question);
     }
 
     /**
-     * Some events, and what stays in memory of each, so that a question can choose among them before it reads any. Equal indexes
-     * share that memory, so the function has to be a constant.
+     * Selects events by kind, and defines a small outline of each to keep in memory, so that a query can filter events before reading them.
+     * Equal indexes share that memory, so the function must be a constant.
      *
-     * @param outline depends on nothing but the event; empty to leave it out
+     * @param outline a pure function that returns the event's outline, or empty to omit the event
      */
     record Index<T>(Set<String> kinds, Function<LogbookEvent, Optional<T>> outline) {
         private static final Function<LogbookEvent, Optional<Long>> TIME = event -> Optional.of(event.timeMs());
 
-        /** All events of these kinds, each with its wall time. */
+        /** Returns an index of all events of these kinds, with each event's wall time as its outline. */
         public static Index<Long> of(Set<String> kinds) {
             return new Index<>(kinds, TIME);
         }
@@ -39,19 +39,19 @@ public interface Past {
 
     /** One event of an index. */
     record Entry<T>(T outline, long position, Supplier<LogbookEvent> reader) {
-        /** Reads it. Call it before the question returns. */
+        /** Reads the full event. Call it before the query returns. */
         public LogbookEvent event() {
             return reader.get();
         }
     }
 
-    /** In the order of their arrival. */
+    /** Passes each entry of the index to the consumer, in arrival order. */
     <T> void each(Index<T> index, Consumer<Entry<T>> taker);
 
-    /** The last wanted events from the position {@code from} up to before {@code to}, in the order of their arrival. */
+    /** Returns the last {@code most} matching events from position {@code from} to {@code to} (exclusive), in arrival order. */
     List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most);
 
-    /** Answers on the calling thread. The question is begun again if the file turns out to have changed, so it must be repeatable. */
+    /** Runs the query on the calling thread. The query restarts if the file turns out to have changed, so it must be repeatable. */
     static <R> R ask(Logbook logbook, Function<Past, R> question) {
         return logbook instanceof Indexed indexed ? indexed.ask(question) : question.apply(new ScannedPast(logbook));
     }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
-/** The past of a logbook without an index, as in the simulation: each call reads all events. A position counts them. */
+/** Queries a logbook without an index, as in the simulation, by reading all events on each call. Positions are event numbers. */
 record ScannedPast(Logbook logbook) implements Past {
     @Override
     public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {

@@ -1,10 +1,8 @@
 package sensornet.internal.past;
 
 /**
- * The time in which the readings of one id count for a sensor. If the probe of "Freezer 1" was replaced in May, the sensor has two of
- * these: the old id until May, and the new id since. Times are milliseconds since 1970.
- *
- * @param to exclusive
+ * The period during which one id's readings belong to a sensor. If the probe of "Freezer 1" was replaced in May, the sensor has two stints:
+ * the old id until May, and the new id from then on. Times are epoch milliseconds, and {@code to} is exclusive.
  */
 public record Stint(String id, long from, long to) {
     public static Stint always(String id) {
@@ -15,7 +13,7 @@ public record Stint(String id, long from, long to) {
         return time >= from && time < to;
     }
 
-    /** @param end exclusive */
+    /** Whether this stint overlaps the period from {@code start} to {@code end} (exclusive). */
     public boolean overlaps(long start, long end) {
         return Math.max(from, start) < Math.min(to, end);
     }

@@ -15,17 +15,16 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The time in which an entry of the logbook was in force: for example a rule, from when it was added until it was removed. Times are
- * milliseconds since 1970.
+ * The period during which a logbook entry was in force, such as a rule from its creation to its removal. Times are epoch milliseconds.
  *
- * @param to exclusive; {@link Long#MAX_VALUE} if it still is
- * @param endedBy who removed or replaced it
+ * @param to the exclusive end, or {@link Long#MAX_VALUE} if the entry is still in force
+ * @param endedBy who removed or replaced the entry, or empty
  */
 public record ValidityPeriod(LogbookEvent put, long from, long to, String endedBy) {
-    /** There was no logbook before: such an event is from a host whose clock was not set. */
+    /** The earliest plausible event time. No logbook is older, so an earlier time comes from a host whose clock was not set. */
     private static final long FIRST = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
-    /** Reads the logbook's file. The result is in the order of the logbook. */
+    /** Returns the periods of all entries of these kinds, in logbook order. Reads the logbook's file. */
     public static List<ValidityPeriod> all(Logbook logbook, Set<String> kinds, long now) {
         return Past.ask(logbook, past -> {
             BelievedTimes believed = new BelievedTimes(past, now);
@@ -33,18 +32,18 @@ public record ValidityPeriod(LogbookEvent put, long from, long to, String endedB
             Set<EventId> inForce = new HashSet<>();
             for (LogbookEvent event : kinds.stream().flatMap(kind -> logbook.all(kind).stream()).toList()) {
                 inForce.add(event.id());
-                believed.add(event, Long.MAX_VALUE); // it may not have reached the disk
+                believed.add(event, Long.MAX_VALUE); // A current event may not be in the file yet.
             }
             return of(believed.times, inForce, now);
         });
     }
 
-    /** Gives events their times. One with an impossible time gets that of the event that arrived before it, of whatever kind. */
+    /** Assigns times to events. An implausible time is replaced by the last plausible time of any event that arrived earlier. */
     private static final class BelievedTimes {
         private final Map<LogbookEvent, Long> times = new TreeMap<>(LogbookEvent.ORDER);
         private final Past past;
         private final long now;
-        /** The last possible time up to the position. */
+        /** The last plausible event time up to {@link #position}. */
         private long believed;
         private long position;
 
@@ -53,7 +52,7 @@ public record ValidityPeriod(LogbookEvent put, long from, long to, String endedB
             this.now = now;
         }
 
-        /** In the order of arrival, so that no part of the file is searched twice. */
+        /** Events must be added in arrival order, so that no part of the file is searched twice. */
         void add(LogbookEvent event, long at) {
             believed = isPossible(event) ? event.timeMs()
                     : past.last(position, at, this::isPossible, 1).stream().map(LogbookEvent::timeMs).findAny().orElse(believed);
@@ -84,7 +83,10 @@ public record ValidityPeriod(LogbookEvent put, long from, long to, String endedB
         return time >= from && time < to;
     }
 
-    /** Its part between these times. A rule that was replaced at once still has one, since it may be a sensor's first. */
+    /**
+     * Clips this period to the range, or returns empty if it lies outside. A zero-length period is kept, because a rule that was replaced
+     * immediately may still be a sensor's first rule.
+     */
     public Optional<ValidityPeriod> within(long start, long end) {
         boolean endedBefore = to <= start && from < start;
         if (from >= end || endedBefore) {

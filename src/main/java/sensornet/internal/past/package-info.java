@@ -1,5 +1,5 @@
 /**
- * Questions about the logbook's history that read only the events they need. Nothing assumes that times grow along the file, so wrong
- * clocks and merges do not change an answer. Start with {@link sensornet.internal.past.Past}.
+ * Queries on the logbook's history that read only the events they need. They do not assume that times increase through the file, so wrong
+ * clocks and merges do not affect the results. Start with {@link sensornet.internal.past.Past}.
  */
 package sensornet.internal.past;

@@ -5,7 +5,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import sensornet.payload.Numbers;
 
-/** {@code (value + added) * factor / divisor}, in decimal, so that a reading has the same digits whichever way it comes. */
+/**
+ * The unit conversion {@code (value + added) * factor / divisor}. It uses decimal arithmetic, so that a reading gets the same digits
+ * through every input path.
+ */
 public record Conversion(BigDecimal added, BigDecimal factor, BigDecimal divisor) {
     /** Digits after the point for values that have to be rounded. */
     private static final int DIGITS = 2;
@@ -16,12 +19,12 @@ public record Conversion(BigDecimal added, BigDecimal factor, BigDecimal divisor
         this(new BigDecimal(added), new BigDecimal(factor), new BigDecimal(divisor));
     }
 
-    /** Whether values keep their digits. */
+    /** Whether this conversion leaves values unchanged. */
     public boolean isIdentity() {
         return added.signum() == 0 && factor.equals(divisor);
     }
 
-    /** Null if the result has more digits than a value can have. */
+    /** Converts a number in text form. Returns null if the number or the result has too many digits for a reading. */
     public String apply(String number) {
         if (isIdentity()) {
             return number;
@@ -36,13 +39,13 @@ public record Conversion(BigDecimal added, BigDecimal factor, BigDecimal divisor
             return null;
         }
         BigDecimal product = value.add(added).multiply(factor);
-        // Only ninths and long factors give more digits than were measured.
+        // Round only after a division (by 9, for °F) or a long factor, since only these add digits that were not measured.
         boolean exact = divisor.equals(BigDecimal.ONE) && factor.scale() <= DIGITS;
         String text = (exact ? product : product.divide(divisor, DIGITS, RoundingMode.HALF_EVEN)).toPlainString();
         return Numbers.isNumber(text) ? text : null;
     }
 
-    /** The value in the unit that has the other conversion, unrounded. */
+    /** Converts a value from this conversion's source unit to the source unit of {@code other}, without rounding. */
     public double into(Conversion other, double value, boolean isDifference) {
         BigDecimal scaled = BigDecimal.valueOf(value).add(isDifference ? BigDecimal.ZERO : added).multiply(factor).multiply(other.divisor)
                 .divide(divisor.multiply(other.factor), MathContext.DECIMAL128);

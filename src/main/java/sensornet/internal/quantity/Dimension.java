@@ -20,7 +20,10 @@ public enum Dimension {
         this("(?!)", "(?!)");
     }
 
-    /** Both are words of column names. They decide where an ending may be something else than a unit, as in {@code voltage_c}. */
+    /**
+     * Takes patterns for the words in a column name that confirm ({@code own}) or contradict ({@code foreign}) this dimension. They resolve
+     * ambiguous suffixes: the c in {@code voltage_c} does not mean °C.
+     */
     Dimension(String own, String foreign) {
         this.own = Pattern.compile(own);
         this.foreign = Pattern.compile("(?:^|_)(?:" + foreign + ")\\d*(?:_|$)");

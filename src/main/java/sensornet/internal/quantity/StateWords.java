@@ -19,7 +19,7 @@ public record StateWords(String zero, String one) {
         }
     }
 
-    /** By a word of the column's name. The first match counts. */
+    /** The state words for each keyword in a column's name. The first match wins. */
     private static final List<Named> KNOWN = List.of(
             new Named("ok", "not OK", "OK"),
             new Named("closed", "open", "closed"),
@@ -29,14 +29,14 @@ public record StateWords(String zero, String one) {
             new Named("motion", "no motion", "motion"),
             new Named("occupancy occupied presence", "empty", "occupied"),
             new Named("on running active relay switch pump heater alarm tamper", "off", "on"));
-    /** With such a word, the column holds a number about the door or the pump, and not its state. */
+    /** Keywords that mark a column as a number instead of a state, as in {@code door_count} or {@code pump_speed}. */
     private static final Set<String> AMOUNTS = Set.of("temp", "temperature", "bulb", "humidity", "pressure", "count", "times", "time",
             "duration", "speed", "level", "position", "angle", "voltage", "current", "apower", "id", "rssi", "timeout", "sensitivity");
     private static final Set<String> ONES = Set.of("true", "on", "yes", "open", "opened", "wet", "leak", "leaking", "flood", "detected",
             "motion", "occupied", "active", "running", "alarm", "triggered");
     private static final Set<String> ZEROS = Set.of("false", "off", "no", "closed", "close", "shut", "dry", "no leak", "clear",
             "not detected", "no motion", "vacant", "unoccupied", "inactive", "stopped", "no alarm");
-    /** These are 0 only where the name says what 1 is: a leak that is "normal" is none, but a mode that is "normal" is a text. */
+    /** Words that count as a state only in a known state column: "normal" is 0 for {@code leak}, but plain text for {@code mode}. */
     private static final Set<String> RESTING = Set.of("normal", "idle", "ok");
     private static final Set<String> ALL = Stream.concat(Stream.of(ONES, ZEROS, RESTING).flatMap(Set::stream),
             KNOWN.stream().flatMap(each -> Stream.of(each.words.zero, each.words.one))).map(word -> word.toLowerCase(Locale.ROOT))
@@ -50,9 +50,9 @@ public record StateWords(String zero, String one) {
     }
 
     /**
-     * 1 for {@code open}, {@code ON} and the like, 0 for their opposites, and empty for any other text.
+     * Returns 1 for {@code open}, {@code ON} and the like, 0 for their opposites, and empty for any other text.
      *
-     * @param column its own words count first: "closed" is 1 in {@code door_closed}. May be empty
+     * @param column the column's name, or empty. Its own state words take precedence: "closed" is 1 in {@code door_closed}
      */
     public static OptionalInt parse(String text, String column) {
         if (text.length() > LONGEST) {
@@ -75,7 +75,7 @@ public record StateWords(String zero, String one) {
         return ZEROS.contains(word) ? OptionalInt.of(0) : OptionalInt.empty();
     }
 
-    /** Empty unless the value is 0 or 1. */
+    /** Returns the word for the value, or empty if the value is neither 0 nor 1. */
     public Optional<String> word(double value) {
         if (value == 0) {
             return Optional.of(zero);

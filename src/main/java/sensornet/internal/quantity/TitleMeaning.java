@@ -8,24 +8,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a title and a unit say about a column of numbers. The unit counts more than the word: {@code Humidity (°C)} is a temperature.
+ * The quantity that a numeric column holds, as inferred from its title and unit. The unit takes precedence over the words:
+ * {@code Humidity (°C)} is a temperature.
  *
- * @param quantity null unless it is a temperature, a relative humidity (a percentage) or a pressure
- * @param unit of a temperature or pressure, as {@link UnitsInText} spells it; empty if it is not said
- * @param qualifiers the words that tell it from other columns of its quantity
+ * @param quantity null unless the column is a temperature, a relative humidity (a percentage) or a pressure
+ * @param unit the temperature or pressure unit, as {@link UnitsInText} spells it, or empty if none is stated
+ * @param qualifiers the words that distinguish this column from others of the same quantity, such as "soil"
  * @param isMeasured false for a dew point, a maximum, a set point and the like
- * @param isNamed whether a word says the quantity, and not only the unit
- * @param isUnderstood whether the whole title says so, and not only a part of it, as in {@code temp_wait}. Live lines need that, since
- *        nobody checks a plan of their columns
+ * @param isNamed whether a word in the title names the quantity, and not only the unit
+ * @param isUnderstood whether the title as a whole denotes the measured quantity, which {@code temp_wait} does not. Live input requires
+ *     this because, unlike in an import, no user reviews how its columns are interpreted
  */
 public record TitleMeaning(Dimension quantity, String unit, List<String> qualifiers, boolean isMeasured, boolean isNamed,
                            boolean isUnderstood) {
-    /** The last is of {@code tempinf}, a weather station's indoor temperature in °F. */
+    /** Matches a temperature scale's letter. {@code inf} comes from {@code tempinf}, a weather station's indoor temperature in °F. */
     private static final Pattern SCALE_LETTER = Pattern.compile("(?:deg)?[cfk]|inf");
     private static final Pattern SHORT = Pattern.compile("[tp]|ta");
-    /** These also stand for radio frequency and blood pressure. */
+    /** Abbreviations for humidity and pressure that can also mean radio frequency and blood pressure. */
     private static final Pattern AMBIGUOUS = Pattern.compile("rf|bp");
-    /** As in {@code temp_x10}. */
+    /** Words that indicate a scaled value, as in {@code temp_x10}. */
     private static final Pattern SCALED = Pattern.compile("x|tenths|deci|centi|milli");
     private static final Pattern EXTREME = Pattern.compile("high|low");
     private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
@@ -34,12 +35,12 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return BRACKETS.matcher(title).results().anyMatch(found -> UnitsInText.isUnit(found.group(1).strip()));
     }
 
-    /** Whether a sign, a word or brackets say the scale of temperature. A bare letter, as in "Room F", may mean something else. */
+    /** Returns whether the title explicitly states a temperature scale, such as "°F" or "(F)". The F of "Room F" does not count. */
     public static boolean spellsScale(String title) {
         return !UnitsInText.temperature(TitleWords.plain(title)).isEmpty();
     }
 
-    /** @param written the unit that the cells have; it beats the title's */
+    /** Interprets a column's title. {@code written} is the unit in the column's cells, or empty; it overrides the title's unit. */
     public static TitleMeaning of(String text, String written) {
         String plain = TitleWords.plain(text);
         String title = plain.replaceAll("(?i)\\d+ ?min\\b", " ");
@@ -70,7 +71,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return title.strip().equals("K") ? "" : UnitsInText.temperature(title); // a column "K" is potassium
     }
 
-    /** In a title, "bar" is short for barometer. In a cell it is the unit. */
+    /** Returns the pressure unit, or "". A bare "bar" is a unit only in a cell; in a title, it is short for barometer. */
     private static String pressureUnit(String title, String written) {
         if (written.equals("bar")) {
             return written;
@@ -78,7 +79,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return UnitsInText.pressure(written.isEmpty() ? title : written);
     }
 
-    /** Whether there is a unit that says more than "degrees". */
+    /** Returns whether the cells, or else the title, state a unit that is more specific than "degrees". */
     private static boolean hasOtherUnit(String title, String written) {
         if (!written.isEmpty()) {
             return !written.matches("(?i)deg(?:rees)?|\u00b0");
@@ -101,8 +102,8 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     }
 
     /**
-     * @param said the unit, if a sign or a word has said it. Otherwise a temperature gets that of its first bare letter
-     * @param stem finds the word for the quantity
+     * @param said the explicitly stated unit. If it is empty, a temperature takes its unit from the title's first bare C, F or K
+     * @param stem the pattern of the words that name the quantity
      */
     private static TitleMeaning of(Dimension quantity, String said, String title, Pattern stem, String withUnit) {
         List<String> ofSerials = new ArrayList<>(TitleWords.of(title));
@@ -121,7 +122,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
             }
         }
         if (title.matches("(?i).* in [\u00b0%(\\[]?(?:[CF%]|rh|hpa|mbar|celsius|fahrenheit)\\b.*|.* in %.*")) {
-            qualifiers.remove("in"); // "Temperature in °F"
+            qualifiers.remove("in"); // In "Temperature in °F", "in" does not mean indoors.
         }
         boolean isMeasured = withoutPlaces(title, stem, qualifiers)
                 .noneMatch(word -> !ofSerials.contains(word) && makesItAnotherValue(word, quantity));
@@ -129,14 +130,14 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return new TitleMeaning(quantity, unit, qualifiers, isMeasured, part.isNamed, isMeasured && part.isWhole(title, stem, withUnit));
     }
 
-    /** The qualifiers that are no part of a name such as "High tunnel". A dash stands for each other word, and keeps them apart. */
+    /** Returns the qualifiers outside place names such as "High tunnel". Other words become dashes, to keep qualifiers apart. */
     private static Stream<String> withoutPlaces(String title, Pattern stem, List<String> qualifiers) {
         Stream<String> parts = TitleWords.of(title).stream().flatMap(word -> around(stem, word).stream());
         String phrase = parts.map(part -> qualifiers.contains(part) ? part : "-").collect(Collectors.joining(" "));
         return Stream.of(TitleWords.IN_NAME_OF_PLACE.matcher(phrase).replaceAll("-").split(" "));
     }
 
-    /** What a word has before and behind the quantity, as "soil" and "f" in {@code soiltempf}; the word itself if it has no quantity. */
+    /** Splits a word around the stem: {@code soiltempf} gives "soil" and "f". A word without the stem is returned whole. */
     private static List<String> around(Pattern stem, String word) {
         Matcher found = stem.matcher(word);
         return found.find() ? List.of(word.substring(0, found.start()), word.substring(found.end())) : List.of(word);
@@ -144,18 +145,21 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
 
     private static boolean isQualifier(String word, Dimension quantity) {
         if (quantity == Dimension.PRESSURE && word.startsWith("rel")) {
-            return true; // a station has a relative pressure beside the absolute one, while every humidity is relative
+            return true; // "Relative" distinguishes a station's two pressures, whereas a humidity is relative by default.
         }
         return !word.isEmpty() && !TitleWords.NEUTRAL.matcher(word).matches() && !SHORT.matcher(word).matches();
     }
 
-    /** As "max" does of a temperature, and "soil" of a humidity. */
+    /** Returns whether the word turns the quantity into something else, as in "max temperature" or "soil humidity". */
     private static boolean makesItAnotherValue(String word, Dimension quantity) {
         return TitleWords.NOT_MEASURED.matcher(word).matches()
                 || (quantity == Dimension.PERCENTAGE && TitleWords.OTHER_HUMIDITY.matcher(word).matches());
     }
 
-    /** The last noun says what a thing is: {@code wort_temp} is a temperature whatever wort may be, and {@code temp_wait} is none. */
+    /**
+     * Returns whether the title as a whole denotes the quantity. Without a conclusive unit, the last noun decides: {@code wort_temp} is a
+     * temperature whatever wort may be, but {@code temp_wait} is not.
+     */
     private boolean isWhole(String title, Pattern stem, String withUnit) {
         boolean isPercent = withUnit.contains("%");
         boolean isOneLetter = title.strip().length() < 2 && !isPercent;
@@ -175,7 +179,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return qualifiers.stream().allMatch(word -> inFront.contains(word) || mayFollowQuantity(word));
     }
 
-    /** Without a word for the quantity, "K" and "(C)" may as well be potassium and a channel. */
+    /** Returns whether the unit settles the quantity. Unless a word names it, "K" may be potassium and "(C)" may be a channel. */
     private boolean unitLeavesNoDoubt(String withUnit) {
         if (quantity == Dimension.PERCENTAGE) {
             return UnitsInText.isRelativeHumidity(withUnit);
@@ -191,7 +195,10 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return Stream.of(TitleWords.PLACE, TitleWords.MEDIUM, TitleWords.MEASURED).anyMatch(known -> known.matcher(word).matches());
     }
 
-    /** Whether a temperature that reads like a limit may as well be a probe: "Fridge upper". No list of words can settle that. */
+    /**
+     * Returns whether a temperature title that looks like a limit, such as "Fridge upper", could also name a probe. The words alone cannot
+     * decide this, so the titles of the other columns ({@code beside}) are considered too.
+     */
     public boolean mayBeProbe(Stream<TitleMeaning> beside) {
         if (quantity != Dimension.TEMPERATURE || isMeasured || says(TitleWords.OF_LOGGER)) {
             return false;
@@ -202,14 +209,20 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
                 && beside.noneMatch(other -> isExplainedBy(other, place));
     }
 
-    /** "High" and "low" often go with a time, as in "Daily high". So they need a known place, or the form "Low temp chamber (°C)". */
+    /**
+     * Returns whether the word could name a place. "High" and "low" often go with a time, as in "Daily high", so a title with either needs
+     * a known place or the form "Low temp chamber (°C)".
+     */
     private boolean mayBePlace(String word) {
         boolean leads = EXTREME.matcher(qualifiers.get(0)).matches() && isNamed && !unit.isEmpty();
         boolean isKnown = mayFollowQuantity(word) || word.matches(TitleWords.FIXTURE);
         return !word.matches(TitleWords.VAGUE) && (!says(EXTREME) || leads || isKnown);
     }
 
-    /** Beside "Fridge", "Fridge upper" is its limit. Beside "Fridge low", "Fridge high" is an extreme. */
+    /**
+     * Returns whether the other column shows that this one is not a probe. Next to "Fridge", "Fridge upper" is a limit. Next to "Fridge
+     * low", "Fridge high" is a maximum.
+     */
     private boolean isExplainedBy(TitleMeaning other, List<String> place) {
         boolean isOfPlace = other.quantity == quantity && other.qualifiers.containsAll(place) && !other.qualifiers.equals(qualifiers);
         return isOfPlace && (says(EXTREME) || place.containsAll(other.qualifiers));

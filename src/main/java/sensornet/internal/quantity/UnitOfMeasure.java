@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The units that inputs and outputs know. A new unit is one row here. */
+/** The units that all inputs and outputs support. To add a unit, add one constant here. */
 public enum UnitOfMeasure {
     NONE("", "", Dimension.OTHER, ""),
     CELSIUS("c", "°C", Dimension.TEMPERATURE, "celsius celcius centigrade cel", new Conversion("0", "1", "1")),
@@ -104,8 +104,8 @@ public enum UnitOfMeasure {
     }
 
     /**
-     * @param spellings what else people write for it, with blanks between
-     * @param conversion to °C, % or hPa
+     * @param spellings alternative spellings of the unit, separated by spaces
+     * @param conversion the conversion to °C, % or hPa, or null if there is none
      */
     UnitOfMeasure(String ending, String symbol, Dimension dimension, String spellings, Conversion conversion) {
         this.ending = ending;
@@ -115,9 +115,9 @@ public enum UnitOfMeasure {
         this.conversion = conversion;
     }
 
-    /** The unit that somebody typed or a device wrote, such as {@code ppm}, {@code ° F} or {@code ug/m3}, in any case. */
+    /** Parses a unit that a user typed or a device sent, such as {@code ppm}, {@code ° F} or {@code ug/m3}, ignoring case. */
     public static Optional<UnitOfMeasure> parse(String text) {
-        boolean isMega = text.strip().matches("M[WV]"); // only its case tells it from milli
+        boolean isMega = text.strip().matches("M[WV]"); // MW and MV differ from mW and mV only in case.
         return isMega ? Optional.empty() : Optional.ofNullable(BY_SPELLING.getOrDefault(key(text), BY_ENDING.get(text)));
     }
 
@@ -130,12 +130,12 @@ public enum UnitOfMeasure {
         return DEGREES.matcher(FILLERS.matcher(plain).replaceAll("")).replaceFirst("");
     }
 
-    /** What the name of a column ends in, such as {@code ug_m3}. */
+    /** Returns this unit's suffix in column names, such as {@code ug_m3}. */
     public String ending() {
         return ending;
     }
 
-    /** Empty for {@link #NONE}. */
+    /** Returns the display symbol, such as "°C", or an empty string for {@link #NONE}. */
     public String symbol() {
         return symbol;
     }
@@ -144,7 +144,7 @@ public enum UnitOfMeasure {
         return dimension;
     }
 
-    /** To the unit of a main column; empty unless this is a unit of temperature, humidity or pressure. */
+    /** Returns the conversion to °C, % or hPa, or empty unless this is a unit of temperature, humidity or pressure. */
     public Optional<Conversion> conversion() {
         return Optional.ofNullable(conversion);
     }

@@ -9,20 +9,20 @@ import java.util.stream.Collectors;
 
 /** Finds units in titles and remarks, as people and loggers write them. */
 public final class UnitsInText {
-    /** The degree sign, what people type for it, and what wrong encodings make of it. */
+    /** Matches the degree sign, its typed substitutes, and its garbled forms from wrong character encodings. */
     private static final String DEGREE = "(?:\u00c2?[\u00b0\u00ba\u02da*?\u00f8\u00a1\ufffd]|\u00ef\u00bf\u00bd|&deg;"
             + "|(?<!\\p{L})(?i:deg(?:rees?)?|grad)[._]?)";
     private static final Pattern SCALE = Pattern.compile(DEGREE + " ?(?<a>[CFKcfk])(?![A-Za-z])|(?<b>[\u2103\u2109])"
             + "|(?i:(?:deg(?:rees?)?[ _]?)?(?<c>cel[sc]ius|centigrade|fah?renheit|kelvin))|[(\\[] ?o?(?<d>[CFKcf]) ?[)\\]]"
             + "|(?<![\\p{L}\\d])(?<e>[CF])[\u00b0\u00ba]|(?<=[a-z])Deg(?<f>[CF])");
-    /** "Bar" without brackets is short for barometer. */
+    /** Matches a pressure unit. "Bar" counts only in brackets, because it is otherwise short for barometer. */
     private static final Pattern PRESSURE = Pattern.compile(Arrays.stream(UnitOfMeasure.values())
             .filter(unit -> unit.dimension() == Dimension.PRESSURE && unit != UnitOfMeasure.BAR).flatMap(unit -> unit.spellings().stream())
             .map(spelling -> spelling.replace("_", "[ _.]?"))
             .collect(Collectors.joining("|", "(?i)(?<!\\p{L})(?:", ")(?![\\p{L}/])|[(\\[]bar[)\\]]")));
     private static final Pattern RELATIVE = Pattern.compile("(?i)% ?(?:r\\.? ?[hf]|hr)\\.?(?!\\p{L})"
             + "|(?<!\\p{L})(?:r[hf] ?%|(?:r\\. ?[hf]|h\\.? ?r|u\\.? ?r)\\.? ?(?:%|[(\\[]%[)\\]]))");
-    /** Units that get no symbol: with a rare prefix, or with an ending that means other things in a name. */
+    /** Additional units to recognise in text, such as those with a rare prefix or with a suffix that is ambiguous in column names. */
     private static final Pattern OTHER = Pattern.compile("[CFK]|[kmM\u00b5\u03bcu](?:V|A|W|Wh|VA|Hz|g)|S/cm|kg/m\\^?[3\u00b3]"
             + "|(?i:ph|ms|[mls])");
     private static final List<Pattern> WHOLE_UNITS = List.of(OTHER, SCALE, PRESSURE, RELATIVE);
@@ -30,7 +30,7 @@ public final class UnitsInText {
     private UnitsInText() {
     }
 
-    /** {@code c}, {@code f} or {@code k} if the text names a scale of temperature anywhere; otherwise empty. */
+    /** Returns {@code c}, {@code f} or {@code k} if the text names a temperature scale anywhere, or else an empty string. */
     public static String temperature(String text) {
         String bare = text.strip();
         if (bare.length() == 1 && "CFKcf".contains(bare)) {
@@ -52,7 +52,7 @@ public final class UnitsInText {
         };
     }
 
-    /** The unit of pressure that the text names anywhere; otherwise empty. */
+    /** Returns the column suffix of the first pressure unit in the text, such as {@code hpa}, or an empty string if there is none. */
     public static String pressure(String text) {
         Matcher found = PRESSURE.matcher(text);
         if (!found.find()) {
@@ -74,7 +74,10 @@ public final class UnitsInText {
                 || UnitOfMeasure.parse(bare).filter(unit -> isSure(unit, bare)).isPresent();
     }
 
-    /** In a title, "min" and "h" are mostly a minimum and a humidity, and a letter in the wrong case is a channel. */
+    /**
+     * Returns whether the text clearly means this unit. In a title, "min" and "h" usually mean minimum and humidity, and a single letter in
+     * the wrong case names a channel.
+     */
     private static boolean isSure(UnitOfMeasure unit, String text) {
         return switch (unit) {
             case MINUTE, HOUR, JOULE -> false;
@@ -82,7 +85,7 @@ public final class UnitsInText {
         };
     }
 
-    /** Without brackets around it. */
+    /** Removes one pair of enclosing round or square brackets, if there is one. */
     public static String bare(String text) {
         boolean isBracketed = text.length() > 1 && "([".indexOf(text.charAt(0)) >= 0 && ")]".indexOf(text.charAt(text.length() - 1)) >= 0;
         return isBracketed ? text.substring(1, text.length() - 1).strip() : text;

@@ -2,16 +2,16 @@ package sensornet.internal.quantity;
 
 import java.util.Locale;
 
-/** Which statistics make sense for a column. */
+/** The kind of value in a column, which determines the statistics that apply to it. */
 public enum ValueKind {
-    /** Goes up and down, and has a mean. */
+    /** A level that rises and falls, such as a temperature. It is summarised by its mean. */
     GAUGE,
-    /** Counts up, and may begin again at 0. Its growth is the amount. */
+    /** A running total that may reset to 0, such as rainfall. It is summarised by its increase. */
     COUNTER,
-    /** Is 0 or 1. */
+    /** An on/off value, 0 or 1, such as a door contact. */
     STATE;
 
-    /** As JSON has it. */
+    /** Returns the name of this kind in JSON. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

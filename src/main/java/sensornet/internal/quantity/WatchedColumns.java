@@ -3,7 +3,7 @@ package sensornet.internal.quantity;
 import java.util.Collection;
 import java.util.List;
 
-/** Which columns of a sensor a rule about a quantity watches: that of its name, or else those that hold the same under other names. */
+/** Selects the sensor columns that a rule monitors: the column named like the rule's quantity, or else its equivalents. */
 public final class WatchedColumns {
     private static final String TEMPERATURE = "temperature_c";
     private static final List<String> ANY_STATE = List.of("state", "status", "value");
@@ -11,7 +11,7 @@ public final class WatchedColumns {
     private WatchedColumns() {
     }
 
-    /** @param columns those in which the sensor has given values */
+    /** Returns the columns to monitor for the quantity, given the {@code columns} in which the sensor has reported values. */
     public static List<String> of(String quantity, Collection<String> columns) {
         if (quantity.isEmpty() || columns.contains(quantity)) {
             return List.of(quantity);
@@ -27,7 +27,7 @@ public final class WatchedColumns {
         return named.isEmpty() ? ANY_STATE.stream().filter(columns::contains).limit(1).toList() : named;
     }
 
-    /** A value of such a column as one of the quantity: {@code probe_f} in °C, and {@code door_closed} as {@code open}. */
+    /** Converts a column's value to the rule's quantity: {@code probe_f} to °C, or {@code door_closed} to {@code open}. */
     public static double value(String quantity, String column, double recorded) {
         if (quantity.equals(column)) {
             return recorded;

@@ -13,17 +13,18 @@ import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
 
 /**
- * Says that a sensor has undone rows between two times, and what its value is without them. It may be said any number of times.
+ * Notifies a bridge that imported rows of a sensor were undone within a time range, and gives the sensor's current reading without them.
+ * The same revision may be sent any number of times.
  *
- * @param from milliseconds since 1970
- * @param to the same, inclusive
- * @param present empty if the sensor has no other rows
+ * @param from the start of the range, in milliseconds since 1970
+ * @param to the end of the range, inclusive
+ * @param present the sensor's current reading, or empty if it has no rows left
  */
 public record Revision(String sensor, long from, long to, Optional<CommittedReading> present) {
     public static final String BEGIN = "#revised ";
     private static final Pattern FORM = Pattern.compile(BEGIN + "(\\S+) (-?\\d{1,15}) (-?\\d{1,15})(?: (\\d{1,18}) (\\S+)(.*))?");
 
-    /** Empty for text that {@link #line} did not write. The names become topics, so a stranger's are not taken. */
+    /** Parses the output of {@link #line}; returns empty for other text. Names are validated because they become MQTT topics. */
     public static Optional<Revision> parse(String line) {
         Matcher parts = FORM.matcher(line);
         if (!parts.matches() || !Ids.isId(parts.group(1))) {
@@ -41,14 +42,14 @@ public record Revision(String sensor, long from, long to, Optional<CommittedRead
                 .toList();
     }
 
-    /** A remark in {@code /readings}. */
+    /** Formats this revision as a comment line of the {@code /readings} stream. */
     public String line() {
         return BEGIN + sensor + ' ' + from + ' ' + to + present.map(reading -> " " + reading.sequence() + ' ' + reading.timestamp()
                 + reading.values().stream().map(value -> ' ' + value.quantity() + '=' + value.digits()).collect(Collectors.joining()))
                 .orElse("");
     }
 
-    /** Whether a value of that time is known not to be undone. */
+    /** Returns whether a value is known to survive the undo: it lies outside the time range, or belongs to the current reading. */
     public boolean allows(String quantity, String digits, long millis) {
         return millis < from || millis > to
                 || present.filter(reading -> reading.millis() == millis && reading.digits(quantity).equals(digits)).isPresent();

@@ -1,2 +1,2 @@
-/** What a peer tells a bridge of an undo. Start with {@link sensornet.internal.revision.Revision}. */
+/** Notifies bridges of undone imports. Start with {@link sensornet.internal.revision.Revision}. */
 package sensornet.internal.revision;

@@ -1,10 +1,10 @@
 package sensornet.internal.rules;
 
 /**
- * A rule that is proposed for a sensor.
+ * A suggested alarm rule for a sensor.
  *
- * @param rule null if none can be
- * @param text why, for people
+ * @param rule the rule's text, or null if no rule can be suggested
+ * @param text the explanation shown to the user
  */
 public record RuleSuggestion(String sensor, String name, String rule, String text) {
 }

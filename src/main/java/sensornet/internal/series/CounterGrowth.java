@@ -1,30 +1,29 @@
 package sensornet.internal.series;
 
 /**
- * Turns the readings of one counter, in the order of time, into amounts: a rain gauge that reads 10, 12 and 15 has gained 2 and 3. After a
- * reset it counts from 0, as far as the counter can have got there at its pace. If it restarts at a higher level than that, it is taken for
- * another meter, or for the same one after a dropout, and the step does not count. Nor does a sudden leap, unless the next reading goes on
- * at that pace.
+ * Converts a counter's readings, in time order, into increases: a rain gauge that reads 10, 12 and 15 has gained 2 and 3. After a reset,
+ * growth counts from 0 if the counter's known rate makes that plausible. A restart at a higher level is treated as a replaced meter or a
+ * dropout, and that step does not count. A sudden leap counts only if the next reading continues at a similar rate.
  */
 public final class CounterGrowth {
-    /** A counter that falls by less than a tenth has jittered, and has not begun again. */
+    /** A drop below this fraction of the previous level may be a reset. A smaller drop is jitter. */
     private static final double RESET = 0.9;
-    /** Around a fall, growth is believed up to so many times the fastest that was seen. */
+    /** Around a drop, growth is plausible up to this multiple of the fastest rate seen so far. */
     private static final double FASTER = 10;
-    /** Without a fall it takes far more: a storm follows drizzle, and a heater is switched on. */
+    /** Growth above this multiple of the fastest rate seen is suspect. The factor is large because a storm can follow drizzle. */
     private static final double LEAP = 1_000;
 
     private double reached = Double.NaN;
     private long reachedAt;
-    /** The fastest growth that was seen, in a millisecond. */
+    /** The fastest growth rate seen so far, per millisecond. */
     private double fastest;
-    /** The level before a fall, until it has risen again; else NaN. */
+    /** The level before the counter dropped, kept until the counter rises again; otherwise NaN. */
     private double fellFrom = Double.NaN;
     private boolean hasJustFallen;
-    /** What the last reading has added if that was too much to believe; else 0. The next one decides. */
+    /** The last reading's increase if it was implausibly large, or else 0. The next reading decides whether it counts. */
     private double leap;
 
-    /** By how much it has grown since the reading before. */
+    /** Accepts the next reading, and returns the counter's growth since the previous one. */
     public double next(long time, double value) {
         long ms = Math.max(1, time - reachedAt);
         boolean falls = value < RESET * reached;
@@ -45,7 +44,7 @@ public final class CounterGrowth {
         return grown;
     }
 
-    /** Returns the growth. The counter was reset, unless it only comes back from a single wild value, as in 100, 9000, 101. */
+    /** Handles a drop, and returns the growth. A drop is a reset unless it follows a single outlier, as in 100, 9000, 101. */
     private double fallTo(double value, long ms, double doubted) {
         double before = reached;
         double beforeLeap = before - doubted;
@@ -59,7 +58,7 @@ public final class CounterGrowth {
         return value > 0 ? ifPossible(value, ms) : 0;
     }
 
-    /** Returns the growth. The counter is back from a dropout, as in 100, 0, 101, or it counts on after a reset, as in 100, 0, 1. */
+    /** Returns the growth at the first rise after a drop. The drop was either a dropout (100, 0, 101) or a reset (100, 0, 1). */
     private double riseAfterFallTo(double value, long ms) {
         double step = value - reached;
         boolean isBack = value >= RESET * fellFrom && (hasJustFallen || !isPossible(step, ms));
@@ -75,7 +74,7 @@ public final class CounterGrowth {
         return grown;
     }
 
-    /** Returns the growth. A leap is held back, and counts with the next reading if the counter goes on at that pace. */
+    /** Returns the growth at a rise. A sudden leap is withheld, and added to the next reading's growth if the rate continues. */
     private double riseTo(double level, long ms, double doubted) {
         double step = level - reached;
         boolean isLeap = fastest > 0 && step > LEAP * fastest * ms && step > (1 - RESET) * reached;
@@ -93,12 +92,12 @@ public final class CounterGrowth {
         return isPossible(amount, ms) ? amount : 0;
     }
 
-    /** Without a known pace, only a small part of the old level is believed. */
+    /** Returns whether this much growth is plausible in {@code ms}. If no rate is known yet, a tenth of the old level is allowed. */
     private boolean isPossible(double amount, long ms) {
         return amount <= (fastest > 0 ? FASTER * fastest * ms : (1 - RESET) * fellFrom);
     }
 
-    /** What it gains up to the next reading does not count. */
+    /** Forgets the current level, so that any growth up to the next reading is not counted. */
     public void interrupt() {
         reached = Double.NaN;
         fellFrom = Double.NaN;

@@ -3,9 +3,9 @@ package sensornet.internal.series;
 import java.util.Map;
 
 /**
- * When the readings of a file begin and end within a span of time. Times are milliseconds since 1970.
+ * The times of a file's first and last reading within a time range, in milliseconds since 1970.
  *
- * @param began for each quantity that has values the time of its first, in the order of the columns
+ * @param began the time of each quantity's first value, in column order; quantities without values are omitted
  */
 public record Extent(long earliest, long latest, Map<String, Long> began) {
 }

@@ -3,7 +3,7 @@ package sensornet.internal.series;
 import java.util.DoubleSummaryStatistics;
 import java.util.OptionalLong;
 
-/** What is known about one quantity in a span of time. Times are milliseconds. A figure that is not known is NaN. */
+/** Accumulates the statistics of one quantity over a period. Times are in milliseconds, and an unknown statistic is NaN. */
 public final class Figures {
     private static final double KELVIN = 273.15;
     /** The activation energy of 83.144 kJ/mol, divided by the gas constant. */
@@ -34,7 +34,7 @@ public final class Figures {
         this.length = length;
     }
 
-    /** The first time of an extreme value counts. */
+    /** Adds a reading. If the minimum or maximum occurs more than once, the time of its first occurrence is kept. */
     public void reading(long time, double value) {
         if (readings() == 0 || value < min) {
             min = value;
@@ -51,7 +51,7 @@ public final class Figures {
         excludedReadings++;
     }
 
-    /** @param rate the value's {@link #rate} */
+    /** Adds a span of {@code ms} during which the value was in effect. {@code rate} must be the value's {@link #rate}. */
     public void hold(long ms, double value, double rate, boolean isOutOfRange) {
         countedMs += ms;
         outOfRangeMs += isOutOfRange ? ms : 0;
@@ -64,17 +64,17 @@ public final class Figures {
         excludedMs += ms;
     }
 
-    /** How fast a product ages at this temperature, after Arrhenius. */
+    /** Returns the relative rate at which a product ages at this temperature, according to the Arrhenius equation. */
     public static double rate(double celsius) {
         return celsius > -KELVIN ? Math.exp(-ACTIVATION_K / (celsius + KELVIN)) : Double.NaN;
     }
 
-    /** Each reading counts the same. */
+    /** Returns the arithmetic mean, in which all readings have equal weight. */
     public double mean() {
         return readings() == 0 ? Double.NaN : values.getAverage();
     }
 
-    /** Each reading counts for as long as it stands. The last seconds of a value of the day before make no mean. */
+    /** Returns the time-weighted mean. A period without readings has one only if an earlier value covers the whole period. */
     public double timeMean() {
         return readings() == 0 && countedMs < length ? Double.NaN : weightedSum / countedMs;
     }
@@ -83,7 +83,7 @@ public final class Figures {
         amount += by;
     }
 
-    /** By how much a counter grew. */
+    /** Returns a counter's total increase, or NaN if there are no readings. */
     public double amount() {
         return readings() == 0 ? Double.NaN : amount;
     }
@@ -92,7 +92,7 @@ public final class Figures {
         openings++;
     }
 
-    /** How often a state left its rest: a door opened, or a pump began to run. */
+    /** Returns how often an on/off value left its idle state, for example when a door opened or a pump started. */
     public long openings() {
         return openings;
     }
@@ -105,12 +105,12 @@ public final class Figures {
         return openMs;
     }
 
-    /** The time for which a value is known, and not excluded. */
+    /** Returns the total time during which a value was known and not excluded. */
     public long countedMs() {
         return countedMs;
     }
 
-    /** In °C. */
+    /** Returns the mean kinetic temperature in °C, or NaN if it is unknown. */
     public double meanKineticTemperature() {
         return readings() > 0 && kineticSum > 0 ? -ACTIVATION_K / Math.log(kineticSum / countedMs) - KELVIN : Double.NaN;
     }
@@ -119,13 +119,13 @@ public final class Figures {
         return length - countedMs - excludedMs;
     }
 
-    /** Takes the time of a new sensor's very first reading, and the part of the time without data that lies before it. */
+    /** Records the time of a new sensor's first reading. {@code msBefore} is the time without data that precedes that reading. */
     public void beginRecording(long time, long msBefore) {
         recordedSince = OptionalLong.of(time);
         beforeRecordingMs = msBefore;
     }
 
-    /** Empty unless the sensor is new in the period. */
+    /** Returns the time of the sensor's first reading, or empty unless the sensor is new in the report's period. */
     public OptionalLong recordedSince() {
         return recordedSince;
     }
@@ -135,12 +135,12 @@ public final class Figures {
         return withoutDataMs() - beforeRecordingMs;
     }
 
-    /** Takes the part of the time without data that lies in gaps within the silence limit. */
+    /** Adds time without data that is tolerated because each of its gaps stayed within the silence limit. */
     public void tolerateGaps(long ms) {
         briefGapsMs += ms;
     }
 
-    /** Whether it has a gap that is not within the silence limit. Known only for a whole period. */
+    /** Returns whether any gap exceeded the silence limit. Valid only for a report's totals, not for its single days. */
     public boolean hasLongGap() {
         return gapsMs() > briefGapsMs;
     }
@@ -177,12 +177,12 @@ public final class Figures {
         hasBrokenRule = true;
     }
 
-    /** Whether it was out of range for as long as a rule needs. Known only for a whole period. */
+    /** Returns whether an excursion lasted long enough to break a rule. Valid only for a report's totals, not for its single days. */
     public boolean hasBrokenRule() {
         return hasBrokenRule;
     }
 
-    /** Whether its last value was out of range, so that nobody knows yet how long that excursion lasted. */
+    /** Returns whether the last value was out of range, in which case the length of that excursion is not known yet. */
     public boolean endsOutOfRange() {
         return endsOutOfRange;
     }

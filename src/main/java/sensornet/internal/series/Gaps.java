@@ -6,26 +6,31 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Finds the gaps in past readings, for charts, means and reports. As in {@link UsualInterval}, a pause becomes usual by recurring with
- * less time between than it lasts. Hindsight sees both sides, and so can ask for more proof: two outages in a row are no new pace.
+ * Finds the gaps in past readings, for charts, means and reports. As in {@link UsualInterval}, a long pause is normal if it recurs, with
+ * less time between the occurrences than each one lasts. This class also sees the readings after a pause, so it can require more
+ * recurrences: two outages in a row are not mistaken for a new reporting interval.
  */
 public final class Gaps {
-    /** So many readings on each side of a pause are looked at. */
+    /** The number of readings that are examined on each side of a pause. */
     public static final int NEIGHBOURS = 126;
-    /** A change of leader or a slow device is no gap. */
+    /** A pause up to this length is not a gap, because a leader change or a slow device can cause it. */
     static final long LEAST_MS = 60_000;
     private static final long HOUR = 3_600_000;
     private static final int RECURRENCES = 4;
-    /** So many long pauses in a row are a pace, and not the bad luck of a radio. */
+    /** This many long pauses in a row indicate a slower reporting interval rather than lost radio packets. */
     private static final int SLOW_RUN = 6;
-    /** A line is dense if it has so many parts in a row for each hole. */
+    /** A chart line with several holes counts as dense only if it has at least this many filled time buckets per hole. */
     private static final int DENSE_RUN = 30;
 
-    /** Empty parts of a chart; the end is exclusive. */
+    /** A run of empty time buckets in a chart. {@code end} is exclusive. */
     public record Hole(int first, int end) {
     }
 
-    /** @param busyMs the time in shorter pauses; {@link Integer#MAX_VALUE} if the pattern ends on this side */
+    /**
+     * How often a similarly long pause recurs on one side of a pause, either before or after it.
+     *
+     * @param busyMs the total length of the much shorter pauses, or {@link Integer#MAX_VALUE} if the pattern ends on this side
+     */
     private record Side(int recurrences, long busyMs) {
     }
 
@@ -33,9 +38,9 @@ public final class Gaps {
     }
 
     /**
-     * Whether a pause is longer than three usual intervals.
+     * Returns whether a pause is a gap, which means longer than three usual intervals.
      *
-     * @param pauses in milliseconds: this one at 0, earlier ones down to {@code -before}, later ones up to {@code after}
+     * @param pauses the pause lengths in ms: the tested pause at 0, earlier ones down to {@code -before}, later ones up to {@code after}
      */
     static boolean isGap(IntToLongFunction pauses, int before, int after) {
         long length = pauses.applyAsLong(0);
@@ -52,14 +57,14 @@ public final class Gaps {
         if (!allFollowPattern) {
             return recurrences < RECURRENCES;
         }
-        // Where all readings in sight follow the pattern, there can be no more proof.
+        // All available readings follow the pattern, so there is no more evidence to find and fewer recurrences suffice.
         boolean isYoung = before + after < NEIGHBOURS && length <= UsualInterval.MISSED * HOUR;
         return recurrences < (isYoung ? Math.min(1, before + after) : 2);
     }
 
     /**
-     * Whether the pause interrupts fast readings that have a slower pace on one side only, such as that of an imported logger. Then the
-     * pace has changed, and the slow pauses do not make this one usual.
+     * Returns whether the pause interrupts frequent readings that have slower ones, such as an imported logger's, on one side only. The
+     * reporting interval has then changed, so the slow readings do not make this pause normal.
      */
     static boolean isBesideSlowerPace(IntToLongFunction pauses, int before, int after) {
         if (Math.min(before, after) < UsualInterval.MISSED) {
@@ -78,7 +83,7 @@ public final class Gaps {
         return Math.max(earlier, later) >= SLOW_RUN && Math.min(earlier, later) <= 1;
     }
 
-    /** The most pauses in a row on one side that are longer than that. */
+    /** Returns the largest number of consecutive pauses longer than {@code missedMs} in the given direction. */
     private static int longestSlowRun(IntToLongFunction pauses, int direction, int count, long missedMs) {
         int longest = 0;
         int run = 0;
@@ -110,16 +115,16 @@ public final class Gaps {
     }
 
     /**
-     * The gaps of a line that is known only by equal parts of time, those at its two ends included.
+     * Returns the gaps in a chart line whose readings are grouped into equal time buckets (parts), including gaps at either end.
      *
-     * @param counts the readings in each part
-     * @param limitMs the silence limit of a watched sensor; else 0
+     * @param counts the number of readings in each bucket
+     * @param limitMs the sensor's silence limit, or 0 if the sensor is not monitored
      */
     public static List<Hole> inParts(long[] counts, double partMs, long limitMs) {
         int[] at = IntStream.rangeClosed(-1, counts.length).filter(i -> i < 0 || i == counts.length || counts[i] > 0).toArray();
         int filled = at.length - 2;
         long holes = IntStream.range(1, filled).filter(i -> at[i + 1] - at[i] > 1).count();
-        // Then a single empty part is more than three intervals. With more holes, the readings of a part may be one burst.
+        // In a dense line, one empty bucket spans over three intervals. With more holes, a bucket's readings may be a single burst.
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)
@@ -128,10 +133,10 @@ public final class Gaps {
     }
 
     /**
-     * Whether the empty parts between {@code at[i]} and {@code at[i + 1]} are a gap.
+     * Returns whether the empty time buckets between {@code at[i]} and {@code at[i + 1]} are a gap.
      *
-     * @param at the indexes of the parts that have readings, with one more before the first part and one after the last
-     * @param filled how many parts have readings
+     * @param at the indexes of the buckets that have readings, plus one sentinel before the first bucket and one after the last
+     * @param filled the number of buckets that have readings
      */
     private static boolean isGapInParts(int[] at, int filled, int i, double partMs, long limitMs, boolean isDense) {
         int distance = at[i + 1] - at[i];

@@ -4,9 +4,9 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.ValueKind;
 
 /**
- * Carries the last value of a state, such as a door or a leak contact, over readings that lack it. Such a contact may report only its
- * changes, and then any other reading of its device says that it is still as it was. A contact that mostly repeats its value is polled
- * instead, so a reading without it means that the value is missing. Not thread-safe.
+ * Carries the last value of an on/off column, such as a door or leak contact, forward over readings that lack it. A contact may report only
+ * changes, in which case any other reading from its device confirms the last value. A contact that mostly repeats its value is treated as
+ * polled, and its value is not carried forward. Not thread-safe.
  */
 public final class HeldState {
     /** Radio sensors repeat each message within this time. */
@@ -26,10 +26,10 @@ public final class HeldState {
     }
 
     /**
-     * Takes the readings of the device in the order of time.
+     * Accepts the device's next reading, in time order.
      *
-     * @param value NaN if this one lacks the state
-     * @return the value that the reading gives or confirms; NaN if none
+     * @param value NaN if the reading lacks this column
+     * @return the value that the reading gives or confirms, or NaN if there is none
      */
     public double next(long time, double value) {
         if (!canBeState) {
@@ -38,7 +38,7 @@ public final class HeldState {
         if (Double.isNaN(value)) {
             return isHeld() ? last : value;
         }
-        canBeState = KindEvidence.isBit(value); // a gauge that passes 0 and 1 is none
+        canBeState = KindEvidence.isBit(value); // Any value other than 0 or 1 shows that the column is not a state.
         if (Double.compare(value, last) != 0) {
             isState |= !Double.isNaN(last);
             repeats = Math.max(0, repeats - 1);
@@ -50,7 +50,7 @@ public final class HeldState {
         return value;
     }
 
-    /** Whether the readings of its device are its signs of life, also while its value is not known. */
+    /** Returns whether the column reports only changes, so that any device reading shows it is alive, even before its first value. */
     public boolean isHeld() {
         return canBeState && isState && repeats < POLLED;
     }

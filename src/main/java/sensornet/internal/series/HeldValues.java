@@ -8,18 +8,18 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.LatestProbeValues.Standing;
 
 /**
- * Decides how long each reading of a quantity stands for its value: until the next one, or for one interval if a gap
- * longer than its {@link SilenceLimit} follows. Times are milliseconds since 1970, and must not fall.
+ * Decides how long each reading of a quantity stays in effect: until the next reading, or for one interval if a gap follows (see
+ * {@link SilenceLimit}). Times are milliseconds since 1970, and must not decrease.
  */
 public final class HeldValues {
-    /** A daily reading on the longest day, with some slack. */
+    /** The default cap on how long a value stays in effect. It covers a daily reading on a 25-hour day, with some slack. */
     private static final long MAX_HOLD_MS = 26 * 3_600_000L;
-    /** A door may stay shut over the holidays, but a dead contact must show in a month's report. */
+    /** How long a state stays in effect. A door may stay shut over the holidays, but a failed contact must show in a monthly report. */
     private static final long MAX_STATE_MS = 7 * 24 * 3_600_000L;
-    /** A power of two, above the readings on both sides. */
+    /** The ring buffer's size: a power of two with room for {@link Gaps#NEIGHBOURS} readings on each side of a pause. */
     private static final int RING = 256;
 
-    /** The readings of one time, and the values of other probes that stand beside them; usually there is one. */
+    /** The readings with one timestamp (usually just one), combined with the values of other probes that are still in effect. */
     public static final class Held {
         private long time;
         private double sum;
@@ -27,7 +27,7 @@ public final class HeldValues {
         private double low;
         private double high;
         private double last;
-        /** The last reading of its device that has confirmed it as a state. */
+        /** The time of the device's last reading that confirmed this on/off value. */
         private long confirmed;
         private List<Standing> standing;
         private long silenceLimitMs;
@@ -39,7 +39,7 @@ public final class HeldValues {
             high = Math.max(high, value);
         }
 
-        /** Includes the earlier values of other probes, if they stand for as long as this reading does. */
+        /** Includes each earlier value of another probe that stays in effect for as long as this reading. */
         private void includeOtherProbes(long until) {
             for (Standing other : standing) {
                 if (other.time() < time && other.countsUpTo(until)) {
@@ -48,12 +48,15 @@ public final class HeldValues {
             }
         }
 
-        /** Two probes that take turns halve the pauses. A longer pause is no gap while one of them keeps its own pace. */
+        /**
+         * Returns whether a probe of a pair is still on schedule at {@code end}. Two alternating probes halve the pauses, so a longer pause
+         * is not a gap while one probe keeps its own interval.
+         */
         private boolean hasLivingProbeUpTo(long end) {
             return !standing.isEmpty() && standing.stream().anyMatch(each -> each.countsUpTo(end));
         }
 
-        /** For how long the sensor could be silent after it without an alarm. */
+        /** Returns how long the sensor could be silent after this reading without raising an alarm. */
         public long silenceLimitMs() {
             return silenceLimitMs;
         }
@@ -79,9 +82,9 @@ public final class HeldValues {
         }
     }
 
-    /** Takes the readings in their order. */
+    /** Receives the readings in time order, each with the time until which it is in effect. */
     public interface Sink {
-        /** @param held valid only during the call */
+        /** The {@code held} object is reused, so it is valid only during this call. */
         void hold(Held held, long until);
     }
 
@@ -93,12 +96,12 @@ public final class HeldValues {
     private final HeldState state;
     private long taken;
     private long passed;
-    /** The longest of the last pauses that were no gap, and the time in shorter ones since. */
+    /** The longest recent pause that was not a gap. {@link #sinceInterval} sums the shorter pauses since then. */
     private long interval;
     private long sinceInterval;
     private boolean awaitsUpload;
 
-    /** @param terms what the sensor's rules said at each time */
+    /** @param terms gives the silence settings of the sensor's rules at a given time */
     public HeldValues(ColumnMeaning meaning, LongFunction<SilenceLimit.Terms> terms, Sink sink) {
         this.terms = terms;
         state = new HeldState(meaning);
@@ -116,7 +119,7 @@ public final class HeldValues {
         add(time, value, List.of());
     }
 
-    /** The same for a sensor that may have several probes, with what {@link LatestProbeValues#take} has returned for this reading. */
+    /** Adds a reading of a sensor that may have several probes. {@code standing} is the result of {@link LatestProbeValues#take}. */
     public void add(long time, double value, List<Standing> standing) {
         double confirmed = state.next(time, value);
         if (Double.isNaN(value)) {
@@ -144,20 +147,23 @@ public final class HeldValues {
     }
 
     /**
-     * Nothing can be added after this.
+     * Passes all remaining readings to the sink. Nothing can be added afterwards.
      *
-     * @param now the next reading may still come if the last one is recent
-     * @param mayUpload the time after the last reading is no gap before the sensor would ring, since a logger may still hold those rows
+     * @param now the current time, which ends the pause after the last reading
+     * @param mayUpload whether a logger may still upload newer rows; if so, the final pause is not a gap within the silence limit
      */
     public void finish(long now, boolean mayUpload) {
         awaitsUpload = mayUpload;
         while (passed < taken) {
             pass(timeOfNextReading(now));
         }
-        Arrays.fill(ring, null); // a report keeps hundreds of these
+        Arrays.fill(ring, null); // Frees the buffer, because a report keeps hundreds of HeldValues objects.
     }
 
-    /** No reading follows the last one, so its pause lasts until now. If it is not in the past, it gets the longest pause that counts. */
+    /**
+     * Returns the time of the reading after the oldest buffered one. For the last reading, returns {@code now}, or the reading's time plus
+     * {@link #MAX_STATE_MS} if the reading is not in the past.
+     */
     private long timeOfNextReading(long now) {
         if (passed + 1 < taken) {
             return at(passed + 1).time;
@@ -195,9 +201,9 @@ public final class HeldValues {
         passed++;
     }
 
-    /** For how long the reading may stand for its value, if a pause of that length follows it. */
+    /** Returns the maximum time that the reading stays in effect, given the length of the pause that follows it. */
     private long longestHold(long length, boolean isGap, SilenceLimit limit, int before, int after) {
-        if (limit.terms().setMs() > 0) { // the owner has said how long the sensor may be silent
+        if (limit.terms().setMs() > 0) { // The user has set the silence limit explicitly.
             return isGap ? Math.min(limit.millis(), oneInterval(after)) : length;
         }
         if (!isGap && length <= MAX_HOLD_MS) {
@@ -207,8 +213,8 @@ public final class HeldValues {
     }
 
     /**
-     * Whether {@link #interval} was learned before the sensor became faster. After a logger's rows it is still 15 minutes, say, and a
-     * reading that stood for so long would cover a gap of four.
+     * Returns whether {@link #interval} is outdated because the sensor has since reported more often. For example, it may still be 15
+     * minutes after a logger's rows, and holding a reading for that long would hide a 4-minute gap.
      */
     private boolean isIntervalOfSlowerPace(IntToLongFunction pauses, int before, int after) {
         if (before == 0 || interval <= UsualInterval.MISSED * pause(-1)) {
@@ -237,7 +243,10 @@ public final class HeldValues {
         return after > 1 ? Math.min(pause(1), pause(2)) : Gaps.LEAST_MS;
     }
 
-    /** Its silence means that nothing has changed. A contact that is polled mostly repeats its value, and has gaps like any sensor. */
+    /**
+     * Returns whether the nearby readings come from a contact that reports only changes, so that silence means "unchanged". A polled
+     * contact mostly repeats its value, and has gaps like any other sensor.
+     */
     private boolean isStateThatReportsChanges(int before, int after) {
         if (!KindEvidence.canBeState(meaning)) {
             return false;

@@ -3,31 +3,31 @@ package sensornet.internal.series;
 import java.util.Arrays;
 
 /**
- * Learns how long one series may be silent, which is its {@link SilenceLimit}. That follows from its usual interval, and from the gaps that
- * a radio link leaves every day. Both are bounded by the interval that the sensor has kept up for a good while, so that the limit of a
- * fading sensor does not grow with its pauses. Times are milliseconds. Not thread-safe.
+ * Learns the {@link SilenceLimit} of one series from its usual interval and from the routine daily gaps of its radio link. Both have a cap
+ * based on the proven interval (one that the sensor has sustained), so that a failing sensor's limit does not grow with its pauses. Times
+ * are in milliseconds. Not thread-safe.
  */
 public final class IntervalEstimator {
     private static final long HOUR = 3_600_000;
-    /** Today and the last seven. */
+    /** The number of days of gap history: today and the previous seven. */
     private static final int DAYS = 8;
-    /** So that one gap is never routine. */
+    /** The gap history is split into at least this many periods, so that a single gap never counts as routine. */
     private static final int LEAST_PERIODS = 3;
     private static final int HOURS = 24 * DAYS;
-    /** The readings of so long decide the limit. */
+    /** The length of the history that determines the silence limit. */
     public static final long MEMORY_MS = HOURS * HOUR;
-    /** Whoever has to read them from the record reads no more than these. That is a week of one in ten seconds. */
+    /** The maximum number of past rows that callers read to train an estimator: about a week at one reading per ten seconds. */
     public static final long MOST_ROWS = 70_000;
 
-    /** Learning ends at this time, or at so many proven intervals if that is longer. */
+    /** A learned limit is capped at this duration, or at {@link #MOST_INTERVALS} proven intervals if that is longer. */
     static final long MOST_MS = 4 * HOUR;
     private static final int MOST_INTERVALS = 6;
-    /** Enough for a new sensor that reports daily. Two readings that are a month apart are no pace. */
+    /** The cap until an interval is proven. It allows for a daily sensor, but not for two readings that are a month apart. */
     private static final long MOST_UNPROVEN_MS = 78 * HOUR;
-    /** A gap that is longer than this time and than so many proven intervals is an outage, and never routine. */
+    /** A gap longer than both this duration and {@link #LONGEST_ROUTINE_INTERVALS} intervals is an outage, not a routine gap. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
-    /** A slower pace is proven by so many readings, if they also fill a week. */
+    /** A longer interval replaces the proven one after this many readings, provided that they span a week. */
     private static final int PROOF = 24;
     private static final long PROOF_MS = 7 * 24 * HOUR;
 
@@ -36,19 +36,19 @@ public final class IntervalEstimator {
 
     /** The usual interval once it has held for an hour; 0 until then. */
     private long proven;
-    /** The usual interval has been near this one for so long, and for so many pauses. */
+    /** The candidate for {@link #proven}. The next two fields measure how long the usual interval has stayed near it. */
     private long pace;
     private long paceMs;
     private long pacePauses;
 
-    /** The hours of the clock that it has lived through. Outages do not count, so that a sensor which comes back still knows its link. */
+    /** The number of clock hours observed. Outages are not counted, so that the gap history survives them. */
     private long hour;
-    /** A ring with the longest routine gap of each hour; null until there is one, as for most wired sensors. */
+    /** A ring buffer of each hour's longest routine gap, in ms. It is null until the first gap, which most wired sensors never have. */
     private int[] longest;
-    /** Negative if it has to be worked out again. */
+    /** The cached result of {@link #routine()}, or a negative value if it must be recomputed. */
     private long routine;
 
-    /** Takes the time of the next reading. One that is not later than the last teaches nothing. */
+    /** Accepts the time of the next reading. The estimate is unchanged unless this time is later than the previous one. */
     public void take(long time) {
         if (previous != Long.MIN_VALUE) {
             pause(time - previous, time);
@@ -56,7 +56,7 @@ public final class IntervalEstimator {
         previous = time;
     }
 
-    /** Takes the time between two readings, for a caller that knows it better than their timestamps do. */
+    /** Accepts the pause between two readings directly, for callers that have a more reliable measure than the timestamps. */
     public void pause(long length, long end) {
         if (length <= 0) {
             return;
@@ -65,7 +65,7 @@ public final class IntervalEstimator {
         long usual = interval.millis();
         prove(usual, length);
         if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * (proven > 0 ? proven : usual))) {
-            // Twice a shorter one is within three usual intervals.
+            // A short gap is recorded as 0: even when doubled, it is within the three usual intervals that are allowed anyway.
             note(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
                     2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
         }
@@ -102,7 +102,7 @@ public final class IntervalEstimator {
         return Math.floorMod(of, HOURS);
     }
 
-    /** Twice the median of the longest gaps of its days. In the first three, a sensor's life is cut into three parts instead. */
+    /** Returns twice the median of each day's longest gap. During the first three days, thirds of the history replace the days. */
     private long routine() {
         if (routine < 0) {
             int period = (int) Math.min(HOURS / DAYS, hour / LEAST_PERIODS + 1);
@@ -111,7 +111,8 @@ public final class IntervalEstimator {
                 gaps[back / period] = Math.max(gaps[back / period], longest[slot(hour - back)]);
             }
             Arrays.sort(gaps);
-            routine = 2L * gaps[gaps.length == DAYS ? DAYS / 2 : (gaps.length - 1) / 2]; // half of the days, or most of fewer
+            // With a full history, a gap must occur on half of the days to count; with a shorter one, in more than half of the periods.
+            routine = 2L * gaps[gaps.length == DAYS ? DAYS / 2 : (gaps.length - 1) / 2];
         }
         return routine;
     }
@@ -121,8 +122,8 @@ public final class IntervalEstimator {
     }
 
     /**
-     * @param uploadMs the time between its uploads, which timestamps do not show; 0 if it sends each reading at once
-     * @param extraMs more time for a new sensor that may turn out to upload
+     * @param uploadMs the time between the sensor's batch uploads, which timestamps do not show, or 0 if it sends each reading at once
+     * @param extraMs an additional allowance for a new sensor that may turn out to upload in batches
      */
     public SilenceLimit limit(long uploadMs, long extraMs) {
         long most = proven == 0 ? MOST_UNPROVEN_MS : Math.max(MOST_MS, MOST_INTERVALS * proven);

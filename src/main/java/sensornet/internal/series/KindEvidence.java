@@ -4,10 +4,10 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.internal.quantity.ValueKind;
 
-/** Checks the kind that a column's name suggests against its values, which come in the order of time. */
+/** Checks the {@link ValueKind} that a column's name suggests against the column's values, which must arrive in time order. */
 public final class KindEvidence {
     private static final int FEW_RESETS = 2;
-    /** The rain of each interval, or the water in a tank, may have a counter's name. It falls about as often as it rises. */
+    /** A column named like a counter is a gauge if it falls about as often as it rises, as rain per interval or a tank level does. */
     private static final double FALLS_PER_RISE = 0.8;
 
     private final ColumnMeaning meaning;
@@ -31,7 +31,7 @@ public final class KindEvidence {
         return value == 0 || value == 1;
     }
 
-    /** Takes one value twice, or the extremes of a short time. */
+    /** Adds the minimum and maximum of a short time span. For a single reading, pass its value as both. */
     public void add(double min, double max) {
         if (min < previous) {
             falls++;

@@ -10,7 +10,7 @@ import sensornet.internal.quantity.ValueKind;
 
 /**
  * Remembers the newest value of each probe of a sensor, so that a reading of a cold probe does not end the excursion of a warm one. A value
- * stands for three of its probe's intervals at most. Times are milliseconds since 1970, and must not fall.
+ * stays in effect for at most three of its probe's intervals. Times are milliseconds since 1970, and must not decrease.
  */
 public final class LatestProbeValues {
     /**
@@ -20,20 +20,20 @@ public final class LatestProbeValues {
      */
     public record Standing(Probe probe, long time, double value, long until) {
         /**
-         * Whether it still counts up to that time. The last value of a probe that was replaced never does. Ask as late as possible, since
-         * only later readings show that two probes run side by side.
+         * Returns whether this value is still in effect at {@code end}. The last value of a replaced probe never is. Call this as late as
+         * possible, because only later readings show that two probes run side by side.
          */
         boolean countsUpTo(long end) {
             return probe.takesTurns && end <= until;
         }
     }
 
-    /** What is known of one id. */
+    /** The reporting interval and newest value of one probe. */
     public static final class Probe {
         private final IntervalEstimator estimator = new IntervalEstimator();
         private Standing newest;
         private boolean isExcluded;
-        /** Whether it has reported again after another probe, without having been silent. */
+        /** Whether this probe alternates with another: it has reported again after the other probe, without going silent in between. */
         private boolean takesTurns;
     }
 
@@ -41,17 +41,17 @@ public final class LatestProbeValues {
     private final Map<String, Probe> probes = new LinkedHashMap<>();
     private Probe lastHeard;
 
-    /** @param ids how many the sensor has */
+    /** @param ids the number of probe ids that the sensor has */
     public LatestProbeValues(ColumnMeaning meaning, int ids) {
-        // Two meters or two doors have no common value.
+        // Only gauges are paired, because the values of two meters or two doors cannot be combined.
         mayBePair = ids > 1 && meaning.kind() == ValueKind.GAUGE;
     }
 
     /**
-     * Takes a reading, and returns the values that stand at its time, its own among them. A sensor with one id gets none.
+     * Accepts a reading, and returns the values of all probes that are then in effect. Returns none for a sensor with a single id.
      *
      * @param value NaN if the reading lacks the quantity
-     * @param isExcluded by a note. Such a value must not count beside later readings either
+     * @param isExcluded whether a note excludes the reading; if so, its value is omitted from this and later results
      */
     public List<Standing> take(Stint stint, long time, double value, boolean isExcluded) {
         if (!mayBePair || Double.isNaN(value)) {

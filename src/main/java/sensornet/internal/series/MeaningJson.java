@@ -7,7 +7,7 @@ import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.json.JsonWriter;
 
-/** Tells the page what a column means, so that it need not guess from the name. */
+/** Writes a column's meaning as JSON, so that the dashboard need not guess it from the column's name. */
 public final class MeaningJson {
     private MeaningJson() {
     }
@@ -19,7 +19,7 @@ public final class MeaningJson {
         return json.endObject();
     }
 
-    /** Writes an object. */
+    /** Writes the JSON object that describes one column. */
     public static void one(JsonWriter json, ColumnMeaning meaning, ValueKind kind) {
         json.beginObject().member("label", meaning.heading()).member("unit", meaning.unit().symbol()).member("kind", kind.word());
         if (kind == ValueKind.STATE) {

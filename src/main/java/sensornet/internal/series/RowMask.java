@@ -1,6 +1,6 @@
 package sensornet.internal.series;
 
-/** The rows of one sensor that its file keeps, but that no longer count. Not thread-safe. */
+/** Identifies the rows that are still in a sensor's file but must be ignored, such as an undone import's. Not thread-safe. */
 public interface RowMask {
     RowMask NONE = new RowMask() {
         @Override
@@ -14,9 +14,9 @@ public interface RowMask {
         }
     };
 
-    /** May read files, and then throws {@code UncheckedIOException} if that fails. */
+    /** Returns whether the row must be ignored. May read files, and throws {@code UncheckedIOException} if that fails. */
     boolean hides(long sequence, long millis);
 
-    /** Changes when other rows are hidden, so that what was derived from the rows is rebuilt. The same after a restart. */
+    /** Returns a number that changes with the set of hidden rows, so that derived data is rebuilt. It is stable across restarts. */
     int version();
 }

@@ -1,17 +1,17 @@
 package sensornet.internal.series;
 
-/** Finds the {@link Episode}s of one rule in past readings, as the alarms would have. Times are milliseconds since 1970. */
+/** Finds the {@link Episode}s of one rule in past readings, as the live alarm engine would. Times are milliseconds since 1970. */
 public interface SeriesJudge {
-    /** Takes a reading from before the time that is judged. It only teaches the silence limit. */
+    /** Accepts the time of a reading from before the evaluated period, only to learn the silence limit. */
     void learn(long time);
 
-    /** Takes the readings in the order of time. */
+    /** Evaluates the next reading. Readings must arrive in time order. */
     void take(long time, double value);
 
     /**
-     * Lets the last value stand up to that time, and hands over what is open. Readings that follow begin anew.
+     * Extends the last value to {@code time}, and emits any episode that is still open. Later readings start a new evaluation.
      *
-     * @param until the end of what is open
+     * @param until the end time to give an episode that is still open
      */
     void finish(long time, long until);
 }

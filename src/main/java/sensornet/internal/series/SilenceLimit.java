@@ -1,25 +1,28 @@
 package sensornet.internal.series;
 
 /**
- * For how long a sensor may be silent. Alarms and trials go by {@link #millis}; its state, and the gaps in charts, summaries and reports,
- * go by {@link #quietMs}. Times are milliseconds.
+ * How long a sensor may go without reporting. Alarms and rule trials use {@link #millis}. The displayed sensor state, and the gaps in
+ * charts, summaries and reports, use {@link #quietMs}. Times are in milliseconds.
  *
- * @param usualMs between two signs of life; 0 or less while it is not known
- * @param missedMs after so long it has missed three readings
- * @param routineMs twice the longest gap of a usual day; 0 if it has no such gaps
- * @param mostMs no pause that is longer can be learned to be usual
+ * @param usualMs the usual time between two reports, or 0 or less while it is unknown
+ * @param missedMs the time after which the sensor has missed three readings
+ * @param routineMs twice the longest gap of a typical day, or 0 if the sensor has no such gaps
+ * @param mostMs the longest pause that can be learned as normal
  */
 public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mostMs, Terms terms) {
-    /** A host that loses power stops all readings until it is given up, 20 s by default. That must not ring for every sensor. */
+    /**
+     * The minimum learned limit. A host that loses power stalls all readings until the group removes it (20 s by default), and that must
+     * not raise an alarm for every sensor.
+     */
     public static final long LEAST_MS = 60_000;
-    /** The {@code for} of a rule adds no more. A longer limit that was learned is told to the owner. */
+    /** A rule's {@code for} delay extends the silence limit to at most this. A longer learned limit is pointed out to the user. */
     public static final long LONG_MS = 3_600_000;
 
     /**
-     * What the rules of a sensor say.
+     * The settings in a sensor's rules that affect its silence limit.
      *
-     * @param setMs by a rule {@code silent}; 0 if there is none
-     * @param forMs the shortest {@code for} of its limits: nobody needs to hear of a silence sooner than of a thaw
+     * @param setMs the limit set by a {@code silent} rule, or 0 if there is none
+     * @param forMs the shortest {@code for} delay of the sensor's threshold rules; silence need not raise an alarm sooner than a thaw
      */
     public record Terms(long setMs, long forMs) {
         public static final Terms NONE = new Terms(0, 0);
@@ -33,25 +36,25 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mos
         return usualMs > 0;
     }
 
-    /** After so long the phone rings, and the last value no longer stands for a rule. */
+    /** Returns the length of silence that raises an alarm. After that time, rules also stop relying on the last value. */
     public long millis() {
         return terms.setMs() > 0 ? terms.setMs() : Math.max(Math.max(paceMs(), routineMs), Math.min(terms.forMs(), LONG_MS));
     }
 
-    /** After so long the sensor shows as silent. What only spares the phone has no part in it. */
+    /** Returns the time after which the sensor is displayed as silent. It omits the allowances that only prevent nuisance alarms. */
     public long quietMs() {
         return terms.setMs() > 0 ? terms.setMs() : missedMs;
     }
 
-    /** The limit that its pace alone would give: within this time, more is to be expected of a sensor that has just reported. */
+    /** Returns the limit based on the reporting interval alone: the time after a reading within which another can be expected. */
     public long paceMs() {
         return Math.max(LEAST_MS, missedMs);
     }
 
     /**
-     * Whether a past pause was a gap.
+     * Returns whether a past pause was a gap.
      *
-     * @param missedThree as {@link Gaps} sees it, which knows a change of pace from its first pause on
+     * @param missedThree whether three readings were missed according to {@link Gaps}, which detects a new interval from its first pause
      */
     boolean isGap(long lengthMs, boolean missedThree) {
         return terms.setMs() > 0 ? lengthMs > terms.setMs() : lengthMs > mostMs || missedThree;

@@ -1,10 +1,10 @@
 package sensornet.internal.series;
 
 /**
- * The statistics of some values that need neither their order nor their times, such as the count, the minimum and the maximum.
+ * Statistics that depend on neither the order nor the times of the values.
  *
- * @param mean NaN without values; so are the extremes
- * @param decimals the most that any of them has
+ * @param mean NaN if there are no values, as are {@code min} and {@code max}
+ * @param decimals the largest number of decimal places among the values
  */
 public record Totals(long count, double mean, double min, double max, int decimals) {
     public static final Totals NONE = new Totals(0, Double.NaN, Double.NaN, Double.NaN, 0);

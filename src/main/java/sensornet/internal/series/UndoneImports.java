@@ -5,21 +5,21 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The rows of all imports that were undone, as the logbook had them at one moment.
+ * A snapshot from the logbook that identifies the rows of all undone imports.
  *
- * @param bySensor only sensors that have such rows
+ * @param bySensor the undone rows by sensor id; sensors without any are omitted
  */
 public record UndoneImports(Map<String, List<Rows>> bySensor) {
     public static final UndoneImports NONE = new UndoneImports(Map.of());
 
     /**
-     * What one start of a peer took for one sensor and import.
+     * The rows that one peer process (the origin) recorded for one sensor in one import.
      *
-     * @param from milliseconds since 1970
-     * @param to the same, inclusive
+     * @param from the start of the rows' time range, in milliseconds since 1970
+     * @param to the end of that range, inclusive
      * @param after the origin's counter before the first row
-     * @param upTo its counter at the last row, or a greater one
-     * @param position the end of the record before the first row
+     * @param upTo the origin's counter at the last row, or a greater value
+     * @param position the end of the replicated log before the first row
      */
     public record Rows(String importId, long from, long to, String origin, long after, long upTo, String position) {
         public boolean spans(long millis) {
@@ -31,12 +31,12 @@ public record UndoneImports(Map<String, List<Rows>> bySensor) {
         }
     }
 
-    /** Where a peer's feed learns of an undo. Any thread. */
+    /** Supplies the undone imports to a peer's feed. Thread-safe. */
     public interface Source {
-        /** The same object while no import has changed. The files are read without these rows already. */
+        /** Returns the current snapshot, which is the same object until an import changes. File readers already skip its rows. */
         UndoneImports now();
 
-        /** The followers know of these, so other rows of their times no longer count as imported. */
+        /** Called once the feed's followers know of these undos, so that other rows in those time ranges stop counting as imported. */
         default void release(UndoneImports undone) {
         }
     }
@@ -45,7 +45,7 @@ public record UndoneImports(Map<String, List<Rows>> bySensor) {
         return bySensor.getOrDefault(sensor, List.of());
     }
 
-    /** @param millis the row's time, which is worked out only for the rows of an import */
+    /** Returns whether a row was undone. Its time, {@code millis}, is computed only if its origin and counter match an import. */
     public boolean contains(String sensor, LongSupplier millis, String origin, long counter) {
         List<Rows> all = bySensor.get(sensor);
         return all != null && all.stream().anyMatch(rows -> rows.took(origin, counter) && rows.spans(millis.getAsLong()));

@@ -1,30 +1,33 @@
 package sensornet.internal.series;
 
 /**
- * Learns how long a sensor usually pauses between readings. For one that sends bursts, or reports changes between its regular reports,
- * that is the long pause.
+ * Learns how long a sensor usually pauses between readings. If the sensor sends bursts, or reports changes between its regular reports, the
+ * usual interval is the long pause.
  *
- * <p>A much longer pause becomes usual by coming three times in a row, with less time between than it lasts; for a new sensor twice will
- * do, up to an hour. So an outage never does. The more often it has come, the longer it stays usual after the sensor has become faster.
- * Times are milliseconds. Not thread-safe.
+ * <p>A much longer pause becomes the usual interval after it occurs three times in a row, with less time between the occurrences than each
+ * one lasts. For a new sensor and a pause of up to an hour, twice is enough. A single outage therefore does not qualify. The more often a
+ * pause has occurred, the longer it is remembered after the sensor speeds up. Times are in milliseconds. Not thread-safe.
  */
 public final class UsualInterval {
     /** What {@link #millis} gives until there are two readings of different times. */
     public static final long UNKNOWN = -1;
-    /** A sensor has stopped when it has missed so many readings. */
+    /** The number of missed readings after which a sensor counts as silent. */
     public static final int MISSED = 3;
-    /** A change of leader holds up all readings for a moment. That must not look as if a fast sensor had stopped. */
+    /** The minimum time before a sensor counts as silent, because a leader change briefly delays all readings. */
     public static final long LEAST_QUIET_MS = 5_000;
 
     private static final long HOUR = 3_600_000;
-    /** Pauses within this factor are of one kind. */
+    /** Pauses whose lengths differ by at most this factor count as similar. */
     private static final int ALIKE = 3;
-    /** Each time a usual pause comes, it is remembered for so many more of its lengths; in all for so many lengths or hours at most. */
+    /**
+     * Each usual pause extends the time that the usual interval is remembered by this many intervals. {@link #MEMORY} caps the total, in
+     * intervals or in hours, whichever is shorter.
+     */
     private static final int CREDIT = 4;
     private static final int MEMORY = 24;
     private static final long NONE = Long.MIN_VALUE;
 
-    /** Recurring pauses of one kind. Each is at least {@link #ALIKE} times shorter than the next, which bounds the chain. */
+    /** A run of similar pauses. It links to a run of pauses at least {@link #ALIKE} times longer, which keeps the chain short. */
     private static final class Pauses {
         private final Pauses longer;
         private long last;
@@ -42,10 +45,10 @@ public final class UsualInterval {
     private long usual = UNKNOWN;
     private boolean hasRecurred;
     private long remembered;
-    /** What was usual before a much longer pause, which may turn out to have been three outages; else 0. */
+    /** The usual interval before a much longer one replaced it, or 0. It is restored if the long pauses turn out to be outages. */
     private long former;
 
-    /** Takes the time of the next reading. One that is not later than the last teaches nothing. */
+    /** Accepts the time of the next reading. The estimate is unchanged unless this time is later than the previous one. */
     public void take(long time) {
         if (previous != NONE) {
             pause(time - previous);
@@ -53,7 +56,7 @@ public final class UsualInterval {
         previous = time;
     }
 
-    /** Takes the time between two readings, for a caller that knows it better than their timestamps do. */
+    /** Accepts the pause between two readings directly, for callers that have a more reliable measure than the timestamps. */
     public void pause(long length) {
         if (length <= 0) {
             return;
@@ -63,7 +66,7 @@ public final class UsualInterval {
         if (hasRecurred && recurring > usual + (followsOutage ? usual / 2 : usual)) {
             former = usual;
             usual = recurring;
-            remembered = usual; // on trial: it has to come again at once
+            remembered = usual; // The new interval is provisional, and is dropped unless it recurs right away.
             return;
         }
         if (remembered <= 0 && former > 0) {
@@ -80,7 +83,7 @@ public final class UsualInterval {
         remember(length);
     }
 
-    /** Until a pause has recurred, the longest one counts. Beyond an hour the shorter one does, since the longer may be an outage. */
+    /** Guesses the interval until a pause recurs. The longer pause wins, unless it exceeds an hour and so may be an outage. */
     private long firstGuess(long length) {
         if (usual == UNKNOWN) {
             return length;
@@ -100,7 +103,7 @@ public final class UsualInterval {
         }
     }
 
-    /** The length that this pause and those of its kind before it have all reached; 0 if there are too few. */
+    /** Adds a pause to its run of similar pauses. Returns the shortest of the run's last two or three, or 0 if there are too few. */
     private long recurring(long length) {
         while (pauses != null && endsRun(pauses, length)) {
             pauses = pauses.longer;
@@ -118,7 +121,7 @@ public final class UsualInterval {
         return recurring;
     }
 
-    /** A run of pauses is over if the new one is much longer, comes too long after them, or belongs to the next longer kind. */
+    /** Returns whether a new pause ends the run: it is much longer, comes too late, or belongs to the run of next longer pauses. */
     private boolean endsRun(Pauses run, long length) {
         boolean isMuchLonger = length > ALIKE * run.last;
         boolean comesTooLate = elapsed - run.end > Math.min(run.last, HOUR);
@@ -131,7 +134,7 @@ public final class UsualInterval {
         return usual;
     }
 
-    /** After how long without a reading a sensor with that usual interval has stopped. */
+    /** Returns how long a sensor with this usual interval may go without a reading before it counts as silent. */
     public static long quietAfter(long usualMs) {
         return Math.max(LEAST_QUIET_MS, MISSED * usualMs);
     }

@@ -7,9 +7,9 @@ import sensornet.catalog.Catalog;
 import sensornet.logbook.LogbookEvent;
 import sensornet.query.SensorHistory;
 
-/** A timeline for each chart. A page asks for many, so the logbook's file is read only after a change. Any thread. */
+/** Supplies a {@link SensorTimeline} per chart. The dashboard requests many, so the parsed logbook is cached. Thread-safe. */
 public final class LiveTimeline implements Supplier<SensorTimeline> {
-    /** What is in force does not show every change: a rule may have come and gone, or the clock was set. */
+    /** The cache expires because some changes go undetected, such as a rule that was added and removed again, or a clock change. */
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<Catalog> catalog;
@@ -18,13 +18,13 @@ public final class LiveTimeline implements Supplier<SensorTimeline> {
     private List<LogbookEvent> rules;
     private long readAt;
 
-    /** @param catalog gives another object after each change of names, hidings and notes */
+    /** @param catalog must return a new object whenever names, hidden sensors or notes change */
     public LiveTimeline(Supplier<Catalog> catalog, SensorHistory history) {
         this.catalog = catalog;
         this.history = history;
     }
 
-    /** Its calibrations may be a minute old. */
+    /** Returns a timeline for one query. Its calibrations may be up to a minute out of date. */
     @Override
     public synchronized SensorTimeline get() {
         Catalog now = catalog.get();

@@ -13,32 +13,32 @@ import sensornet.internal.series.Extent;
 import sensornet.internal.series.UsualInterval;
 
 /**
- * Replays the commands that gave names to some ids, and so finds which ids were one sensor at which time. For example, if a spare probe is
- * named "Freezer 1", that sensor goes on with the spare. Each naming is judged by what was known when it was made, so that later commands
- * and readings do not change its meaning.
+ * Replays the naming commands for a set of ids, to find which ids formed one sensor at each time. For example, if a spare probe is named
+ * "Freezer 1", that sensor continues with the spare. Each command is interpreted by what was known when it was given, so that later
+ * commands and readings do not change its meaning.
  */
 final class NamingHistory {
-    /** Who renames a probe and then gives its name to another has changed the probe, and not the name of the freezer. */
+    /** If another probe takes a renamed probe's old name within this time, that is a probe replacement, not a sensor rename. */
     private static final long HANDED_ON_MS = 24 * 3_600_000L;
 
-    /** An id gets a name. Its own id stands for none. Of two with one time, the order in the logbook decides. */
+    /** Assigns a name to an id. A name equal to the id means "unnamed". The logbook's {@code order} breaks ties in time. */
     record Naming(long time, String id, String name, int order) {
     }
 
     private final SensorTimeline timeline;
     private final List<Naming> namings;
     private final Map<String, SensorLife> byName = new HashMap<>();
-    /** Under the names that they have given up. */
+    /** The renamed sensors, keyed by their former names. */
     private final Map<String, SensorLife> renamed = new HashMap<>();
     private final Map<String, SensorLife> byId = new HashMap<>();
 
-    /** @param namings all that concern these ids and their names */
+    /** @param namings every naming that involves one of a set of related ids and names */
     NamingHistory(SensorTimeline timeline, Collection<Naming> namings) {
         this.timeline = timeline;
         this.namings = namings.stream().sorted(Comparator.comparingLong(Naming::time).thenComparingInt(Naming::order)).toList();
     }
 
-    /** @param ids those that need a sensor even if they were never named */
+    /** Replays the namings, and returns the resulting sensors. Each of {@code ids} gets a sensor even if it was never named. */
     Collection<SensorLife> play(Collection<String> ids) throws IOException {
         for (int i = 0; i < namings.size(); i++) {
             apply(namings.get(i), namings.subList(i + 1, namings.size()));
@@ -49,7 +49,7 @@ final class NamingHistory {
         return byName.values();
     }
 
-    /** An id is its own name until it has another, so a new id that equals a name continues that sensor. */
+    /** Returns the id's sensor. An unnamed id serves as its own name, so a new id that equals a sensor's name joins that sensor. */
     private SensorLife sensorOf(String id, long time) throws IOException {
         if (!byId.containsKey(id)) {
             long start = byName.containsKey(id) ? timeline.extent(id, Long.MIN_VALUE, time).map(Extent::earliest).orElse(time)
@@ -68,7 +68,7 @@ final class NamingHistory {
         if (timeline.extent(old.name(), Long.MIN_VALUE, naming.time).isPresent()) {
             sensorOf(old.name(), naming.time);
         }
-        // If the name is an id that the record had then, the command has named that id too.
+        // If the new name was also an id in the history at that time, the same command named that id too.
         if (later.stream().takeWhile(next -> next.time == naming.time).anyMatch(next -> next.id.equals(naming.name))) {
             sensorOf(naming.name, naming.time);
         }
@@ -76,7 +76,7 @@ final class NamingHistory {
             return;
         }
         SensorLife former = byName.getOrDefault(naming.name, renamed.getOrDefault(naming.name, old));
-        // An id's first name covers its past, unless that name already meant another sensor then.
+        // An id's first name also applies to its earlier readings, unless that name belonged to another sensor at the time.
         if (!byName.containsKey(naming.name) && (former == old || !old.name().equals(naming.id)) && isRename(old, naming, later)) {
             renamed.put(old.name(), byName.remove(old.name()));
             byName.put(naming.name, old.rename(naming.time, naming.name));
@@ -103,7 +103,7 @@ final class NamingHistory {
         return staying.isEmpty();
     }
 
-    /** From when a further id counts: from when its predecessors fell silent, or from its naming if both report. */
+    /** Returns when an added probe's readings start to count: after its predecessors' last reading, or at its naming if both report. */
     private long start(Naming naming, SensorLife old, SensorLife target) throws IOException {
         List<Stint> others = target.stints().stream().filter(stint -> !stint.id().equals(naming.id)).toList();
         if (others.stream().allMatch(stint -> stint.to() < naming.time - HANDED_ON_MS) || naming.name.equals(naming.id)
@@ -117,7 +117,7 @@ final class NamingHistory {
         }
         long last = before.get().latest();
         if (own.isPresent() && own.get().latest() < before.get().earliest() && isTogether(target.namedAt(), naming.time)) {
-            return Long.MIN_VALUE; // it is the predecessor, and was only typed second
+            return Long.MIN_VALUE; // This id is the older probe, although the user named it second.
         }
         long interval = last - rowsBefore(others, last).map(Extent::latest).orElse(last);
         boolean bothReport = own.isPresent() && own.get().earliest() <= last
@@ -130,7 +130,7 @@ final class NamingHistory {
                 && timeline.rules().stream().noneMatch(each -> each.validity().from() >= first && each.validity().from() < second);
     }
 
-    /** The readings that a rule has judged as those of another sensor stay with that one. */
+    /** Returns whether a rule has monitored the probe as a different sensor. If so, its earlier readings stay with that sensor. */
     private boolean wasAnotherFreezer(Naming naming, SensorLife old) {
         return timeline.rules().stream().filter(each -> each.validity().from() <= naming.time).map(each -> each.rule().subject())
                 .anyMatch(subject -> subject.matches(old.name()) && !(old.name().equals(naming.id) && subject.matches(naming.name)));

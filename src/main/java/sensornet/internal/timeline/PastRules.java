@@ -28,12 +28,12 @@ import sensornet.internal.timeline.SensorTimeline.PastRule;
 import sensornet.internal.timeline.SensorTimeline.Said;
 import sensornet.query.Selection.Span;
 
-/** Which rules watched which columns of one sensor at which time. Rules choose by name, so they are asked with the names of then. */
+/** Reconstructs which rules monitored which columns of one sensor over time, using the names that were valid at each time. */
 public final class PastRules {
     /**
-     * @param rule in terms of the column
-     * @param validity the part of the rule's time in which it chose this sensor
-     * @param column the time in which the column was the one that it meant
+     * @param rule the rule, converted to apply to the column
+     * @param validity the period during which the rule was in force and selected this sensor
+     * @param column the period during which the rule's quantity referred to this column
      */
     public record Limit(Rule rule, ValidityPeriod validity, Span column) {
     }
@@ -62,7 +62,7 @@ public final class PastRules {
                 .forEach(each -> changes.addAll(List.of(each.from(), each.to())));
         sensor.probes().forEach(probe -> changes.addAll(List.of(probe.named(), probe.left())));
         changes.addAll(sensor.names().keySet());
-        // While it waits for a new probe, a rule on its name goes on.
+        // Continue until the last probe leaves, because a rule on the sensor's name also applies between two probes.
         long end = sensor.probes().stream().mapToLong(SensorLife.Probe::left).max().orElseThrow();
         for (long from : changes.subSet(sensor.probes().get(0).named(), end)) {
             SensorNames then = new NamesAt(from);
@@ -73,7 +73,7 @@ public final class PastRules {
         }
     }
 
-    /** It knows only this sensor, whatever id it is asked for. */
+    /** This sensor's name, ids and visibility at a past time. The methods ignore their {@code id} argument. */
     private final class NamesAt implements SensorNames {
         private final long time;
 
@@ -103,8 +103,9 @@ public final class PastRules {
     }
 
     /**
-     * Whether a hidden sensor leaves that period. What a rule has watched then stays, or its first rule judges; but a rule that was
-     * forgotten does not keep a scrapped sensor in the periods after it was hidden.
+     * Returns whether a sensor that is hidden today is omitted from this period. It is kept if a rule monitored it then, or if its first
+     * rule came later and applies retroactively. But a leftover rule does not keep a sensor that was hidden throughout the period and whose
+     * readings ended before it.
      */
     boolean isHiddenFrom(long from, long to) {
         List<ValidityPeriod> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
@@ -115,17 +116,17 @@ public final class PastRules {
                 && readings.values().stream().allMatch(rows -> rows.latest() < from));
     }
 
-    /** Whether no rule has ever chosen the sensor. */
+    /** Returns whether no rule has ever selected the sensor. */
     public boolean isEmpty() {
         return parts.isEmpty();
     }
 
-    /** The rules that choose it today. */
+    /** Returns the rules that currently select the sensor. */
     public List<Rule> today() {
         return parts.stream().filter(part -> part.validity.contains(SensorTimeline.TODAY)).map(part -> part.whole.rule()).toList();
     }
 
-    /** When the last rule on a column ceased to watch it, as by a retirement; {@link Long#MIN_VALUE} if there never was one. */
+    /** Returns when monitoring of the column ended: {@link Long#MAX_VALUE} if it continues, {@link Long#MIN_VALUE} if it never began. */
     public long watchedUntil(String column, long before) {
         return partsOn(column, before).stream().mapToLong(part -> part.validity.to()).max().orElse(Long.MIN_VALUE);
     }
@@ -136,7 +137,7 @@ public final class PastRules {
                 quantity -> columns(quantity, before).containsKey(column))).toList();
     }
 
-    /** The limits that have ever held for a column, as far as readings before that time tell which columns a rule means. */
+    /** Returns every threshold rule that has applied to a column. Only readings earlier than {@code before} map rules to columns. */
     public List<Limit> limits(String column, long before) {
         Map<String, List<Span>> meant = new HashMap<>();
         List<Part> fitting = parts.stream().filter(part -> part.whole.rule().condition() instanceof Condition.Limits
@@ -149,7 +150,7 @@ public final class PastRules {
                         .map(span -> new Limit(part.whole.rule().onColumn(column), part.validity, span))).toList();
     }
 
-    /** What its rules said at each time about the silence limit of a column. As with limits, the first ones speak for the time before. */
+    /** Returns the column's silence settings as a function of time. As with thresholds, the first rules also apply retroactively. */
     public LongFunction<SilenceLimit.Terms> silence(String column, long before) {
         List<Part> fitting = partsOn(column, before);
         long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.validity.from()).min().orElse(0)
@@ -162,19 +163,22 @@ public final class PastRules {
             terms.put(time, RuleTrial.terms(inForce, column));
         });
         if (terms.size() == 1) {
-            return terms.get(first); // it is asked for each reading, and rules seldom change
+            return terms.get(first); // This fast path matters: the function is called for every reading, and rules seldom change.
         }
         return time -> terms.floorEntry(Math.max(first, time)).getValue().apply(time);
     }
 
-    /** Such a slip must not become the first rule, which judges all earlier time. */
+    /** Returns whether the rule was a mistake, replaced within minutes. It must not be the first rule, which applies retroactively. */
     private boolean wasCorrected(Part part, List<Part> rivals) {
         ValidityPeriod own = part.whole.validity();
         return own.to() < own.from() + SensorTimeline.AT_ONCE_MS
                 && (timeline.wasEdited(own) || rivals.stream().anyMatch(other -> other.whole.validity().to() > own.to()));
     }
 
-    /** The columns that a rule about that quantity has meant before that time, each with when. Like the alarms, it looks at each id. */
+    /**
+     * Returns the columns that a rule on this quantity referred to, each with its periods. Only columns that began earlier than
+     * {@code before} count. As in the alarm engine, each probe is considered separately.
+     */
     public Map<String, List<Span>> columns(String quantity, long before) {
         Map<String, List<Span>> columns = new TreeMap<>();
         readings.forEach((stint, rows) -> {
@@ -182,7 +186,7 @@ public final class PastRules {
             List<String> rivals = timeline.catalog().titles(stint.id()).stream().filter(title -> title.column().equals(quantity))
                     .flatMap(title -> title.rivals().stream()).toList();
             began.forEach((column, start) -> {
-                // A column that stood in for the quantity gives way when a better one begins, unless they began together.
+                // A substitute column counts only until a better match appears, and not at all if both appear at about the same time.
                 long until = rivals.contains(column) ? Long.MAX_VALUE : began.values().stream().filter(time -> time >= start
                         && !isMeant(quantity, column, began, time)).min(Long::compare).orElse(Long.MAX_VALUE);
                 if (until > start + SensorTimeline.AT_ONCE_MS) {

@@ -25,14 +25,14 @@ import sensornet.internal.timeline.SensorTimeline.PastNote;
 import sensornet.query.Selection;
 import sensornet.query.Selection.Span;
 
-/** One sensor in the course of time: its names, ids, notes and calibrations. Times are milliseconds since 1970, and ends are exclusive. */
+/** The history of one sensor's names, ids, notes and calibrations. Times are milliseconds since 1970, and ends are exclusive. */
 public final class SensorLife {
     /**
-     * One id of it. Its readings may count from before its naming.
+     * A probe that belongs or belonged to this sensor. Its readings may count from before it was given the sensor's name.
      *
-     * @param named when it was given the sensor's name; {@link Long#MIN_VALUE} for the first id
-     * @param left when it was given another
-     * @param was what it was called before
+     * @param named when the probe was given the sensor's name, or {@link Long#MIN_VALUE} if it belonged to the sensor from the start
+     * @param left when the probe was given another name, or {@link Long#MAX_VALUE} if it still belongs to the sensor
+     * @param was the probe's name before it joined
      */
     public record Probe(Stint stint, long named, long left, String was) {
     }
@@ -57,7 +57,7 @@ public final class SensorLife {
         return this;
     }
 
-    /** Returns when its readings end to count here, which is not before they began to. */
+    /** Removes a probe at {@code time}. Returns when its readings stop counting: {@code end}, or its stint's start if that is later. */
     long leave(String id, long end, long time) {
         int at = probes.stream().map(probe -> probe.left == Long.MAX_VALUE ? probe.stint.id() : "").toList().indexOf(id);
         Probe probe = probes.get(at);
@@ -66,7 +66,7 @@ public final class SensorLife {
         return to;
     }
 
-    /** The last that it has had. */
+    /** Returns the sensor's most recent name. */
     public String name() {
         return names.lastEntry().getValue();
     }
@@ -79,22 +79,22 @@ public final class SensorLife {
         return names.lastKey();
     }
 
-    /** In the order of their naming. */
+    /** Returns the past and current probes, in the order in which they were named. */
     public List<Probe> probes() {
         return List.copyOf(probes);
     }
 
-    /** The ids that bore its name then. */
+    /** Returns the ids that had this sensor's name at the given time. */
     public List<String> idsAt(long time) {
         return probes.stream().filter(probe -> probe.named <= time && time < probe.left).map(probe -> probe.stint.id()).toList();
     }
 
-    /** Whose readings count when. Those of two ids overlap unless one was taken out: a silent probe may speak again. */
+    /** Returns when each id's readings count. The periods overlap unless a probe was removed, since a silent probe may report again. */
     public List<Stint> stints() {
         return probes.stream().map(Probe::stint).filter(stint -> stint.from() < stint.to()).toList();
     }
 
-    /** What the stints have of readings; those without any are left out. Reads the time index. */
+    /** Returns the time range of each stint's readings, omitting stints that have none. Reads the time index. */
     public Map<Stint, Extent> readings() throws IOException {
         Map<Stint, Extent> readings = new LinkedHashMap<>();
         for (Stint stint : stints()) {
@@ -103,7 +103,7 @@ public final class SensorLife {
         return readings;
     }
 
-    /** The times in which it had an id, in their order. Outside them no reading is missing. */
+    /** Returns the periods in which the sensor had a probe, in time order. Outside them, readings do not count as missing. */
     public List<Span> service() {
         return union(stints().stream().map(stint -> new Span(stint.from(), stint.to())));
     }
@@ -117,14 +117,14 @@ public final class SensorLife {
         return union;
     }
 
-    /** The names under which it has values before that time. */
+    /** Returns the names of the columns that have values before the given time. */
     public Set<String> columns(long before) throws IOException {
         Set<String> columns = new TreeSet<>();
         readings().forEach((stint, rows) -> columns.addAll(began(stint.id(), rows.began(), before).keySet()));
         return columns;
     }
 
-    /** When the columns of an id began, if before that time: with the derived quantities, and the other names of main columns. */
+    /** Returns each column's first-value time for an id, if earlier than {@code before}. Includes aliases and derived quantities. */
     Map<String, Long> began(String id, Map<String, Long> measured, long before) {
         Map<String, Long> began = new HashMap<>(measured);
         for (ChosenTitle title : timeline.catalog().titles(id)) {
@@ -139,7 +139,7 @@ public final class SensorLife {
         return began;
     }
 
-    /** Which rules held for it. */
+    /** Returns the history of the rules that applied to this sensor. */
     public PastRules rules() throws IOException {
         if (rules == null) {
             rules = new PastRules(timeline, this);
@@ -147,13 +147,13 @@ public final class SensorLife {
         return rules;
     }
 
-    /** Whether the pattern matched its name or one of its ids then. */
+    /** Returns whether the pattern matched the sensor's name or one of its ids at the given time. */
     public boolean wasMeant(String pattern, long time) {
         return Stream.concat(Stream.of(names.floorEntry(time).getValue()), idsAt(time).stream())
                 .anyMatch(word -> SensorPattern.matches(pattern, word));
     }
 
-    /** By its name, or by all its ids. */
+    /** Returns whether the sensor's name, or every one of its ids, was hidden at the given time. */
     public boolean isHidden(long time) {
         Predicate<String> hides = word -> timeline.hidings().stream()
                 .anyMatch(each -> each.contains(time) && SensorPattern.matches(each.key(), word));
@@ -161,18 +161,18 @@ public final class SensorLife {
                 || (idsAt(time).isEmpty() ? probes.stream().map(probe -> probe.stint.id()) : idsAt(time).stream()).allMatch(hides);
     }
 
-    /** Whether it is hidden today, and that takes it out of the tables of that period. */
+    /** Returns whether the sensor is currently hidden and should also be omitted from tables for the given period. */
     public boolean isHiddenFrom(long from, long to) throws IOException {
         return isHidden(SensorTimeline.TODAY) && rules().isHiddenFrom(from, to);
     }
 
-    /** The notes on it, by their beginning. Of one on a probe, only the part in which that was this sensor. */
+    /** Returns the sensor's notes by start time. A probe's note is clipped to the time when the probe belonged to this sensor. */
     public List<Note> notes() {
         return everNoted().stream().filter(past -> past.removed() == Long.MAX_VALUE).map(PastNote::note)
                 .sorted(Comparator.comparingLong(Note::from)).toList();
     }
 
-    /** The same with those that were removed, in the order of the logbook. */
+    /** Like {@link #notes}, but includes removed notes and keeps the logbook's order. */
     public List<PastNote> everNoted() {
         return timeline.notes().stream().flatMap(past -> {
             Note note = past.note();
@@ -184,8 +184,9 @@ public final class SensorLife {
     }
 
     /**
-     * A name or pattern means the sensors that it meant when the note was written, or when it begins if that is later. An id means the
-     * readings of that probe, wherever they count. So does any note on a spare whose readings a later naming has brought along.
+     * Returns the periods in which a note can apply to this sensor. A name or pattern refers to the sensors that it matched when the note
+     * was written; a pattern is also matched at the note's start, if that is later. A note on an id follows that probe's readings to
+     * whichever sensor they count for. So does any note on a spare probe whose earlier readings a later naming moved here.
      */
     private List<Span> meantBy(PastNote past) {
         SensorPattern pattern = new SensorPattern(past.note().sensor());
@@ -203,7 +204,7 @@ public final class SensorLife {
                 .anyMatch(time -> time >= probes.get(0).named && pattern.matches(names.floorEntry(time).getValue()));
     }
 
-    /** Up to when the note means the readings of that probe; {@link Long#MIN_VALUE} if it means none of them. */
+    /** Returns the time until which the note applies to the probe's readings, or {@link Long#MIN_VALUE} if it applies to none. */
     private static long meantUntil(PastNote past, SensorPattern pattern, Probe probe) {
         boolean matchesId = pattern.matches(probe.stint.id());
         if (matchesId && !past.byName()) {
@@ -214,7 +215,7 @@ public final class SensorLife {
         return cameAlong ? Math.min(probe.named, probe.stint.to()) : Long.MIN_VALUE;
     }
 
-    /** The rows that its charts use. */
+    /** Returns the selection of rows for this sensor's charts. */
     public Selection selection() {
         List<String> ids = stints().stream().map(Stint::id).distinct().toList();
         return new Selection(ids, notes().stream().filter(Note::excludes).map(note -> new Span(note.from(), note.to())).toList(),
@@ -222,7 +223,7 @@ public final class SensorLife {
                 stints());
     }
 
-    /** The parts of calibrations in which their probe was this sensor. */
+    /** Returns the probes' calibrations, each clipped to the time when its probe belonged to this sensor. */
     public List<ValidityPeriod> calibrations() {
         return timeline.calibrations().stream().flatMap(each -> stints().stream().filter(stint -> stint.id().equals(each.put().key()))
                 .flatMap(stint -> each.within(stint.from(), stint.to()).stream())).toList();

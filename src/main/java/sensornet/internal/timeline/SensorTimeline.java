@@ -31,13 +31,14 @@ import sensornet.query.Heartbeat;
 import sensornet.query.SensorHistory;
 
 /**
- * What the logbook has said about sensors in the course of time. Whoever reads past rows asks it, and not the names of today. It serves
- * one question, and reads files. Times are milliseconds since 1970. Not thread-safe.
+ * Reconstructs the sensors' past names, rules, notes and calibrations from the logbook. Code that reads past rows must use this class
+ * instead of the current names. An instance reads files and caches the results, so it serves one query. Times are milliseconds since 1970.
+ * Not thread-safe.
  */
 public final class SensorTimeline {
-    /** A moment after all that the logbook has. */
+    /** A time later than every logbook event, used to query the current state. */
     public static final long TODAY = Long.MAX_VALUE - 1;
-    /** What is typed within this time belongs together: the second half of a rule, or the correction of a slip. */
+    /** Commands entered within this time count as one change, such as the two halves of a rule, or a mistake and its correction. */
     public static final long AT_ONCE_MS = 10 * 60_000;
 
     private static final String NAME = "name";
@@ -45,7 +46,7 @@ public final class SensorTimeline {
     private static final String NOTE = "note";
     static final String RULE = "rule";
 
-    /** A name of an id, or a pattern that hides, and when it was in force. */
+    /** An id's name or a hide pattern, with the period in which it was in force. {@code key} is the id or the pattern. */
     record Said(String key, String name, long from, long to) {
         boolean contains(long time) {
             return time >= from && time < to;
@@ -55,22 +56,22 @@ public final class SensorTimeline {
     record PastRule(Rule rule, ValidityPeriod validity) {
     }
 
-    /** @param removed {@link Long#MAX_VALUE} if it was not */
+    /** A note with its history. {@code removed} is the time of its removal, or {@link Long#MAX_VALUE} if it still exists. */
     public record PastNote(Note note, boolean byName, long written, long removed, String removedBy) {
     }
 
     private final Catalog catalog;
     private final SensorHistory history;
     private final Heartbeat heartbeat;
-    // These six do not change once the logbook is read, so that further questions can share them.
+    // The next six fields do not change once the logbook is read, so copies of this timeline can share them.
     private List<Said> names = new ArrayList<>();
     private List<Said> hidings = new ArrayList<>();
     private List<PastRule> rules = new ArrayList<>();
     private List<PastNote> notes = new ArrayList<>();
     private List<ValidityPeriod> calibrations = new ArrayList<>();
-    /** By id, and by the name that they give. */
+    /** The namings, each indexed under both its id and the name that it assigns. */
     private Map<String, List<Naming>> namings = new HashMap<>();
-    /** By id, all sensors that share a name or an id with it at any time. */
+    /** Caches the results of {@link #family} by id or name. */
     private final Map<String, Collection<SensorLife>> families = new HashMap<>();
     private final Map<Stint, Optional<Extent>> extents = new HashMap<>();
     private Set<String> recorded;
@@ -81,7 +82,7 @@ public final class SensorTimeline {
         this.heartbeat = heartbeat;
     }
 
-    /** From the catalog's logbook. If it has none, all that it says has always held. */
+    /** Builds a timeline from the catalog's logbook. Without a logbook, the catalog's current entries apply to all of the past. */
     public static SensorTimeline of(Catalog catalog, SensorHistory history, Heartbeat heartbeat) {
         SensorTimeline timeline = new SensorTimeline(catalog, history, heartbeat);
         catalog.logbook().ifPresentOrElse(logbook -> timeline.read(logbook, System.currentTimeMillis()), () -> {
@@ -92,14 +93,14 @@ public final class SensorTimeline {
         return timeline.indexNamings();
     }
 
-    /** @param now no event counts as later */
+    /** @param now the current wall time, which is the upper bound for all event times */
     public static SensorTimeline of(Logbook logbook, long now, Catalog catalog, SensorHistory history, Heartbeat heartbeat) {
         SensorTimeline timeline = new SensorTimeline(catalog, history, heartbeat);
         timeline.read(logbook, now);
         return timeline.indexNamings();
     }
 
-    /** For another question, which reads the record anew and the logbook not. Any thread. */
+    /** Returns a copy for another query, which shares the parsed logbook but rereads the readings. Safe to call from any thread. */
     SensorTimeline again() {
         SensorTimeline next = new SensorTimeline(catalog, history, heartbeat);
         next.names = names;
@@ -133,9 +134,9 @@ public final class SensorTimeline {
             List<Naming> own = byId.computeIfAbsent(name.key, id -> new ArrayList<>());
             Naming last = own.isEmpty() ? null : own.get(own.size() - 1);
             if (last != null && last.name().equals(name.key) && last.time() >= name.from) {
-                own.remove(own.size() - 1); // the name before did not end, but was replaced
+                own.remove(own.size() - 1); // The previous name was replaced directly, so the id was never unnamed.
             }
-            // The logbook's order holds, whatever the clocks of two hosts say.
+            // Keep the logbook's order, even if the clocks of two hosts disagree.
             long from = own.isEmpty() ? name.from : Math.max(name.from, own.get(own.size() - 1).time());
             own.add(new Naming(from, name.key, name.name, order));
             if (name.to != Long.MAX_VALUE) {
@@ -157,8 +158,8 @@ public final class SensorTimeline {
     }
 
     /**
-     * A name that was changed again at once never held, unless something builds on it: a rule or note that was made meanwhile, the renaming
-     * of the whole sensor, or another id that took this one as its name.
+     * Returns whether a naming was corrected within minutes and can be ignored. It is kept if something depends on it: a rule or note added
+     * in between, a rename of the whole sensor, or another id that took this id as its name.
      */
     private static boolean isSlip(Naming naming, Naming next, NavigableSet<Long> builtOn, List<Naming> all) {
         return next.time() - naming.time() < AT_ONCE_MS && builtOn.subSet(naming.time(), next.time()).isEmpty()
@@ -166,7 +167,7 @@ public final class SensorTimeline {
                         && other.name().equals(next.name())) || (other.time() == naming.time() && other.name().equals(naming.id())));
     }
 
-    /** All sensors that the ids in the record have ever been part of. */
+    /** Returns every sensor that any recorded id has ever belonged to. */
     public List<SensorLife> sensors() throws IOException {
         Set<SensorLife> all = new LinkedHashSet<>();
         for (String id : recorded()) {
@@ -178,10 +179,11 @@ public final class SensorTimeline {
     /** The sensor that has this id today. */
     public SensorLife sensor(String id) throws IOException {
         return family(id).stream().filter(sensor -> sensor.idsAt(TODAY).contains(id)).findAny()
-                .orElseGet(() -> new SensorLife(this, id).join(id, Long.MIN_VALUE, Long.MIN_VALUE, id)); // a name, and no id
+                // The argument is a name rather than an id.
+                .orElseGet(() -> new SensorLife(this, id).join(id, Long.MIN_VALUE, Long.MIN_VALUE, id));
     }
 
-    /** The same, unless that sensor did not exist in this period: an id that was taken out finds its rows where it has left them. */
+    /** Returns the id's current sensor. If that sensor had no probe in the period, prefers the sensor that the id belonged to then. */
     public SensorLife sensor(String id, long from, long to) throws IOException {
         SensorLife today = sensor(id);
         return today.stints().stream().anyMatch(stint -> stint.overlaps(from, to)) ? today : family(id).stream()
@@ -189,7 +191,10 @@ public final class SensorTimeline {
                 .min(Comparator.comparing(SensorLife::name)).orElse(today);
     }
 
-    /** Only these are played through, so that a chart reads no file of an unrelated sensor. */
+    /**
+     * Returns the sensors that are linked to this id by a shared name or id at any time. Only their namings are replayed, so that a chart
+     * does not read the files of unrelated sensors.
+     */
     private Collection<SensorLife> family(String id) throws IOException {
         if (!families.containsKey(id)) {
             Set<String> words = new TreeSet<>(List.of(id));
@@ -214,7 +219,7 @@ public final class SensorTimeline {
         return recorded;
     }
 
-    /** Empty if it is no id, or has no readings then. */
+    /** Returns the time range of the id's readings within the period, or empty if the id is unknown or has no readings then. */
     Optional<Extent> extent(String id, long from, long to) throws IOException {
         Stint span = new Stint(id, from, to);
         if (!extents.containsKey(span)) {
@@ -223,7 +228,7 @@ public final class SensorTimeline {
         return extents.get(span);
     }
 
-    /** Whether {@code alarm edit} put another rule in its place. */
+    /** Returns whether {@code alarm edit} replaced this rule with another. */
     boolean wasEdited(ValidityPeriod rule) {
         return rules.stream().map(PastRule::validity)
                 .anyMatch(next -> next.from() == rule.to() && next.put().clock() > rule.put().clock() && next.to() > rule.to());
