@@ -274,7 +274,7 @@ step_backup() {
         dpkg --purge sensornet; rm -rf /etc/sensornet /var/lib/sensornet; userdel sensornet
         groupadd -g "$group" other; useradd -r -u "$user" -g other other; dpkg -i /share/new.deb'
     check 'the recipe restores the host' guest "export RESTIC_PASSWORD=secret
-        $(recipe guide/troubleshooting.md '\(restic -r\|chgrp\|setup --yes\|start sensornet-backup\)' | sed 's|REPOSITORY|/srv/backup|')"
+        $(recipe guide/high-availability.md '\(restore latest\|chgrp\|setup --yes$\|start sensornet-backup$\)' | sed 's|REPOSITORY|/srv/backup|')"
     check 'it records again' rows_arrive
 }
 
