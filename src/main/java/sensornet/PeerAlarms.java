@@ -64,10 +64,10 @@ import sensornet.notify.delivery.ChannelSpec;
 /** Connects a peer's {@link AlarmWatcher} to the logbook, the feed of readings, the notification channels and the HTTP routes. */
 final class PeerAlarms implements AlarmService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAlarms.class);
-    private static final long TEST_MS = 25_000;
+    private static final long TEST_TIMEOUT_MS = 25_000;
     private static final long LAST_MESSAGE_MS = 10_000;
-    private static final long OFFER_MS = 5_000;
-    private static final long LOOK_MS = 50;
+    private static final long CHANNEL_WAIT_MS = 5_000;
+    private static final long POLL_MS = 50;
 
     private final Logbook logbook;
     private final Lookback lookback;
@@ -79,7 +79,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final CoverageSnapshots snapshots;
     /** The self-check and its thread are both assigned in {@link #start}, before any thread runs. */
     private SelfCheck selfCheck;
-    private SelfCheckThread checking;
+    private SelfCheckThread selfCheckThread;
 
     /** @param link supplies the URL of this peer's dashboard, or an empty string if other machines cannot reach it */
     PeerAlarms(Logbook logbook, Lookback lookback, LiveCatalog catalog, OwnHost own, NotifySettings channels, Supplier<String> link,
@@ -89,9 +89,9 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         this.catalog = catalog;
         ownChannels = channels.specs().stream().map(ChannelSpec::id).toList();
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
-        notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::vouches, site);
+        notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::isMonitoring, site);
         notifier.repeatIf(watcher::needsAnswer);
-        watcher.askForDelays(notifier::firstDelayMs);
+        watcher.setDelayLookup(notifier::firstDelayMs);
         // If this host's watcher hangs at startup, the notifier must still send the messages that other hosts have written.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
@@ -106,15 +106,15 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     void start(RecordFeed feed, PeerLogbook file) {
         selfCheck = new SelfCheck(logbook, Map.of(Part.ALARM, thread::makesProgress, Part.FEED, () -> thread.isFed(feed),
                 Part.NOTIFY, notifier::makesProgress, Part.LOGBOOK, file::makesProgress), file::lagging);
-        checking = new SelfCheckThread(selfCheck);
+        selfCheckThread = new SelfCheckThread(selfCheck);
         logbook.addListener(new Logbook.Listener() {
-            private long names = lookback.names().version();
+            private long namesVersion = lookback.names().version();
 
             @Override
             public void onEvent(LogbookEvent event) {
-                long before = names;
-                names = lookback.names().version();
-                if (AlarmWatcher.dependsOn(event.kind()) || names != before) {
+                long before = namesVersion;
+                namesVersion = lookback.names().version();
+                if (AlarmWatcher.dependsOn(event.kind()) || namesVersion != before) {
                     thread.wake(0);
                 }
                 if (event.host().equals(logbook.roster().self())) {
@@ -130,7 +130,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         });
         notifier.start();
         thread.start();
-        checking.start();
+        selfCheckThread.start();
         Threads.start("alarm-index", this::indexPastAlarms);
     }
 
@@ -152,12 +152,12 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     /** Returns whether this host may confirm to an external service that the site is being monitored. */
-    private boolean vouches() {
-        return thread.hearsSensors() && selfCheck.canJudge();
+    private boolean isMonitoring() {
+        return thread.hearsSensors() && selfCheck.canEvaluateRules();
     }
 
     Optional<String> stalledPart() {
-        return checking.stalledPart();
+        return selfCheckThread.stalledPart();
     }
 
     boolean isRetired(String host) {
@@ -170,7 +170,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         synchronized (watcher) {
             board = watcher.board(thread.now());
         }
-        String trouble = thread.trouble();
+        String trouble = thread.lastFailure();
         if (trouble == null) {
             return board;
         }
@@ -183,43 +183,43 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     /** Returns the alarm and channel findings that only this host knows about. Does not block. */
     List<Finding> ownFindings() {
         List<Finding> found = new ArrayList<>(notifier.channelFindings());
-        Stream.ofNullable(thread.trouble()).forEach(why -> found.add(cannotJudge(why)));
+        Stream.ofNullable(thread.lastFailure()).forEach(why -> found.add(cannotEvaluate(why)));
         Stream.ofNullable(watcher.recordTrouble())
-                .forEach(why -> found.add(MemberFindings.cannotJudge(logbook.roster().self(), why, "if this persists, see its log")));
+                .forEach(why -> found.add(MemberFindings.cannotEvaluate(logbook.roster().self(), why, "if this persists, see its log")));
         return found;
     }
 
     /** Returns the group's alarm findings. A stalled or failing watcher becomes a finding, so the caller can still list the others. */
     List<Finding> groupFindings(Predicate<String> isThermometer) {
         if (isStalled()) {
-            return List.of(cannotJudge("it cannot determine which alarms are open"));
+            return List.of(cannotEvaluate("it cannot determine which alarms are open"));
         }
         try {
             synchronized (watcher) {
                 return watcher.groupFindings(isThermometer, thread.now());
             }
         } catch (RuntimeException e) {
-            return List.of(cannotJudge("it cannot determine which alarms are open (" + e + ")"));
+            return List.of(cannotEvaluate("it cannot determine which alarms are open (" + e + ")"));
         }
     }
 
     @Override
     public Map<String, PresentState> states() {
-        return ifJudging(watcher::states);
+        return queryWatcher(watcher::states);
     }
 
     @Override
     public Map<String, ProbeRole> roles() {
-        return ifJudging(watcher::roles);
+        return queryWatcher(watcher::roles);
     }
 
-    private <T> Map<String, T> ifJudging(Function<Now, Map<String, T>> question) {
+    private <T> Map<String, T> queryWatcher(Function<Now, Map<String, T>> query) {
         if (isStalled()) {
             return Map.of();
         }
         try {
             synchronized (watcher) {
-                return question.apply(thread.now());
+                return query.apply(thread.now());
             }
         } catch (RuntimeException e) {
             return Map.of(); // The findings report the failure, and the caller can still show the values.
@@ -230,8 +230,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return !Collections.disjoint(selfCheck.stalled(), List.of(Part.ALARM, Part.FEED));
     }
 
-    private Finding cannotJudge(String why) {
-        return MemberFindings.cannotJudge(logbook.roster().self(), why, "read its log, and restart it");
+    private Finding cannotEvaluate(String why) {
+        return MemberFindings.cannotEvaluate(logbook.roster().self(), why, "read its log, and restart it");
     }
 
     @Override
@@ -240,8 +240,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     @Override
-    public Map<String, List<Told>> told() {
-        return notifier.told();
+    public Map<String, List<Told>> notified() {
+        return notifier.notified();
     }
 
     @Override
@@ -280,9 +280,9 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     @Override
-    public List<AlarmRecords.PastAlarm> history(String sensor, int most) {
+    public List<AlarmRecords.PastAlarm> history(String sensor, int max) {
         List<String> ids = sensor == null ? List.of() : lookback.names().ids(sensor);
-        return AlarmRecords.outlines(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), most, past -> true);
+        return AlarmRecords.outlines(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), max, past -> true);
     }
 
     @Override
@@ -334,10 +334,10 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     /** Waits briefly until this host's channels are listed. Right after startup, the notifier has not yet announced them. */
     private void awaitOwnChannels() {
-        long deadline = thread.now().steady() + OFFER_MS;
-        boolean goesOn = true;
-        while (goesOn && !channels().stream().map(ChannelHealth::name).toList().containsAll(ownChannels)) {
-            goesOn = thread.now().steady() < deadline && Threads.sleep(LOOK_MS);
+        long deadline = thread.now().steady() + CHANNEL_WAIT_MS;
+        boolean keepWaiting = true;
+        while (keepWaiting && !channels().stream().map(ChannelHealth::name).toList().containsAll(ownChannels)) {
+            keepWaiting = thread.now().steady() < deadline && Threads.sleep(POLL_MS);
         }
     }
 
@@ -365,10 +365,10 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                 "This is a test by " + author + (title.isEmpty() ? "" : " for " + title) + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
         LogbookChanges.append(logbook, author, List.of(notice.edit())); // The receipts below serve as confirmation.
-        long deadline = thread.now().steady() + TEST_MS;
+        long deadline = thread.now().steady() + TEST_TIMEOUT_MS;
         List<Receipt> receipts = List.of();
         while ((receipts.isEmpty() || receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.WAITING))
-                && thread.now().steady() < deadline && Threads.sleep(LOOK_MS)) {
+                && thread.now().steady() < deadline && Threads.sleep(POLL_MS)) {
             receipts = notifier.receipts(notice.key());
         }
         return receipts;
@@ -378,21 +378,21 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
      * Notifies this peer's channels that it has to exit. The message bypasses the logbook, because the disk may be full. It is not left to
      * the other members either, because their disks hold the same history and may be just as full.
      */
-    void tellFailure(String reason, ExitMarks told) {
+    void notifyFailure(String reason, ExitMarks marks) {
         String self = logbook.roster().self();
         long now = System.currentTimeMillis();
         // The id stays the same within each hour, because a service manager may restart the failing peer repeatedly.
         String id = Notice.digest("exit " + self + " " + ExitMarks.cause(reason) + " " + now / 3_600_000);
         notifier.sendDirectly(new Notice(id, Notice.State.RAISED, 0,
                 "host " + self + " missing", "", self, null, now, "Host " + self + " stops recording and watching: " + reason, ""),
-                LAST_MESSAGE_MS, (channel, send) -> told.once(reason, channel, now, send));
+                LAST_MESSAGE_MS, (channel, send) -> marks.once(reason, channel, now, send));
     }
 
     /** Stops alarms and notifications. Call this before closing the logbook, so that messages in flight are recorded as sent. */
     @Override
     public void close() {
-        if (checking != null) {
-            checking.close();
+        if (selfCheckThread != null) {
+            selfCheckThread.close();
         }
         thread.close();
         notifier.close();

@@ -26,7 +26,7 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> 
         timeline.leaveOut(warnings.services().alarms()::isRetired);
         protocol.group().addListener(timeline);
         StatusSource status = new StatusSource(protocol, timeline, new StatusSource.Gauges(store::deliveredUpTo,
-                store::queued, to -> whereabouts.network().queuedBytes(to), this::counted,
+                store::queued, to -> whereabouts.network().queuedBytes(to), this::allCounters,
                 whereabouts::trouble, this::silent, warnings.space()::room, warnings::lines), rates, mockIds);
         status.sharedFrom(() -> warnings.services().sharingReport().sensors());
         status.hintsFrom(() -> Stream.concat(whereabouts.hint().stream(),
@@ -35,7 +35,7 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> 
     }
 
     /** Returns a snapshot of all counters, including those that the clock, the store and the inputs keep themselves. */
-    private SortedMap<String, Long> counted() {
+    private SortedMap<String, Long> allCounters() {
         SortedMap<String, Long> all = counters.snapshot();
         all.put(Snapshot.PAUSES, clock.pauses());
         all.put("malformed_readings", warnings.store().malformedReadings()); // The store thread writes this count, so it may be stale.

@@ -48,7 +48,7 @@ import sensornet.summary.DrillBook;
  */
 final class PeerHealth implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerHealth.class);
-    private static final long LOOK_MS = 2_000;
+    private static final long POLL_MS = 2_000;
     private static final Path FILE_SYSTEM = Path.of("/");
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
@@ -62,8 +62,8 @@ final class PeerHealth implements AutoCloseable {
     private final HostReports reports;
     private final ParsedRules parsed;
     private volatile StatusSource state;
-    private volatile Supplier<List<Finding>> ofParts;
-    private volatile Supplier<List<Finding>> doubts;
+    private volatile Supplier<List<Finding>> componentFindings;
+    private volatile Supplier<List<Finding>> readingFindings;
     private volatile Whereabouts whereabouts;
     private volatile Optional<Finding> power = Optional.empty();
     private volatile Optional<Finding> backup = Optional.empty();
@@ -90,21 +90,21 @@ final class PeerHealth implements AutoCloseable {
      * @param parts supplies the findings of the store, the network and the inputs; must not block
      */
     void start(StatusSource status, Supplier<List<Finding>> parts, Whereabouts place, Supplier<List<Finding>> ofReadings) {
-        doubts = ofReadings;
+        readingFindings = ofReadings;
         whereabouts = place;
         state = status;
-        ofParts = parts;
+        componentFindings = parts;
         thread = Threads.start("health", this::run);
     }
 
     private void run() {
         VoltageWatch voltage = new VoltageWatch(config.peerId(), Sysfs.ROOT);
-        while (Threads.sleep(voltage.hasFlag() ? VoltageWatch.LOOK_MS : LOOK_MS)) {
+        while (Threads.sleep(voltage.hasFlag() ? VoltageWatch.POLL_MS : POLL_MS)) {
             try {
-                power = voltage.look();
+                power = voltage.poll();
                 backup = MachineFindings.backup(config.peerId(), FILE_SYSTEM, Instant.now());
                 whereabouts.lookForSigns();
-                reports.publish(own(), steady());
+                reports.publish(ownFindings(), steady());
             } catch (RuntimeException e) { // The logbook may be full, for example. An uncaught exception would stop the peer.
                 limited.warn("report", "The other hosts do not learn this host's findings: " + e);
             }
@@ -116,19 +116,19 @@ final class PeerHealth implements AutoCloseable {
     }
 
     /** Returns this host's own findings. Does not wait for the watcher, so that a host whose alarms hang can still report that. */
-    private List<Finding> own() {
+    private List<Finding> ownFindings() {
         List<Finding> found = MemberFindings.ofSelf(config.peerId(), state.troubles(), catalog.get());
         boolean knowsWhyDeaf = found.stream().anyMatch(each -> each.kind().equals(MemberFindings.DEAF));
         List<String> unheard = knowsWhyDeaf ? List.of() : sharing.unheardThermometers();
-        if (!unheard.isEmpty() && unheard.stream().anyMatch(watchedBy(rules()))) {
+        if (!unheard.isEmpty() && unheard.stream().anyMatch(monitoredBy(rules()))) {
             found.add(MemberFindings.hearsNoThermometer(config.peerId()));
         }
-        found.addAll(ofParts.get());
+        found.addAll(componentFindings.get());
         found.addAll(alarms.ownFindings());
         power.ifPresent(found::add);
         backup.ifPresent(found::add);
         MachineFindings.clock(config.peerId(), Instant.now(), built).ifPresent(found::add);
-        found.addAll(readingsInDoubt()); // These come last, so that they cannot crowd other findings out of the host's report.
+        found.addAll(ambiguousReadings()); // These come last, so that they cannot crowd other findings out of the host's report.
         return found;
     }
 
@@ -136,10 +136,10 @@ final class PeerHealth implements AutoCloseable {
      * Returns the findings about ambiguous readings. Parsers know only sensor ids, so the id that begins each text is replaced with the
      * sensor's name. A hidden sensor is included only if a rule monitors it.
      */
-    private List<Finding> readingsInDoubt() {
-        List<Finding> all = doubts.get();
-        Predicate<String> isWatched = watchedBy(rules());
-        return all.stream().filter(each -> !catalog.isHidden(each.subject()) || isWatched.test(each.subject())).map(each -> {
+    private List<Finding> ambiguousReadings() {
+        List<Finding> all = readingFindings.get();
+        Predicate<String> isMonitored = monitoredBy(rules());
+        return all.stream().filter(each -> !catalog.isHidden(each.subject()) || isMonitored.test(each.subject())).map(each -> {
             String text = catalog.name(each.subject()) + each.text().substring(each.subject().length());
             List<String> columns = each.candidates().stream().filter(Rule::canChoose).toList();
             String byRule = columns.isEmpty() ? "" : "; or set a limit that names " + String.join(" or ", columns);
@@ -173,7 +173,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(DrillBook.of(logbook, alarms.notifier()).findings(System.currentTimeMillis()));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
         // Skip this host's own report while it has no address. A report's text can be hours old, and would hide a newer remedy.
-        members.stream().filter(MemberFindings::reports).filter(member -> now.unreachable() == null || !member.equals(now.self()))
+        members.stream().filter(MemberFindings::reportsFindings).filter(member -> now.unreachable() == null || !member.equals(now.self()))
                 .forEach(member -> found.addAll(reports.of(member.id())));
         // Drop reported findings that a newer rule, view or retirement has made obsolete.
         found.removeIf(this::isSettledByRule);
@@ -186,9 +186,9 @@ final class PeerHealth implements AutoCloseable {
                 .filter(probe -> List.of(ProbeRole.LIVING, ProbeRole.SILENT).contains(ofSensor.role(probe))).toList();
         found.addAll(SensorFindings.ofBatteries(probes, names, now.at()));
         found.addAll(SensorFindings.ofCalibrations(logbook, sensors, names, LocalDate.now()));
-        found.addAll(ProbeFindings.of(logbook, sensors, names, watchedBy(rules), now.at()));
+        found.addAll(ProbeFindings.of(logbook, sensors, names, monitoredBy(rules), now.at()));
         for (SensorTable.Last sensor : probes) {
-            found.addAll(ProbeFindings.ofDevice(sensor, names.name(sensor.id()), () -> watchedQuantities(sensor.id(), rules),
+            found.addAll(ProbeFindings.ofDevice(sensor, names.name(sensor.id()), () -> monitoredQuantities(sensor.id(), rules),
                     column -> values.isInNewest(sensor.id(), column)));
         }
         if (sensors.isEmpty()) {
@@ -199,7 +199,7 @@ final class PeerHealth implements AutoCloseable {
             found.removeIf(each -> each.kind().equals(Finding.QUIET) || each.severity() == Finding.Severity.ADVICE);
         }
         // Add this host's findings directly, in case its report could not be written to the logbook.
-        return new FindingList(found).plus(HostReports.fitting(config.peerId(), own()));
+        return new FindingList(found).plus(HostReports.fitting(config.peerId(), ownFindings()));
     }
 
     /**
@@ -207,14 +207,14 @@ final class PeerHealth implements AutoCloseable {
      * problems are not reported. Thread-safe.
      */
     boolean mayBeNeighbours(String id, List<Rule> rules) {
-        return BluetoothIds.isThermometer(catalog.name(id)) && !watchedBy(rules).test(id);
+        return BluetoothIds.isThermometer(catalog.name(id)) && !monitoredBy(rules).test(id);
     }
 
-    private Predicate<String> watchedBy(List<Rule> rules) {
-        return id -> !watchedQuantities(id, rules).isEmpty();
+    private Predicate<String> monitoredBy(List<Rule> rules) {
+        return id -> !monitoredQuantities(id, rules).isEmpty();
     }
 
-    private List<String> watchedQuantities(String id, List<Rule> rules) {
+    private List<String> monitoredQuantities(String id, List<Rule> rules) {
         return rules.stream().filter(rule -> !rule.isAboutHosts() && catalog.selects(rule.subject(), id)).map(Rule::quantity).toList();
     }
 

@@ -24,7 +24,7 @@ import sensornet.submit.Submitter;
 /** Wires up the components that import rows and recognise rows imported on other peers. Create it before the feed starts. */
 final class PeerImports implements UndoneImports.Source {
     /** Stays below the 30 seconds within which an HTTP change request must be answered. */
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
+    private static final Duration IMPORT_TIMEOUT = Duration.ofSeconds(25);
 
     private final AtomicBoolean hasImported = new AtomicBoolean();
     private final Submitter submitter;
@@ -38,7 +38,7 @@ final class PeerImports implements UndoneImports.Source {
         submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, new KnownReadings(feed.past()));
         spans = ImportedSpans.following(logbook);
         ImportDesk desk = new ImportDesk(submitter, feed.past(), spans, () -> catalog.get().names(),
-                protocol.group().settings().options().keepForMs(), PATIENCE);
+                protocol.group().settings().options().keepForMs(), IMPORT_TIMEOUT);
         imports = new ImportUndo(desk, protocol, logbook, undone);
         feed.imported(this::noteIfImported);
         this.undone = undone;
@@ -48,7 +48,7 @@ final class PeerImports implements UndoneImports.Source {
 
     @Override
     public UndoneImports now() {
-        return undone.now();
+        return undone.current();
     }
 
     @Override

@@ -41,7 +41,7 @@ final class PeerLogbook implements AutoCloseable {
         String host = String.valueOf(directory.getFileName());
         try {
             file.open(log::recover,
-                    bytes -> List.of(lost.note(bytes, host, log.state(), origins.nextLong(), System.currentTimeMillis())));
+                    bytes -> List.of(lost.recordLoss(bytes, host, log.state(), origins.nextLong(), System.currentTimeMillis())));
         } catch (IOException e) {
             file.close();
             throw e;
@@ -58,7 +58,7 @@ final class PeerLogbook implements AutoCloseable {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
         });
-        lost.awaitIn(logbook);
+        lost.clearWhenRecovered(logbook);
         thread.onRepaired(logbook::onRepaired);
         DamageReports.listen(directory.resolve(LogbookFile.NAME), thread::checkSoon);
         thread.start(logbook::onStored, logbook::onRead);
@@ -79,7 +79,7 @@ final class PeerLogbook implements AutoCloseable {
     }
 
     /** Returns the logbook's warning for the dashboard and the {@code status} command, or null if there is none. */
-    String trouble() {
+    String warning() {
         return thread.trouble();
     }
 

@@ -19,7 +19,7 @@ import sensornet.status.Timeline;
 final class PeerRun {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
     /** Exceeds the timeouts of all shutdown steps: leaving the group, flushing the links and closing the files. */
-    private static final long STOP_BOUND_MS = 8_000;
+    private static final long STOP_TIMEOUT_MS = 8_000;
 
     private record Exit(int code, String reason) {
     }
@@ -41,7 +41,7 @@ final class PeerRun {
     /** @param addHook installs the shutdown hook: {@link StopSignal#ownProcess} or {@link StopSignal#asGuest} */
     int runWithHook(BiFunction<IntSupplier, Long, Runnable> addHook) throws PeerFailure {
         Programs.surviveJavaUpdates();
-        Runnable removeHook = addHook.apply(this::leave, STOP_BOUND_MS);
+        Runnable removeHook = addHook.apply(this::leave, STOP_TIMEOUT_MS);
         try {
             watchdog.start(System.getenv());
             return run();
@@ -60,7 +60,7 @@ final class PeerRun {
             throw new PeerFailure(whyNotStarted(e), e);
         }
         hasStarted = true;
-        measure();
+        startSensors();
         watchdog.ready(peer::stalledPart);
         long started = System.nanoTime();
         rehearse();
@@ -70,7 +70,7 @@ final class PeerRun {
             if (System.nanoTime() - started >= ExitMarks.REPAIRED.toNanos()) {
                 exitMarks().forget();
             }
-            peer.alarms().tellFailure(why.reason(), exitMarks());
+            peer.alarms().notifyFailure(why.reason(), exitMarks());
             throw new PeerFailure(why.reason());
         }
         return 0;
@@ -89,7 +89,7 @@ final class PeerRun {
     }
 
     /** Starts the sensors. Synchronized so that a concurrent {@link #close} waits, and then stops every sensor. */
-    private synchronized void measure() {
+    private synchronized void startSensors() {
         if (!closed) {
             peer.measure();
         }

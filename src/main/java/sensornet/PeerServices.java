@@ -69,9 +69,9 @@ final class PeerServices implements AutoCloseable {
     /**
      * Creates the services. Call this before the protocol starts.
      *
-     * @param page supplies the URL of this peer's dashboard, or an empty string if there is none
+     * @param dashboardUrl supplies the URL of this peer's dashboard, or an empty string if there is none
      */
-    PeerServices(PeerConfig config, PeerProtocol protocol, StoreThread store, Logbook logbook, Supplier<String> page) {
+    PeerServices(PeerConfig config, PeerProtocol protocol, StoreThread store, Logbook logbook, Supplier<String> dashboardUrl) {
         this.config = config;
         this.logbook = logbook;
         group = protocol.group();
@@ -90,7 +90,7 @@ final class PeerServices implements AutoCloseable {
         currentValues = SensorTable.following(feed, history, imports.rows());
         site = new PeerSite(config.group(), logbook, this::alarms, () -> health().findings(), catalog, currentValues);
         alarms = new PeerAlarms(logbook, new Lookback(feed.past(), imports.rows(), catalog), catalog, host, config.notifySettings(),
-                () -> PageLink.of(page.get()), site);
+                () -> PageLink.of(dashboardUrl.get()), site);
         sharing = new PeerSharing(config.peerId(), logbook);
         health = new PeerHealth(config, logbook, alarms, catalog, currentValues, sharing);
         summaries = new Summaries(logbook, this::reportSource, health::findings, alarms.notifier());
@@ -111,10 +111,10 @@ final class PeerServices implements AutoCloseable {
     }
 
     CaughtUp caughtUp() {
-        return new CaughtUp(this::endOfRecord, delivered);
+        return new CaughtUp(this::endOfLog, delivered);
     }
 
-    private long endOfRecord() {
+    private long endOfLog() {
         synchronized (group) {
             return group.active() ? group.journal().last() : CaughtUp.NO_GROUP;
         }

@@ -36,7 +36,7 @@ import sensornet.query.SensorTable;
 
 /** Gives notifications and their buttons access to this peer: sensor labels, current values, status and acknowledgements. */
 final class PeerSite implements WatchedSite {
-    private static final int MOST_QUANTITIES = 4;
+    private static final int MAX_QUANTITIES = 4;
 
     private final String group;
     private final Logbook logbook;
@@ -91,7 +91,7 @@ final class PeerSite implements WatchedSite {
         found.of(Finding.Severity.ALARM).stream().map(alarm -> "ALARM: " + alarm.text()).distinct().forEach(lines::add);
         found.of(Finding.Severity.TROUBLE).forEach(trouble -> lines.add(trouble.line()));
         windows.forEach(window -> lines.add(window.line(end -> Sentences.clock(end, System.currentTimeMillis(), ZoneId.systemDefault()))));
-        lines.addAll(present(Set.of(), "ago", windows.stream().map(Maintenance::sensor).toList()));
+        lines.addAll(valueLines(Set.of(), "ago", windows.stream().map(Maintenance::sensor).toList()));
         // Advice comes last, because a phone may truncate the message.
         found.of(Finding.Severity.ADVICE).forEach(advice -> lines.add("Advice: " + advice.text()));
         return String.join("\n", lines);
@@ -107,7 +107,7 @@ final class PeerSite implements WatchedSite {
 
     @Override
     public List<String> lastValues() {
-        List<String> lines = new ArrayList<>(present(alarms.get().limits(List.of()).keySet(), "earlier", List.of()));
+        List<String> lines = new ArrayList<>(valueLines(alarms.get().limits(List.of()).keySet(), "earlier", List.of()));
         lines.add(0, "Last values, on " + LocalDateTime.now().format(DateTimeFormatter.ofPattern("d MMM HH:mm:", Locale.ENGLISH)));
         return lines.size() > 1 ? lines : List.of();
     }
@@ -116,9 +116,9 @@ final class PeerSite implements WatchedSite {
      * Returns a line of current values for each probe of each listed sensor.
      *
      * @param first the ids of the sensors to list first
-     * @param ago the word that follows a value's age in a remark: "ago" or "earlier"
+     * @param ageSuffix the word that follows a value's age in a remark: "ago" or "earlier"
      */
-    private List<String> present(Set<String> first, String ago, List<String> inMaintenance) {
+    private List<String> valueLines(Set<String> first, String ageSuffix, List<String> inMaintenance) {
         Catalog names = catalog.get();
         TemperatureScale scale = GroupSetting.scale(logbook);
         Map<String, PresentState> states = alarms.get().states();
@@ -134,10 +134,10 @@ final class PeerSite implements WatchedSite {
             List<SensorTable.Last> own = probes.expected(sensor);
             for (SensorTable.Last probe : own) {
                 boolean hasStopped = own.size() > 1 && probes.role(probe) != ProbeRole.LIVING;
-                String age = DurationText.words(now.toEpochMilli() - probe.pace().heard()) + " " + ago;
+                String age = DurationText.words(now.toEpochMilli() - probe.pace().heard()) + " " + ageSuffix;
                 PresentState ofProbe = hasStopped ? PresentState.SILENT : state;
                 String remark = inMaintenance.contains(name) ? "in maintenance" : remark(ofProbe, own.size());
-                lines.add(SensorProbes.label(name, probe.id(), own.size()) + ": " + present(probe, rules, scale)
+                lines.add(SensorProbes.label(name, probe.id(), own.size()) + ": " + formatValues(probe, rules, scale)
                         + (remark.isEmpty() ? "" : " (" + remark + ", " + age + ")"));
             }
         }
@@ -145,7 +145,7 @@ final class PeerSite implements WatchedSite {
     }
 
     /** Formats a probe's values, monitored ones first. As on the dashboard, device state appears only if nothing is measured. */
-    private String present(SensorTable.Last sensor, List<Rule> rules, TemperatureScale scale) {
+    private String formatValues(SensorTable.Last sensor, List<Rule> rules, TemperatureScale scale) {
         Map<String, String> given = new LinkedHashMap<>();
         sensor.forEach(given::put);
         given.values().removeIf(String::isEmpty);
@@ -155,15 +155,15 @@ final class PeerSite implements WatchedSite {
                 .toList();
         List<String> amounts = new ArrayList<>();
         for (ColumnMeaning meaning : ordered) {
-            if (amounts.size() < MOST_QUANTITIES && (amounts.isEmpty() || !meaning.isHousekeeping())) {
-                amounts.add(amount(meaning, Double.parseDouble(given.get(meaning.column())), scale));
+            if (amounts.size() < MAX_QUANTITIES && (amounts.isEmpty() || !meaning.isHousekeeping())) {
+                amounts.add(formatValue(meaning, Double.parseDouble(given.get(meaning.column())), scale));
             }
         }
         return amounts.isEmpty() ? "no value" : String.join(", ", amounts);
     }
 
     /** Formats one value, such as "-18 °C", "humidity 40 %" or "door open". */
-    private static String amount(ColumnMeaning meaning, double value, TemperatureScale scale) {
+    private static String formatValue(ColumnMeaning meaning, double value, TemperatureScale scale) {
         Optional<String> state = meaning.states().flatMap(words -> words.word(value));
         return (meaning.topic() + " " + state.orElseGet(() -> meaning.reading(value, scale))).strip();
     }

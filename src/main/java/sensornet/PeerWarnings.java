@@ -13,7 +13,7 @@ import sensornet.status.DiskSpace;
 import sensornet.store.Store;
 
 /** Collects the warnings of a peer's components for {@code /status} and the findings. Thread-safe, and does not block. */
-record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card, PeerLogbook logbook, PeerServices services) {
+record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings disk, PeerLogbook logbook, PeerServices services) {
     /** A problem and what it means for the user. {@code /status} shows only the cause, while a finding begins with the meaning. */
     private record Warning(Finding cause, String meaning) {
     }
@@ -26,7 +26,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
     /** @param name the group's mDNS name, or null without {@code --mdns} */
     List<Finding> findings(GroupView group, GroupName name) {
         List<Finding> found = new ArrayList<>(all().map(warning -> warning.cause().meaning(warning.meaning())).toList());
-        found.addAll(card.list());
+        found.addAll(disk.list());
         found.addAll(logbook.findings(group));
         Optional.ofNullable(name).flatMap(GroupName::conflict).ifPresent(conflict -> found.add(
                 Finding.advice("name_taken", "", "the dashboard has moved. " + conflict, "peer link prints the current address")));
@@ -34,10 +34,10 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
     }
 
     private Stream<Warning> all() {
-        return Stream.concat(ofHost(), ofSharing());
+        return Stream.concat(hostWarnings(), sharingWarnings());
     }
 
-    private Stream<Warning> ofHost() {
+    private Stream<Warning> hostWarnings() {
         DiskSpace.Room room = space.room();
         return Stream.of(
                 trouble("disk_filling", " is running out of disk space for readings", room == null ? null : room.warning(),
@@ -45,7 +45,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
                 trouble("expiry", " keeps old readings too long, or has removed some too early", Sandbox.explain(store.trimTrouble()),
                         "check its clock, --keep-for and --archive"),
                 trouble("sensors_refused", " does not record or monitor new sensors", services.limit().warning(), "see its log"),
-                trouble("logbook_unwritable", " cannot save alarms and changes", logbook.trouble(), "free some space, or replace its disk"))
+                trouble("logbook_unwritable", " cannot save alarms and changes", logbook.warning(), "free some space, or replace its disk"))
                 .flatMap(Optional::stream);
     }
 
@@ -55,7 +55,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings card
     }
 
     /** Returns the warnings about shared sensors. They omit this host's name, because every host reports the same warnings. */
-    private Stream<Warning> ofSharing() {
+    private Stream<Warning> sharingWarnings() {
         return services.sharingReport().warnings().stream()
                 .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the dashboard shows which hosts receive it"),
                         "a sensor that several hosts share may get gaps or doubled readings"));

@@ -119,17 +119,17 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
 
     /** Parses the alarm in an event. Returns empty if the event has no alarm type that this release knows. */
     static Optional<Alarm> of(LogbookEvent event) {
-        Evidence evidence = new Evidence(number(event, "value"), number(event, "worst"), whole(event, "from"),
-                new Mark(whole(event, "time"), whole(event, "sequence")));
+        Evidence evidence = new Evidence(number(event, "value"), number(event, "worst"), longField(event, "from"),
+                new Mark(longField(event, "time"), longField(event, "sequence")));
         Optional<Kind> known = Arrays.stream(Kind.values()).filter(kind -> kind.word().equals(event.field("type"))).findAny();
         Optional<Source> source = known.map(kind -> new Source(kind, event.field("rule"), event.field("sensor"), event.field("quantity"),
                 event.field("host"), event.field("to")));
-        return source.map(from -> new Alarm(event.field("alarm"), from, whole(event, "since"), whole(event, "lasted"), evidence,
+        return source.map(from -> new Alarm(event.field("alarm"), from, longField(event, "since"), longField(event, "lasted"), evidence,
                 event.field(Edit.SUMMARY), Wording.storedIn(event)));
     }
 
     /** Returns the field as an integer, or 0 if it is invalid. At most 15 digits are accepted, so that sums cannot overflow. */
-    static long whole(LogbookEvent event, String field) {
+    static long longField(LogbookEvent event, String field) {
         return event.field(field).matches("-?\\d{1,15}") ? Long.parseLong(event.field(field)) : 0;
     }
 

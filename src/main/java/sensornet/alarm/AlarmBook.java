@@ -43,16 +43,16 @@ final class AlarmBook {
      * The ids of ended alarms whose cause may be detected again, for example when a rename is undone or a sensor is unhidden. These ids
      * must not be reused, or the new alarm's message would count as already sent.
      */
-    final LogbookTable<String> spent = new LogbookTable<>("alarm.spent", e -> Optional.of(e.key()));
+    final LogbookTable<String> usedIds = new LogbookTable<>("alarm.spent", e -> Optional.of(e.key()));
     /** The number of each alarm's last reminder, by alarm id. */
-    final LogbookTable<Long> reminders = new LogbookTable<>(REMINDER, e -> Optional.of(Alarm.whole(e, "number")));
+    final LogbookTable<Long> reminders = new LogbookTable<>(REMINDER, e -> Optional.of(Alarm.longField(e, "number")));
     /** The acknowledgements, by alarm id. Each holds the alarm as the user saw it. */
     final LogbookTable<Alarm> acks = new LogbookTable<>(ACK, Alarm::of);
     /**
      * The text of the last daily reminder that an acknowledged alarm is still open, by alarm id. It is not a {@link Notice}, because it
      * must reach only people, not programs.
      */
-    final LogbookTable<String> lasting = new LogbookTable<>("alarm.lasting", e -> Optional.of(e.field("text")));
+    final LogbookTable<String> stillOpen = new LogbookTable<>("alarm.lasting", e -> Optional.of(e.field("text")));
     /** The stored metadata of each monitored sensor, by sensor id. */
     final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
     /** Each host's latest recorded startup, by host id. */
@@ -62,18 +62,18 @@ final class AlarmBook {
     /** One entry for each recent occasion on which a sensor was granted a {@link RestartWait}. */
     final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length of each snooze in milliseconds, keyed by a selector's text or an alarm's id. */
-    final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.whole(e, "length")));
+    final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.longField(e, "length")));
     /** The alarms that a {@link Defrost} has held back. */
     final LogbookTable<Alarm> held = new LogbookTable<>(HELD, Alarm::of);
     /** The hosts that run with {@code --keep-data}, and are therefore expected to stay in the group. */
     final LogbookTable<String> permanent = hosts("host.permanent");
     /** The absent hosts, each with the milliseconds for which it had already been gone when its entry was written. */
-    final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.whole(e, "lasted")));
+    final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.longField(e, "lasted")));
     /**
      * How long each host had been recording without a break, in milliseconds, when it learned that it was reported as missing. See
      * {@link PartitionRecovery}.
      */
-    final LogbookTable<Long> recorded = new LogbookTable<>("host.recorded", e -> Optional.of(Alarm.whole(e, "for")));
+    final LogbookTable<Long> recorded = new LogbookTable<>("host.recorded", e -> Optional.of(Alarm.longField(e, "for")));
     final LogbookTable<String> retired = hosts(RETIRED);
     /** The text of each host's disk space warning, by host id. */
     final LogbookTable<String> disks = new LogbookTable<>("host.disk", e -> Optional.of(e.field("warning")));
@@ -94,8 +94,8 @@ final class AlarmBook {
     }
 
     void read(Logbook logbook, Now now, boolean isWitness) {
-        for (LogbookTable<?> table : List.of(rules, raised, cleared, spent, reminders, acks, snoozes, permanent, gone, retired, disks,
-                lasting, metadata, starts, restartWaits, losses, recorded, held, outages)) {
+        for (LogbookTable<?> table : List.of(rules, raised, cleared, usedIds, reminders, acks, snoozes, permanent, gone, retired, disks,
+                stillOpen, metadata, starts, restartWaits, losses, recorded, held, outages)) {
             table.read(logbook, now, isWitness);
         }
     }
@@ -106,11 +106,11 @@ final class AlarmBook {
 
     /** Returns the rules in the order in which {@code alarm list} numbers them. An edited rule keeps its position. */
     Stream<LogbookEntry<Rule>> rulesInOrder() {
-        return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::place));
+        return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::position));
     }
 
-    static long place(LogbookEntry<Rule> rule) {
-        return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.whole(rule.event(), "place");
+    static long position(LogbookEntry<Rule> rule) {
+        return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.longField(rule.event(), "place");
     }
 
     boolean isDiscarded(String id, SensorNames names) {
@@ -137,9 +137,9 @@ final class AlarmBook {
     }
 
     /** Returns an open alarm as last reported to users. Falls back to the original, since reminders of older releases store no alarm. */
-    LogbookEntry<Alarm> lastTold(LogbookEntry<Alarm> open) {
+    LogbookEntry<Alarm> lastReported(LogbookEntry<Alarm> open) {
         LogbookEntry<?> last = lastMessage(open);
-        return Alarm.of(last.event()).map(told -> new LogbookEntry<>(told, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
+        return Alarm.of(last.event()).map(alarm -> new LogbookEntry<>(alarm, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
     }
 
     /** Returns the rule behind an alarm, or empty if the alarm is built in or its rule has been removed. */
@@ -193,7 +193,7 @@ final class AlarmBook {
     }
 
     /** Describes what a snooze applies to, such as "freezer" or "one alarm of freezer". */
-    static String snoozed(LogbookEvent snooze, SensorNames names) {
+    static String snoozeLabel(LogbookEvent snooze, SensorNames names) {
         return Alarm.of(snooze).map(alarm -> "one alarm of " + subject(alarm.source(), names)).orElseGet(() -> names.name(snooze.key()));
     }
 }

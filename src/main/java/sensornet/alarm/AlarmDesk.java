@@ -92,10 +92,10 @@ public final class AlarmDesk {
         String comment = comment(typedComment);
         Selector selector = selector(subject);
         List<Alarm> open = watcher.board(now).alarms().stream().map(AlarmBoard.Open::alarm).toList();
-        Predicate<Alarm> isMeant = alarm -> alarm.id().equals(subject) || AlarmBook.concerns(selector, alarm.source(), names);
-        List<Alarm> chosen = open.stream().filter(isMeant).toList();
+        Predicate<Alarm> matches = alarm -> alarm.id().equals(subject) || AlarmBook.concerns(selector, alarm.source(), names);
+        List<Alarm> chosen = open.stream().filter(matches).toList();
         if (chosen.isEmpty()) {
-            Alarm ended = lastEndedUnseen(subject, isMeant).orElseThrow(() -> noAlarm(selector, nearestOpen(subject, open)));
+            Alarm ended = lastEndedUnacked(subject, matches).orElseThrow(() -> noAlarm(selector, nearestOpen(subject, open)));
             if (comment.isEmpty() && !ended.id().equals(subject)) {
                 throw noAlarm(selector, "to acknowledge the alarm that has ended, add --comment");
             }
@@ -112,13 +112,13 @@ public final class AlarmDesk {
                 fields.putAll(Map.of("comment", comment, "text", alarm.text()));
                 fields.put(Edit.SUMMARY, answer + (comment.isEmpty() ? "" : " (" + comment + ")"));
                 fields.put(AlarmBook.WHILE_SNOOZED, Boolean.toString(isSnoozed));
-                answer += cover(alarm, shown, fields);
+                answer += recordSeenValue(alarm, shown, fields);
                 edits.add(book.acks.put(alarm.id(), fields));
             }
             if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
                 // Forget only the losses that this alarm reported, so that a later loss still raises an alarm.
-                LogbookEntry<Alarm> told = book.raised.get(alarm.id());
-                book.losses.all().stream().filter(loss -> told == null || HostCheck.isTold(loss, List.of(told)))
+                LogbookEntry<Alarm> raised = book.raised.get(alarm.id());
+                book.losses.all().stream().filter(loss -> raised == null || HostCheck.isReported(loss, List.of(raised)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
             }
             answers.add(isSnoozed && open.contains(alarm) ? answer + cautionIfUnsent(alarm) : answer);
@@ -132,10 +132,10 @@ public final class AlarmDesk {
     }
 
     /** Returns the last matching alarm that ended unacknowledged. An alarm named by its id is returned even if it is acknowledged. */
-    private Optional<Alarm> lastEndedUnseen(String subject, Predicate<Alarm> isMeant) {
-        Predicate<AlarmRecords.PastAlarm> isUnseen = past -> past.ending() != null
+    private Optional<Alarm> lastEndedUnacked(String subject, Predicate<Alarm> matches) {
+        Predicate<AlarmRecords.PastAlarm> isUnacked = past -> past.ending() != null
                 && (past.acknowledgements().isEmpty() || past.alarm().id().equals(subject));
-        return AlarmRecords.outlines(watcher.logbook, isMeant, MAX_ENDED, isUnseen).stream().filter(isUnseen)
+        return AlarmRecords.outlines(watcher.logbook, matches, MAX_ENDED, isUnacked).stream().filter(isUnacked)
                 .map(AlarmRecords.PastAlarm::ending).reduce((earlier, later) -> later);
     }
 
@@ -149,17 +149,17 @@ public final class AlarmDesk {
     }
 
     /** Adds the value that the user saw to the acknowledgement's fields. Returns a warning if the value is much worse by now, or "". */
-    private String cover(Alarm present, double shown, Map<String, String> fields) {
-        LogbookEntry<Alarm> open = book.raised.get(present.id());
-        LogbookEntry<Rule> rule = book.rules.get(present.source().rule());
-        if (open == null || rule == null || present.source().kind() != Alarm.Kind.LIMIT) {
+    private String recordSeenValue(Alarm current, double shown, Map<String, String> fields) {
+        LogbookEntry<Alarm> open = book.raised.get(current.id());
+        LogbookEntry<Rule> rule = book.rules.get(current.source().rule());
+        if (open == null || rule == null || current.source().kind() != Alarm.Kind.LIMIT) {
             return "";
         }
-        LogbookEntry<?> last = book.acks.has(present.id()) ? book.acks.get(present.id()) : book.lastMessage(open);
-        double value = present.evidence().value();
+        LogbookEntry<?> last = book.acks.has(current.id()) ? book.acks.get(current.id()) : book.lastMessage(open);
+        double value = current.evidence().value();
         double seen = DoubleStream.of(shown, Alarm.number(last.event(), "value"), open.value().evidence().value()).filter(Double::isFinite)
                 .findFirst().orElse(value);
-        fields.putAll(Map.of("value", Double.toString(seen), Worsening.PRESENT, Double.toString(value)));
+        fields.putAll(Map.of("value", Double.toString(seen), Worsening.VALUE_AT_ACK, Double.toString(value)));
         return !rule.value().isWorseBy(Worsening.steps(open), value, seen) ? "" : "\nWarning: you last saw the sensor "
                 + Sentences.at(seen, rule.value().quantity(), watcher.scale()) + ". The value is worse now, so a new alarm will be raised.";
     }
@@ -212,7 +212,7 @@ public final class AlarmDesk {
         Set<String> known = undo ? book.retired.keys() : watcher.presence.known();
         List<String> hosts = known.stream().filter(selector::matches).toList();
         if (hosts.isEmpty()) {
-            SensorRetirement sensor = new SensorRetirement(watcher, toRetire(selector, undo ? "retired host" : "host", known));
+            SensorRetirement sensor = new SensorRetirement(watcher, idToRetire(selector, undo ? "retired host" : "host", known));
             return undo ? sensor.undo() : sensor.retireByCommand();
         }
         List<Edit> edits = new ArrayList<>();
@@ -256,7 +256,7 @@ public final class AlarmDesk {
     }
 
     /** Returns an id of the sensor to retire. Patterns are rejected, because a typo in one could leave many sensors unmonitored. */
-    private String toRetire(Selector selector, String kindOfHost, Set<String> hosts) throws RuleException {
+    private String idToRetire(Selector selector, String kindOfHost, Set<String> hosts) throws RuleException {
         Map<String, String> ids = idsByIdAndName();
         if (ids.containsKey(selector.text())) {
             return ids.get(selector.text());

@@ -36,9 +36,9 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         List<Finding> pastLimits = states.pastLimits();
         pastLimits.forEach(past -> found.add(past.explainedBy(board.maintenanceOf(past.subject()))));
         found.addAll(states.lostProbes());
-        Set<String> told = Stream.concat(board.alarms().stream().map(AlarmBoard.Open::name), pastLimits.stream().map(Finding::subject))
+        Set<String> reported = Stream.concat(board.alarms().stream().map(AlarmBoard.Open::name), pastLimits.stream().map(Finding::subject))
                 .collect(Collectors.toSet());
-        found.addAll(silences(board.quiet().stream().filter(one -> !told.contains(result.names.name(one.id()))).toList()));
+        found.addAll(silences(board.quiet().stream().filter(one -> !reported.contains(result.names.name(one.id()))).toList()));
         board.rules().stream().filter(listed -> listed.sensors() == 0).forEach(listed -> found.add(withoutSensor(listed.rule())));
         watched.sensors().stream().sorted(Comparator.comparing(sensor -> sensor.name)).forEach(sensor -> {
             if (!sensor.hasLimits() && sensor.series().stream().anyMatch(t -> t.lastSign() != null && isThermometer.test(t.owner.id))) {
@@ -52,14 +52,14 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         board.retired().stream().filter(this::isInService).forEach(host -> found.add(retiredInService(host)));
         // Snoozes are deliberate, so they come after the unintended problems: a display may show only the first few findings.
         board.snoozes().forEach(snooze -> found.add(snoozed(snooze)));
-        List<String> unwatched = board.unwatched().stream().map(result.names::name)
+        List<String> unmonitored = board.unwatched().stream().map(result.names::name)
                 .filter(name -> !BluetoothIds.isThermometer(name)).sorted().toList();
-        if (!unwatched.isEmpty()) {
-            found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unwatched),
-                    "no rule monitors " + Sentences.some(unwatched) + ", so those readings cannot raise an alarm",
+        if (!unmonitored.isEmpty()) {
+            found.add(Finding.advice(Finding.UNWATCHED, Sentences.some(unmonitored),
+                    "no rule monitors " + Sentences.some(unmonitored) + ", so those readings cannot raise an alarm",
                     "add limits with peer alarm add (see peer alarm suggest), or hide unneeded sensors with peer hide"));
         }
-        int unnamed = board.unwatched().size() - unwatched.size();
+        int unnamed = board.unwatched().size() - unmonitored.size();
         if (unnamed > 0) {
             found.add(Finding.advice(Finding.UNNAMED, "", "the group has detected " + BluetoothIds.countUnnamed(unnamed),
                     "on the dashboard, press 'Name it' for your own thermometers, and 'Not mine' for the others"));
@@ -72,9 +72,9 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         if (!presence.isMember(host)) {
             return false;
         }
-        boolean hasMonitoredSensor = watched.counting().stream().filter(WatchedSeries::isExpected)
+        boolean hasMonitoredSensor = watched.activeSeries().stream().filter(WatchedSeries::isExpected)
                 .anyMatch(series -> series.owner.host().equals(host));
-        return hasMonitoredSensor || !presence.isOnlooker(host);
+        return hasMonitoredSensor || !presence.isObserver(host);
     }
 
     private static Finding retiredInService(String host) {
@@ -86,7 +86,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     private Finding withoutSensor(Rule rule) {
         return Finding.trouble("rule_without_sensor", rule.text(), "the rule '" + rule.text() + "' monitors no sensor",
                 "connect the sensor, or correct the rule with peer alarm edit")
-                .meaning("a rule for " + rule.subject().presentName(result.names) + " monitors no sensor, so it cannot raise an alarm");
+                .meaning("a rule for " + rule.subject().currentName(result.names) + " monitors no sensor, so it cannot raise an alarm");
     }
 
     private Finding snoozed(AlarmBoard.Snooze snooze) {
@@ -164,11 +164,11 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         boolean isCelsius = ColumnMeaning.of(series.rules().quantity()).isCelsius();
         boolean isFar = isCelsius && limits.areFarFrom(value);
         boolean letsFreezerThaw = isFar && value <= FREEZER_CELSIUS && high > 0 && !Double.isFinite(low);
-        boolean isSlip = letsFreezerThaw || (isCelsius && limits.lackMinus(value)) || limits.allowEveryPercent(series.rules().quantity());
-        if (limits.isBad(value) || (!isSlip && !isFar)) {
+        boolean isTypo = letsFreezerThaw || (isCelsius && limits.lackMinus(value)) || limits.allowEveryPercent(series.rules().quantity());
+        if (limits.isBad(value) || (!isTypo && !isFar)) {
             return Optional.empty();
         }
-        return Optional.of(new Finding("limit_far", isSlip ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
+        return Optional.of(new Finding("limit_far", isTypo ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, name,
                 name + " is unlikely to raise an alarm, because its current value is far from its limit: "
                         + Sentences.some(rules.stream().map(rule -> Sentences.limit(rule, result.scale)).toList()),
                 "check the sign and the unit with peer alarm edit, or add a closer limit"));

@@ -59,7 +59,7 @@ public final class AlarmRecords {
     @Internal
     public static List<String> limitedColumns(List<Rule> rules, String id, Collection<String> columns, SensorNames names) {
         return rules.stream().filter(rule -> rule.kind() == Alarm.Kind.LIMIT && names.selects(rule.subject(), id))
-                .flatMap(rule -> Lookback.watched(names, id, names.column(id, rule.quantity()), columns).stream())
+                .flatMap(rule -> Lookback.monitoredColumns(names, id, names.column(id, rule.quantity()), columns).stream())
                 .filter(columns::contains).distinct().toList();
     }
 
@@ -78,7 +78,7 @@ public final class AlarmRecords {
      * @throws java.io.UncheckedIOException if the file cannot be read
      */
     public static List<PastAlarm> history(Logbook logbook, Predicate<Alarm> wanted, int most) {
-        return Past.ask(logbook, past -> last(past, entry -> wanted.test(read(entry)), most).stream().map(AlarmRecords::whole)
+        return Past.ask(logbook, past -> recentEvents(past, entry -> wanted.test(read(entry)), most).stream().map(AlarmRecords::readInFull)
                 .sorted(OLDEST_FIRST).toList());
     }
 
@@ -87,19 +87,19 @@ public final class AlarmRecords {
      * returned as outlines, which have the id, source, times and number of acknowledgements, but no text or values.
      */
     public static List<PastAlarm> outlines(Logbook logbook, Predicate<Alarm> wanted, int most, Predicate<PastAlarm> needed) {
-        return Past.ask(logbook, past -> last(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(life -> {
+        return Past.ask(logbook, past -> recentEvents(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(life -> {
             PastAlarm outline = outline(life);
-            return needed.test(outline) ? whole(life) : outline;
+            return needed.test(outline) ? readInFull(life) : outline;
         }).sorted(OLDEST_FIRST).toList());
     }
 
     /** Returns the events of the most recent matching alarms, as one list per alarm. */
-    private static Collection<List<Entry<AlarmOutline>>> last(Past past, Predicate<Entry<AlarmOutline>> wanted, int most) {
+    private static Collection<List<Entry<AlarmOutline>>> recentEvents(Past past, Predicate<Entry<AlarmOutline>> wanted, int max) {
         Map<String, List<Entry<AlarmOutline>>> all = new LinkedHashMap<>();
         past.each(AlarmOutline.INDEX, entry -> {
             if (entry.outline().isPut() && !entry.outline().kind().equals(AlarmBook.SNOOZE) && wanted.test(entry)) {
                 all.computeIfAbsent(entry.outline().id(), id -> new ArrayList<>(3)).add(entry);
-                if (all.size() > most) {
+                if (all.size() > max) {
                     all.remove(all.keySet().iterator().next());
                 }
             }
@@ -124,21 +124,21 @@ public final class AlarmRecords {
         return Alarm.of(entry.event()).orElseThrow(); // An alarm's event is indexed only if it can be parsed.
     }
 
-    private static PastAlarm whole(List<Entry<AlarmOutline>> life) {
+    private static PastAlarm readInFull(List<Entry<AlarmOutline>> events) {
         PastAlarm known = null;
         String outage = "";
-        for (Entry<AlarmOutline> entry : life) {
+        for (Entry<AlarmOutline> entry : events) {
             LogbookEvent event = entry.event();
             outage = outage.isEmpty() ? event.field(NoticeDetails.OUTAGE) : outage;
-            known = with(known, Alarm.of(event).orElseThrow(), entry.outline(), event.author(), event.field("comment"));
+            known = apply(known, Alarm.of(event).orElseThrow(), entry.outline(), event.author(), event.field("comment"));
         }
         return new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), known.ending(), outage);
     }
 
-    private static PastAlarm outline(List<Entry<AlarmOutline>> life) {
+    private static PastAlarm outline(List<Entry<AlarmOutline>> events) {
         PastAlarm known = null;
-        for (Entry<AlarmOutline> entry : life) {
-            known = with(known, entry.outline().alarm(), entry.outline(), "", "");
+        for (Entry<AlarmOutline> entry : events) {
+            known = apply(known, entry.outline().alarm(), entry.outline(), "", "");
         }
         return known;
     }
@@ -148,7 +148,7 @@ public final class AlarmRecords {
      *
      * @param before the history so far, or null for the alarm's first event
      */
-    private static PastAlarm with(PastAlarm before, Alarm alarm, AlarmOutline event, String author, String comment) {
+    private static PastAlarm apply(PastAlarm before, Alarm alarm, AlarmOutline event, String author, String comment) {
         PastAlarm known = before != null ? before : new PastAlarm(alarm, 0, List.of(), null);
         if (event.kind().equals(AlarmBook.RAISED)) {
             return known.raised() != 0 ? known : new PastAlarm(alarm, event.timeMs(), known.acknowledgements(), known.ending());

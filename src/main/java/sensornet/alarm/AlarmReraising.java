@@ -25,15 +25,15 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
 
     private void renewIfNew(Breach probe) {
         LogbookEntry<Alarm> ack = result.acknowledgement(result.key(open.value()));
-        LogbookEntry<Alarm> seen = ack != null ? ack : result.book.lastTold(open);
+        LogbookEntry<Alarm> seen = ack != null ? ack : result.book.lastReported(open);
         Alarm.Evidence before = seen.value().evidence();
         Excursion excursion = probe.excursion();
         if (seen.compare(excursion.last(), before.newest()) < 0) {
             return;
         }
-        long otherLimitRings = otherLimitRingsAt(probe.rule(), before.value(), ack != null);
-        result.lookAgainAt(otherLimitRings);
-        if (result.isDue(otherLimitRings)) {
+        long raiseAt = otherLimitRaiseAt(probe.rule(), before.value(), ack != null);
+        result.lookAgainAt(raiseAt);
+        if (result.isDue(raiseAt)) {
             long since = excursion.first().time() > before.newest().time() ? excursion.since() : excursion.last().heard();
             result.renew(probe.alarm(since, result), "it has passed the other limit", 0);
         } else if (hasRelapsed(probe.judge(), ack) && hadOthersRecovered(probe)) {
@@ -43,23 +43,23 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
         } else if (ack != null && joinsAnother(probe, ack)) {
             result.renew(worst.alarm(result.since(open), result), "another of its probes is bad too", 0);
         } else if (probe.rule().isBad(probe.series().newest().value())) {
-            Worsening course = probe.series().worsening(seen, probe.rule(), () -> fromRecord(seen, probe));
-            result.whenDue(course.due(), () -> renewAsWorse(probe, seen, course));
+            Worsening worsening = probe.series().worsening(seen, probe.rule(), () -> fromHistory(seen, probe));
+            result.whenDue(worsening.due(), () -> renewAsWorse(probe, seen, worsening));
         }
     }
 
-    private void renewAsWorse(Breach probe, LogbookEntry<Alarm> seen, Worsening course) {
+    private void renewAsWorse(Breach probe, LogbookEntry<Alarm> seen, Worsening worsening) {
         Excursion excursion = probe.excursion();
-        boolean beganEarlier = hasUntoldPeak(seen, probe) && excursion.first().time() < open.value().evidence().from();
+        boolean beganEarlier = hasMissedPeak(seen, probe) && excursion.first().time() < open.value().evidence().from();
         Alarm next = probe.alarm(beganEarlier ? excursion.since() : result.since(open), result);
-        result.renew(next.withText(next.sentence().then(course.remark(result.scale))), "it has got worse", 2 * Worsening.steps(open));
+        result.renew(next.withText(next.sentence().then(worsening.remark(result.scale))), "it has got worse", 2 * Worsening.steps(open));
     }
 
     /**
      * Returns the steady time at which to raise a new alarm because the value has crossed the opposite limit, as when a fridge that was too
      * warm becomes too cold. Returns {@link Now#NEVER} if that has not happened.
      */
-    private long otherLimitRingsAt(Rule rule, double seen, boolean isAcknowledged) {
+    private long otherLimitRaiseAt(Rule rule, double seen, boolean isAcknowledged) {
         if (!hasChangedSides(rule, seen)) {
             return Now.NEVER;
         }
@@ -97,22 +97,22 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
     }
 
     /** Returns whether the excursion has a much worse peak than users have seen. Rows that arrive late can reveal such a peak. */
-    private static boolean hasUntoldPeak(LogbookEntry<Alarm> seen, Breach probe) {
+    private static boolean hasMissedPeak(LogbookEntry<Alarm> seen, Breach probe) {
         return !probe.excursion().isIntermittent() && probe.rule().isWorseBy(1, probe.excursion().worst(), seen.value().evidence().worst());
     }
 
     /** Replays the stored readings that follow what users last saw, so that a restart or takeover does not miss a worsening. */
-    private Worsening fromRecord(LogbookEntry<Alarm> seen, Breach probe) {
+    private Worsening fromHistory(LogbookEntry<Alarm> seen, Breach probe) {
         WatchedSeries series = probe.series();
-        Worsening course = new Worsening(seen, probe.rule(), Worsening.steps(open));
+        Worsening worsening = new Worsening(seen, probe.rule(), Worsening.steps(open));
         long from = seen.value().source().sensor().equals(series.owner.id) ? seen.value().evidence().newest().time() + 1
                 : series.toSensorTime(seen.at(result.now));
-        if (hasUntoldPeak(seen, probe)) {
-            course.take(series.newest().withValue(probe.excursion().worst()));
+        if (hasMissedPeak(seen, probe)) {
+            worsening.take(series.newest().withValue(probe.excursion().worst()));
         }
-        if (!record.orElse(() -> record.replay(series, from, course::take), () -> false, result.now)) {
-            course.take(series.newest());
+        if (!record.orElse(() -> record.replay(series, from, worsening::take), () -> false, result.now)) {
+            worsening.take(series.newest());
         }
-        return course;
+        return worsening;
     }
 }

@@ -26,9 +26,9 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private static final long RETRY_MS = 2_000;
     /** The pause after a step, as a multiple of the step's duration. It limits CPU use when there are thousands of changes a second. */
     private static final int REST_FACTOR = 10;
-    private static final long MOST_REST_MS = 100;
-    private static final long MOST_SLEEP_MS = 3_600_000;
-    private static final int MOST_WAITING = 5_000;
+    private static final long MAX_REST_MS = 100;
+    private static final long MAX_SLEEP_MS = 3_600_000;
+    private static final int MAX_WAITING = 5_000;
 
     private record Waiting(CommittedReading reading, Arrival arrival, Now now) {
     }
@@ -44,13 +44,13 @@ public final class AlarmThread implements Follower, AutoCloseable {
     /** Whether readings are being passed to the watcher. It stays true if the watcher throws or hangs. */
     private volatile boolean isTakingReading;
     /** The feed's position at the last call of {@link #isFed}. */
-    private long toldBefore;
+    private long positionBefore;
     private long deliveredBefore;
     private volatile boolean hearsSensors = true;
     private volatile Thread thread;
     private volatile boolean isClosed;
     /** The reason why the last step failed, or null if it succeeded. */
-    private volatile String trouble;
+    private volatile String lastFailure;
     /** The readings buffered during the feed's current pass. Only the feed thread uses this field and the next two. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private Now passTime;
@@ -85,9 +85,9 @@ public final class AlarmThread implements Follower, AutoCloseable {
 
     /** Returns whether readings have reached the watcher since the last call, or none were pending then. Call from one thread only. */
     public boolean isFed(RecordFeed feed) {
-        long told = feed.told();
-        boolean moves = told != toldBefore || told >= deliveredBefore || deliveredBefore == 0;
-        toldBefore = told;
+        long position = feed.told();
+        boolean moves = position != positionBefore || position >= deliveredBefore || deliveredBefore == 0;
+        positionBefore = position;
         deliveredBefore = feed.delivered();
         return hasTakenReading.getAndSet(false) || (moves && !isTakingReading);
     }
@@ -97,8 +97,8 @@ public final class AlarmThread implements Follower, AutoCloseable {
         return hearsSensors;
     }
 
-    public String trouble() {
-        return trouble;
+    public String lastFailure() {
+        return lastFailure;
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
             passTime = now();
         }
         waiting.add(new Waiting(reading, arrival, passTime));
-        if (waiting.size() >= MOST_WAITING) {
+        if (waiting.size() >= MAX_WAITING) {
             handOver();
         }
     }
@@ -164,12 +164,12 @@ public final class AlarmThread implements Follower, AutoCloseable {
             long began = now().steady();
             long wait = wakeAt.get() - began;
             if (wait > 0) {
-                LockSupport.parkNanos(Math.min(wait, MOST_SLEEP_MS) * 1_000_000);
+                LockSupport.parkNanos(Math.min(wait, MAX_SLEEP_MS) * 1_000_000);
             } else {
                 wakeAt.set(Now.NEVER);
                 wake(step());
                 afterStep.run();
-                Threads.sleep(Math.min(MOST_REST_MS, 1 + REST_FACTOR * (now().steady() - began)));
+                Threads.sleep(Math.min(MAX_REST_MS, 1 + REST_FACTOR * (now().steady() - began)));
             }
         }
     }
@@ -181,16 +181,16 @@ public final class AlarmThread implements Follower, AutoCloseable {
                 long next = watcher.step(now());
                 hearsSensors = watcher.hearsSensors(now());
                 hasStepped.set(true);
-                trouble = null;
+                lastFailure = null;
                 return next;
             }
         } catch (LogbookFullException e) {
-            trouble = "alarms are delayed: " + e.getMessage();
+            lastFailure = "alarms are delayed: " + e.getMessage();
         } catch (RuntimeException e) {
             LOG.debug("a step of the watcher failed", e);
-            trouble = "alarms are delayed by an internal error: " + e;
+            lastFailure = "alarms are delayed by an internal error: " + e;
         }
-        limited.warn("step", "On this host, " + trouble);
+        limited.warn("step", "On this host, " + lastFailure);
         return now().steady() + RETRY_MS;
     }
 

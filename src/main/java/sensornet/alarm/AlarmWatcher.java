@@ -33,7 +33,7 @@ public final class AlarmWatcher {
     /** If a step is late by more than this, the process is assumed to have been suspended. */
     private static final long PAUSE_MS = 5_000;
     /** The longest time between steps while rules exist, so that rules with hours notice a change of the wall clock. */
-    private static final long LONGEST_REST_MS = Spans.MINUTE;
+    private static final long MAX_IDLE_MS = Spans.MINUTE;
 
     final AlarmBook book = new AlarmBook();
     final HostPresence presence;
@@ -49,9 +49,9 @@ public final class AlarmWatcher {
     private final StandbyWatcher standby;
     private ToLongFunction<String> firstDelayMs = to -> 0;
     private Roster roster;
-    private long expected = Now.NEVER;
+    private long nextStepAt = Now.NEVER;
     private volatile boolean isInformed;
-    private volatile Set<String> snoozed = Set.of();
+    private volatile Set<String> silenced = Set.of();
     private volatile Set<String> stillBad = Set.of();
     private volatile String recordTrouble;
     private volatile Map<String, Long> gapLimits = Map.of();
@@ -77,8 +77,8 @@ public final class AlarmWatcher {
 
     /** Sets the lookup of channel delays, used to warn if a new rule notifies nobody immediately. Call before any thread starts. */
     @Internal
-    public void askForDelays(ToLongFunction<String> ofFirstChannel) {
-        firstDelayMs = ofFirstChannel;
+    public void setDelayLookup(ToLongFunction<String> lookup) {
+        firstDelayMs = lookup;
     }
 
     /** Returns the delay before the rule's first channel is notified. */
@@ -118,10 +118,10 @@ public final class AlarmWatcher {
      * @throws sensornet.logbook.LogbookFullException if the logbook is full, in which case nothing was written
      */
     public long step(Now now) {
-        if (expected < now.steady() - PAUSE_MS) {
+        if (nextStepAt < now.steady() - PAUSE_MS) {
             presence.restart(now);
         }
-        expected = Now.NEVER;
+        nextStepAt = Now.NEVER;
         Checked checked = check(now);
         Assessment result = checked.result();
         outage.noteStep(now);
@@ -130,13 +130,13 @@ public final class AlarmWatcher {
         if (roster.caughtUp() && !logbook.all(AlarmBook.CHANNELS).isEmpty()) {
             edits.addAll(own.edits(roster.self(), book, now));
             edits.addAll(outage.edits(roster.self(), now));
-            result.lookAgainAt(own.nextLook(now));
+            result.lookAgainAt(own.nextCheckAt(now));
         }
         AllClear allClear = new AllClear(watched, presence, result);
         if (roster.caughtUp()) {
             edits.addAll(new PartitionRecovery(allClear).report(roster.self()));
         }
-        standby.see(roster);
+        standby.updateRoster(roster);
         boolean decides = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
@@ -151,13 +151,13 @@ public final class AlarmWatcher {
             logbook.append("", edits, outcome -> { });
             return now.steady();
         }
-        expected = book.rules.keys().isEmpty() ? result.wake() : Math.min(result.wake(), now.steady() + LONGEST_REST_MS);
-        return expected;
+        nextStepAt = book.rules.keys().isEmpty() ? result.wakeAt() : Math.min(result.wakeAt(), now.steady() + MAX_IDLE_MS);
+        return nextStepAt;
     }
 
     private void renewGapLimits(Assessment result) {
         long now = result.now.steady();
-        if (limitsRenewed <= now - LONGEST_REST_MS || !rulesOfLimits.equals(book.rules.keys())) {
+        if (limitsRenewed <= now - MAX_IDLE_MS || !rulesOfLimits.equals(book.rules.keys())) {
             gapLimits = new BoardBuilder(watched, result).gapLimits();
             limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now;
             rulesOfLimits = Set.copyOf(book.rules.keys());
@@ -174,28 +174,28 @@ public final class AlarmWatcher {
         long settled = presence.isAway() ? Now.NEVER : presence.settledFrom();
         result.lookAgainAt(settled);
         if (!result.isDue(settled)) {
-            result.findings.values().removeIf(alarm -> !isOfThisView(alarm.source()));
+            result.alarms.values().removeIf(alarm -> !isOfThisView(alarm.source()));
         }
         standby.yieldSilences(watched, result);
         List<Edit> edits = RuleEdit.carryOver(watched, result);
         if (edits.isEmpty()) {
-            edits = new Decisions(result, allClear).make(presence, checked.missed());
+            edits = new Decisions(result, allClear).make(presence, checked.missingHosts());
         }
         boolean isWatcher = roster.isWatcher();
         long writesFrom = isWatcher ? Now.LONG_AGO : standby.noteOwed(edits, result);
         result.lookAgainAt(writesFrom);
         if (!result.isDue(writesFrom)) {
-            if (edits.stream().anyMatch(StandbyWatcher::matters)) {
+            if (edits.stream().anyMatch(StandbyWatcher::affectsMessages)) {
                 return List.of();
             }
             edits = List.of();
         }
         if (edits.isEmpty()) {
             edits = new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
-                    .run((series, untold) -> standby.leaveToWatcher(series, untold, result.now)));
+                    .run((series, unreported) -> standby.leaveToWatcher(series, unreported, result.now)));
         }
         if (!isWatcher) {
-            return standby.signed(edits);
+            return standby.withTakeoverNote(edits);
         }
         return edits.isEmpty() ? watched.metadataEdits(presence::isMember, result.now) : edits;
     }
@@ -205,7 +205,7 @@ public final class AlarmWatcher {
                 : watched.series(source.sensor()).stream().anyMatch(series -> presence.isMember(series.owner.host()));
     }
 
-    private record Checked(Assessment result, SilenceCheck silence, List<String> missed) {
+    private record Checked(Assessment result, SilenceCheck silence, List<String> missingHosts) {
     }
 
     /** Brings the rules and the hosts up to date. */
@@ -235,29 +235,29 @@ public final class AlarmWatcher {
         result.lookAgainAt(watched.record.retryAt());
         SilenceCheck silence = new SilenceCheck(watched, presence, result);
         silence.run();
-        List<String> missed = new HostCheck(presence, book, result, hasChannel).run(silence);
-        recording.run(result, hasChannel, missed.stream().filter(host -> !book.retired.has(host))
-                .mapToLong(host -> presence.went(host, now)).reduce(silence.lastHeard(), Math::max));
-        Set<String> hushed = new HashSet<>();
+        List<String> missingHosts = new HostCheck(presence, book, result, hasChannel).run(silence);
+        recording.run(result, hasChannel, missingHosts.stream().filter(host -> !book.retired.has(host))
+                .mapToLong(host -> presence.leftAt(host, now)).reduce(silence.lastHeard(), Math::max));
+        Set<String> silencedIds = new HashSet<>();
         for (LogbookEntry<Alarm> open : book.raised.all()) {
-            endIfUnwatched(open, result);
+            endIfUnmonitored(open, result);
             // A snooze or the rule's hours may hold back a decision, so check again when they no longer do.
             result.lookAgainAt(result.snoozedUntil(open.value()));
             result.lookAgainAt(result.inForceFrom(open.value()));
             if (result.isSnoozed(open.value())) {
-                hushed.add(open.value().id());
+                silencedIds.add(open.value().id());
             } else {
                 renewAfterSnooze(open.value(), result);
             }
             // Each side of a network partition may have raised this alarm, and a button acknowledges only the copy in its message.
             if (open.value().source().isSilence() && result.acknowledgement(result.key(open.value())) != null) {
-                hushed.add(open.value().id());
+                silencedIds.add(open.value().id());
             }
         }
-        snoozed = hushed;
+        silenced = silencedIds;
         stillBad = result.stillBad();
-        recordTrouble = watched.record.trouble(now);
-        return new Checked(result, silence, missed);
+        recordTrouble = watched.record.warning(now);
+        return new Checked(result, silence, missingHosts);
     }
 
     /** Raises an acknowledged alarm anew when its snooze ends. Users expect a message then, but acknowledged alarms get no reminders. */
@@ -268,7 +268,7 @@ public final class AlarmWatcher {
                 .filter(snooze -> snooze.clock() > ack.event().clock()).map(LogbookEvent::key).toList();
         result.owedSnoozes.addAll(later);
         if (!later.isEmpty() && result.isFound(alarm) && !result.isEnding(alarm) && result.isInForce(alarm)) {
-            result.renew(result.findings.get(key), "its snooze is over", 0);
+            result.renew(result.alarms.get(key), "its snooze is over", 0);
         }
     }
 
@@ -276,18 +276,18 @@ public final class AlarmWatcher {
      * Ends an alarm whose rule is gone or no longer selects its sensor. A rule that only a later release can parse does not count as gone.
      * A rule removed during this step counts only from the next step, which also sees the rule's replacement.
      */
-    private void endIfUnwatched(LogbookEntry<Alarm> open, Assessment result) {
+    private void endIfUnmonitored(LogbookEntry<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
         if (source.kind().hasRule() && !book.rules.has(source.rule()) && logbook.get(AlarmBook.RULE, source.rule()).isEmpty()) {
-            result.unwatched(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");
+            result.endUnmonitored(open, RuleEdit.successor(book, open).isPresent() ? "its rule was changed" : "its rule was removed");
         } else if (result.hasLeftItsRule(source)) {
-            result.unselected(open, "its rule does not name it any more");
+            result.endUnselected(open, "its rule does not name it any more");
         }
     }
 
     /** Returns whether the alarm is acknowledged or snoozed. An acknowledgement counts once it is in the local logbook. Thread-safe. */
     public boolean isHushed(String alarm) {
-        return snoozed.contains(alarm) || logbook.get(AlarmBook.ACK, alarm).isPresent();
+        return silenced.contains(alarm) || logbook.get(AlarmBook.ACK, alarm).isPresent();
     }
 
     /** Returns whether the alarm's problem persists, within its rule's hours, and is neither acknowledged nor snoozed. Thread-safe. */
@@ -334,7 +334,7 @@ public final class AlarmWatcher {
         Checked checked = check(now);
         BoardBuilder builder = new BoardBuilder(watched, checked.result());
         List<Finding> found = builder.troubles(channels.get());
-        checked.missed().forEach(host -> found.add(Finding.hostMissing(host)));
+        checked.missingHosts().forEach(host -> found.add(Finding.hostMissing(host)));
         AlarmBoard board = builder.build(roster.self(), channels.get());
         found.addAll(new AlarmFindings(watched, presence, checked.result(), board).all(isThermometer));
         return found;

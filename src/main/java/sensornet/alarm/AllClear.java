@@ -17,22 +17,22 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
             action.run();
         } else {
             awaitSensors(source);
-            result.whenDue(presence.came(source.host()) + WAIT_MS, action);
+            result.whenDue(presence.joinedAt(source.host()) + WAIT_MS, action);
         }
     }
 
     boolean hasHeardAllSensors(Alarm.Source source) {
-        return concerned(source).noneMatch(series -> series.isQuiet(result.now));
+        return affected(source).noneMatch(series -> series.isQuiet(result.now));
     }
 
     /** Makes the next reading of each affected sensor that is still silent trigger a step. */
     void awaitSensors(Alarm.Source source) {
-        concerned(source).filter(series -> series.isQuiet(result.now)).forEach(WatchedSeries::awaitNextValue);
+        affected(source).filter(series -> series.isQuiet(result.now)).forEach(WatchedSeries::awaitNextValue);
     }
 
     /** Returns a "; but ..." clause that says what is still wrong, or an empty string if all is clear. */
-    String objection(Alarm.Source source) {
-        List<String> all = concerned(source).map(series -> objection(source, series))
+    String caveat(Alarm.Source source) {
+        List<String> all = affected(source).map(series -> caveat(source, series))
                 .filter(text -> !text.isEmpty()).distinct().toList();
         if (all.isEmpty()) {
             return "";
@@ -40,21 +40,21 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
         return "; but " + all.get(0) + (all.size() > 1 ? ", and more is wrong" : "");
     }
 
-    private Stream<WatchedSeries> concerned(Alarm.Source source) {
+    private Stream<WatchedSeries> affected(Alarm.Source source) {
         if (!source.sensor().isEmpty()) {
             return watched.series(source.sensor()).stream();
         }
-        return watched.counting().stream().filter(series -> source.kind() != Alarm.Kind.DISK
+        return watched.activeSeries().stream().filter(series -> source.kind() != Alarm.Kind.DISK
                 && (source.host().isEmpty() ? !result.book.retired.has(series.owner.host()) : source.host().equals(series.owner.host())));
     }
 
-    private String objection(Alarm.Source ended, WatchedSeries series) {
+    private String caveat(Alarm.Source ended, WatchedSeries series) {
         // One working probe is enough to show that an excursion is over. The other probe's silence raises its own alarm.
         boolean isExcused = ended.kind() == Alarm.Kind.LIMIT && series.isCovered(result.now);
         if (series.isQuiet(result.now) && !isExcused) {
             return series.subject() + " has given no value since " + result.clock(series.lastSign().heard());
         }
         return series.brokenLimits(result.now).findFirst().map(rule -> series.subject() + " is "
-                + Sentences.passed(rule, series.newest().value(), result.scale)).orElse("");
+                + Sentences.violation(rule, series.newest().value(), result.scale)).orElse("");
     }
 }

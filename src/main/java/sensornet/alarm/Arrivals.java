@@ -16,7 +16,7 @@ final class Arrivals {
     /** A sensor that sends live readings for this long within one upload is streaming, not batching, even if a backlog came first. */
     private static final long STREAM_MS = 30_000;
     /** A first upload with more readings than this is more likely a file than a regular batch. */
-    private static final int MOST_IN_FIRST_BATCH = 8;
+    private static final int MAX_FIRST_BATCH = 8;
 
     /** The peer process that took the last reading, or empty until the feed has delivered a reading. */
     private String origin = "";
@@ -35,8 +35,8 @@ final class Arrivals {
     private long uploads;
     private long lastArrival = Now.LONG_AGO;
     private Batch batch;
-    private long coveredBefore;
-    private long coveredEarlier;
+    private long previousSpanMs;
+    private long olderSpanMs;
 
     private static final class Batch {
         private final long arrival;
@@ -81,8 +81,8 @@ final class Arrivals {
         // Only a current reading starts a new upload: a logger may send that reading first, and its older ones minutes later.
         if (batch == null || (now.steady() - lastArrival > UPLOAD_MS && arrival.isPresent())) {
             pauses.pause(batch == null ? 0 : now.steady() - lastArrival, now.steady());
-            coveredEarlier = coveredBefore;
-            coveredBefore = covered();
+            olderSpanMs = previousSpanMs;
+            previousSpanMs = uploadSpanMs();
             batch = new Batch(time, now.steady(), now.steady() - lastArrival);
             uploads++;
         } else {
@@ -100,7 +100,7 @@ final class Arrivals {
     }
 
     /** Returns the time span over which the last upload's readings were collected, or 0 if each was sent as it was measured. */
-    private long covered() {
+    private long uploadSpanMs() {
         long span = batch == null || isStreaming() ? 0 : batch.latest - batch.earliest;
         return span == 0 || span <= 2 * (lastArrival - batch.arrival) + UPLOAD_MS ? 0
                 : Math.min(Math.min(batch.waited, Spans.DAY), batch.size * batch.usualStep());
@@ -113,18 +113,18 @@ final class Arrivals {
      * @param remembered the stored interval, which substitutes for uploads that this process has not seen
      */
     long uploadMs(long remembered) {
-        long a = uploads > 0 ? covered() : remembered;
-        long b = uploads > 1 ? coveredBefore : remembered;
-        long c = uploads > 2 ? coveredEarlier : remembered;
+        long a = uploads > 0 ? uploadSpanMs() : remembered;
+        long b = uploads > 1 ? previousSpanMs : remembered;
+        long c = uploads > 2 ? olderSpanMs : remembered;
         long median = Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
         long least = Math.min(a, Math.min(b, c));
-        return isStreaming() || median == 0 ? 0 : Math.max(least, Math.min(median, pauses.limit().mostMs() / UsualInterval.MISSED));
+        return isStreaming() || median == 0 ? 0 : Math.max(least, Math.min(median, pauses.limit().maxMs() / UsualInterval.MISSED));
     }
 
     /** Returns the expected time until the next batch if a new sensor began with a small, evenly spaced batch, and 0 otherwise. */
     private long firstBatchMs() {
-        boolean isFirst = batch != null && rows - batch.size <= 1 && batch.size <= MOST_IN_FIRST_BATCH && batch.longestStep <= Spans.HOUR;
-        return isFirst && batch.longestStep <= 2 * batch.usualStep() ? covered() : 0;
+        boolean isFirst = batch != null && rows - batch.size <= 1 && batch.size <= MAX_FIRST_BATCH && batch.longestStep <= Spans.HOUR;
+        return isFirst && batch.longestStep <= 2 * batch.usualStep() ? uploadSpanMs() : 0;
     }
 
     /** @param remembered the stored upload interval; see {@link #uploadMs} */

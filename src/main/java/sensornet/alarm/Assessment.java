@@ -50,7 +50,7 @@ final class Assessment {
     final SensorNames names;
     final TemperatureScale scale;
     final ZoneId zone;
-    final Map<AlarmKey, Alarm> findings = new LinkedHashMap<>();
+    final Map<AlarmKey, Alarm> alarms = new LinkedHashMap<>();
     /** The open alarms that no check detected this time but that have a newer value, updated with that value and keyed by id. */
     final Map<String, Alarm> unsettled = new HashMap<>();
     final Map<AlarmKey, Renewal> reraising = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ final class Assessment {
     private final Map<String, Integer> perRule = new HashMap<>();
     private int total;
     private int withoutRoom;
-    private long wake = Now.NEVER;
+    private long wakeAt = Now.NEVER;
 
     Assessment(AlarmBook book, SensorNames names, ZoneId zone, TemperatureScale scale, Now now) {
         this.scale = scale;
@@ -113,12 +113,12 @@ final class Assessment {
     /** Schedules another assessment at the given steady time, if that is in the future. */
     void lookAgainAt(long time) {
         if (!isDue(time)) {
-            wake = Math.min(wake, time);
+            wakeAt = Math.min(wakeAt, time);
         }
     }
 
     void lookAgainAtOnce() {
-        wake = now.steady();
+        wakeAt = now.steady();
     }
 
     /** Runs the action if the steady time has been reached. Otherwise only schedules another assessment for that time. */
@@ -130,8 +130,8 @@ final class Assessment {
         }
     }
 
-    long wake() {
-        return wake;
+    long wakeAt() {
+        return wakeAt;
     }
 
     /**
@@ -140,7 +140,7 @@ final class Assessment {
      * @return false if too many alarms are open
      */
     boolean reserveRoom(AlarmKey key) {
-        if (open.containsKey(key) || findings.containsKey(key)) {
+        if (open.containsKey(key) || alarms.containsKey(key)) {
             return true;
         }
         if (!key.sensor().isEmpty() && (total >= MAX_OPEN || perRule.getOrDefault(key.rule(), 0) >= MAX_OPEN_PER_RULE)) {
@@ -170,7 +170,7 @@ final class Assessment {
 
     /** Returns whether the checks have detected the alarm's problem in this assessment. */
     boolean isFound(Alarm alarm) {
-        return findings.containsKey(key(alarm));
+        return alarms.containsKey(key(alarm));
     }
 
     /** Returns the ids of the open, unacknowledged alarms whose problem persists and whose rules are within their hours. */
@@ -229,13 +229,13 @@ final class Assessment {
     Alarm alarm(Alarm.Source source, String cause, long since, Alarm.Evidence evidence, Wording text) {
         AlarmKey key = AlarmKey.of(source, names);
         String id = Notice.digest(String.join("\n", source.kind().word(), key.rule(), source.sensor(), source.host(), cause));
-        return new Alarm(unused(id), source, wall(since, evidence), now.steady() - since, evidence, text);
+        return new Alarm(unusedId(id), source, wall(since, evidence), now.steady() - since, evidence, text);
     }
 
     /** Rehashes the id until it is unused. Ids must not be reused, but the cause of a manually ended alarm may be detected again. */
-    String unused(String wanted) {
+    String unusedId(String wanted) {
         String id = wanted;
-        while (book.cleared.has(id) || book.spent.has(id) || book.raised.has(id)) {
+        while (book.cleared.has(id) || book.usedIds.has(id) || book.raised.has(id)) {
             id = Notice.digest(id);
         }
         return id;
@@ -248,7 +248,7 @@ final class Assessment {
 
     void found(Alarm alarm) {
         if (!hasLeftItsRule(alarm.source())) { // Otherwise the alarm would be raised and ended in a tight loop.
-            findings.putIfAbsent(key(alarm), alarm);
+            alarms.putIfAbsent(key(alarm), alarm);
         }
     }
 
@@ -259,9 +259,9 @@ final class Assessment {
     }
 
     /** Returns the open alarm updated with its newest value, duration and text. */
-    Alarm present(LogbookEntry<Alarm> open) {
+    Alarm current(LogbookEntry<Alarm> open) {
         Alarm alarm = open.value();
-        Alarm newest = findings.getOrDefault(key(alarm), unsettled.get(alarm.id()));
+        Alarm newest = alarms.getOrDefault(key(alarm), unsettled.get(alarm.id()));
         return new Alarm(alarm.id(), alarm.source(), alarm.since(), now.steady() - since(open),
                 (newest == null ? alarm : newest).evidence(), newest == null ? alarm.sentence().outdated() : newest.sentence());
     }
@@ -281,18 +281,18 @@ final class Assessment {
         end(alarm, at, evidence, text, true);
     }
 
-    void unwatched(LogbookEntry<Alarm> alarm, String why) {
+    void endUnmonitored(LogbookEntry<Alarm> alarm, String why) {
         endWithoutAllClear(alarm, alarm.value().evidence(), Wording.of(why));
         reraising.remove(key(alarm.value()));
     }
 
     /** Ends an alarm whose rules no longer select its probe. */
-    void unselected(LogbookEntry<Alarm> alarm, String whyIfVisible) {
+    void endUnselected(LogbookEntry<Alarm> alarm, String whyIfVisible) {
         String probe = alarm.value().source().sensor();
         if (names.ids(probe).stream().allMatch(names::isHidden)) {
-            unwatched(alarm, "it was hidden");
+            endUnmonitored(alarm, "it was hidden");
         } else {
-            unwatched(alarm, names.isRetired(probe) ? "its probe " + probe + " is retired" : whyIfVisible);
+            endUnmonitored(alarm, names.isRetired(probe) ? "its probe " + probe + " is retired" : whyIfVisible);
         }
     }
 
@@ -300,7 +300,7 @@ final class Assessment {
     void renew(Alarm next, String why, long steps) {
         AlarmKey key = key(next);
         long unansweredMs = acknowledgement(key) != null ? 0 : open(key).stream()
-                .mapToLong(old -> now.steady() - old.at(now) + Alarm.whole(old.event(), Notice.UNANSWERED)).max().orElse(0);
+                .mapToLong(old -> now.steady() - old.at(now) + Alarm.longField(old.event(), Notice.UNANSWERED)).max().orElse(0);
         if (reraising.putIfAbsent(key, new Renewal(next, steps, unansweredMs)) == null) {
             open(key).forEach(old -> endWithoutAllClear(old, new Alarm.Evidence(next.evidence().value(), old.value().evidence().worst(),
                     old.value().evidence().from(), next.evidence().newest()), Wording.of(why + ", so a new alarm follows")));
@@ -333,7 +333,7 @@ final class Assessment {
     /** Returns the steady time until which a new alarm is held back, because it is snoozed or its sensor is flapping. */
     long heldUntil(Alarm alarm) {
         return recoveries(key(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
-                .mapToLong(last -> last.at(now) - Alarm.whole(last.event(), "open") + Alarm.FLAPPING_MS)
+                .mapToLong(last -> last.at(now) - Alarm.longField(last.event(), "open") + Alarm.FLAPPING_MS)
                 .reduce(snoozedUntil(alarm), Math::max);
     }
 

@@ -26,13 +26,13 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         List<AlarmBoard.Open> alarms = alarms();
         Map<String, PresentState> states = new SensorStates(watched, result, alarms).all();
         List<AlarmBoard.QuietSensor> quiet = new ArrayList<>();
-        Map<RuleSet, Integer> users = new IdentityHashMap<>();
+        Map<RuleSet, Integer> sensorCounts = new IdentityHashMap<>();
         Set<String> shownNames = new HashSet<>();
         int withinLimits = 0;
         for (WatchedSensor sensor : watched.sensors()) {
             List<WatchedSeries> shown = shown(sensor);
             sensor.sets.stream().filter(set -> shown.stream().anyMatch(series -> series.rules() == set))
-                    .forEach(set -> users.merge(set, 1, Integer::sum));
+                    .forEach(set -> sensorCounts.merge(set, 1, Integer::sum));
             Optional<WatchedSeries> missed = shown.stream().filter(series -> series.isQuiet(now)).findFirst();
             missed.ifPresent(series -> quiet.add(new AlarmBoard.QuietSensor(series.owner.id, series.owner.name(),
                     now.toWall(series.lastSign().heard()), !SensorStates.isSilent(sensor, now))));
@@ -41,14 +41,15 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
             }
             withinLimits += states.get(sensor.name) == PresentState.OK && sensor.hasLimits() ? 1 : 0;
         }
-        Map<String, String> unwatched = new LinkedHashMap<>();
+        Map<String, String> unmonitored = new LinkedHashMap<>();
         List<String> recorded = watched.record.ids(now);
-        Map<String, String> given = new LinkedHashMap<>();
-        recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> given.put(id, names.name(id)));
+        Map<String, String> namesById = new LinkedHashMap<>();
+        recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> namesById.put(id, names.name(id)));
         recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id) && !book.isDiscarded(id, names))
-                .forEach(id -> unwatched.merge(names.name(id), id, (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
-        return new AlarmBoard(rules(users), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
-                List.copyOf(unwatched.values()), withinLimits, shortest(this::ringsAfter), given);
+                .forEach(id -> unmonitored.merge(names.name(id), id,
+                        (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
+        return new AlarmBoard(rules(sensorCounts), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
+                List.copyOf(unmonitored.values()), withinLimits, shortest(this::silenceLimitMs), namesById);
     }
 
     Map<String, PresentState> states() {
@@ -75,7 +76,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
      * Returns the milliseconds of silence after which the series raises an alarm. If the series has no rules on its values, only its
      * {@code silent} rules count, including those that are currently outside their hours.
      */
-    private long ringsAfter(WatchedSeries series) {
+    private long silenceLimitMs(WatchedSeries series) {
         if (!series.rules().onValues().isEmpty()) {
             return series.silence(now).millis();
         }
@@ -88,11 +89,11 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         for (LogbookEntry<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             if (!result.isEnding(alarm) && !book.cleared.has(alarm.id())) {
-                alarms.add(listed(result.present(open), Now.LONG_AGO));
+                alarms.add(listed(result.current(open), Now.LONG_AGO));
             }
         }
         result.reraising.values().forEach(renewal -> alarms.add(listed(renewal.alarm(), Now.LONG_AGO)));
-        result.findings.forEach((key, alarm) -> {
+        result.alarms.forEach((key, alarm) -> {
             long held = result.heldUntil(alarm);
             if (result.open(key).isEmpty() && held > now.steady()) {
                 alarms.add(listed(alarm, held));
@@ -124,12 +125,12 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                 snooze > now.steady(), held > now.steady() ? now.toWall(held) : 0);
     }
 
-    private List<AlarmBoard.Listed> rules(Map<RuleSet, Integer> users) {
+    private List<AlarmBoard.Listed> rules(Map<RuleSet, Integer> sensorCounts) {
         Map<String, Integer> counts = new HashMap<>();
-        users.forEach((set, n) -> set.all().forEach(rule -> counts.merge(rule.text(), n, Integer::sum)));
+        sensorCounts.forEach((set, n) -> set.all().forEach(rule -> counts.merge(rule.text(), n, Integer::sum)));
         return book.rulesInOrder().map(rule -> new AlarmBoard.Listed(rule.value(), rule.event().author(), rule.event().timeMs(),
                 rule.value().isAboutHosts() ? -1 : counts.getOrDefault(rule.value().text(), 0),
-                rule.value().subject().presentName(names))).toList();
+                rule.value().subject().currentName(names))).toList();
     }
 
     private List<AlarmBoard.Snooze> snoozes() {
@@ -139,13 +140,13 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
     private AlarmBoard.Snooze listed(LogbookEntry<Long> snooze) {
         Optional<Defrost> defrost = result.defrosts.stream().filter(each -> each.snooze() == snooze).findAny();
         return new AlarmBoard.Snooze(snooze.event().key(), now.toWall(snooze.at(now) + snooze.value()), snooze.event().author(),
-                AlarmBook.snoozed(snooze.event(), names), snooze.event().field("comment"), defrost.isPresent(),
+                AlarmBook.snoozeLabel(snooze.event(), names), snooze.event().field("comment"), defrost.isPresent(),
                 defrost.filter(each -> !each.held().isEmpty()).isPresent(), AlarmBook.isSensorOnly(snooze.event()));
     }
 
     private List<String> troubles(String self, Set<String> channels) {
         return Stream.concat(troubles(channels).stream().map(Finding::line),
-                Stream.ofNullable(watched.record.trouble(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
+                Stream.ofNullable(watched.record.warning(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
     }
 
     /** Returns the group-wide reasons why alarms may be missed: too many open alarms, and rules that name an unknown channel. */
@@ -160,7 +161,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         book.ruleList().forEach(rule -> rule.channels().stream().filter(name -> !channels.contains(name)).forEach(name -> troubles
                 .add(Finding.trouble("rule_without_channel", rule.text(), "no host has the channel named in the rule '" + rule.text() + "'",
                         "add the channel " + name + "=URL with peer setup, or correct the rule")
-                        .meaning("alarms for " + rule.subject().presentName(names) + " do not reach " + name))));
+                        .meaning("alarms for " + rule.subject().currentName(names) + " do not reach " + name))));
         return troubles;
     }
 }

@@ -10,7 +10,7 @@ public sealed interface Condition {
      */
     record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
         /** A limit that is more than this many °C away from the measured temperature is probably a typo. */
-        private static final double FAR = 20;
+        private static final double FAR_CELSIUS = 20;
         private static final double TOLERANCE = 1e-12;
 
         public boolean isBad(double value) {
@@ -63,11 +63,11 @@ public sealed interface Condition {
         }
 
         boolean lackMinus(double celsius) {
-            return Double.isFinite(high) && high >= FAR / 4 && celsius < -high;
+            return Double.isFinite(high) && high >= FAR_CELSIUS / 4 && celsius < -high;
         }
 
         boolean areFarFrom(double celsius) {
-            return -excess(celsius) > FAR;
+            return -excess(celsius) > FAR_CELSIUS;
         }
 
         double excess(double value) {

@@ -42,7 +42,7 @@ public final class Coverage {
     }
 
     /** An active snooze. The event identifies it across snapshots, and {@code until} is its end time, formatted for display. */
-    record Muting(LogbookEvent event, String until, boolean isOfOneAlarm) {
+    record Snooze(LogbookEvent event, String until, boolean isOfOneAlarm) {
         /** Describes the snooze. A pattern is included, because the user needs that exact pattern to end the snooze. */
         String words() {
             if (isOfOneAlarm) {
@@ -51,13 +51,13 @@ public final class Coverage {
             return new Selector(event.key()).isPattern() ? "for " + event.key() + ", until " + until : "until " + until;
         }
 
-        boolean isAmong(List<Muting> snoozes) {
+        boolean isAmong(List<Snooze> snoozes) {
             return snoozes.stream().anyMatch(other -> other.event.id().equals(event.id()));
         }
     }
 
     /** @param probes the sensor's ids that are in service, which excludes replaced and abandoned probes */
-    record Sensor(String name, Set<String> probes, Set<String> rules, List<Check> checks, List<Muting> snoozes, boolean isHidden,
+    record Sensor(String name, Set<String> probes, Set<String> rules, List<Check> checks, List<Snooze> snoozes, boolean isHidden,
             boolean isStopped) {
         static Sensor unmonitored(String name) {
             return new Sensor(name, Set.of(), Set.of(), List.of(), List.of(), false, false);
@@ -65,7 +65,7 @@ public final class Coverage {
     }
 
     /** @param sensors the names of the monitored sensors that this host reads */
-    record Host(boolean isMonitored, List<Muting> snoozes, List<String> sensors) {
+    record Host(boolean isMonitored, List<Snooze> snoozes, List<String> sensors) {
         static final Host UNKNOWN = new Host(false, List.of(), List.of());
     }
 
@@ -95,7 +95,7 @@ public final class Coverage {
         HostCheck hostCheck = new HostCheck(watcher.presence, watcher.book, state, !watcher.channels.get().isEmpty());
         for (String host : watcher.presence.known()) {
             List<String> own = sensorsByHost.getOrDefault(host, List.of());
-            List<Muting> snoozes = snoozes(Alarm.Source.builtIn(Alarm.Kind.HOST, "", host), alarm -> alarm.host().equals(host), state);
+            List<Snooze> snoozes = snoozes(Alarm.Source.builtIn(Alarm.Kind.HOST, "", host), alarm -> alarm.host().equals(host), state);
             hosts.put(host, new Host(hostCheck.isMonitored(host, !own.isEmpty()), snoozes, own));
         }
     }
@@ -135,13 +135,13 @@ public final class Coverage {
     }
 
     /** Returns the running snoozes of a sensor or host, including those that hold back only one of its open alarms. */
-    private List<Muting> snoozes(Alarm.Source anyAlarm, Predicate<Alarm.Source> isOwnAlarm, Assessment state) {
-        List<Muting> found = new ArrayList<>();
+    private List<Snooze> snoozes(Alarm.Source anyAlarm, Predicate<Alarm.Source> isOwnAlarm, Assessment state) {
+        List<Snooze> found = new ArrayList<>();
         for (LogbookEntry<Long> snooze : state.book.runningSnoozes(state.now)) {
             LogbookEntry<Alarm> open = state.book.raised.get(snooze.event().key());
             boolean isOfOneAlarm = open != null && isOwnAlarm.test(open.value().source());
             if (isOfOneAlarm || AlarmBook.covers(snooze.event(), anyAlarm, names)) {
-                found.add(new Muting(snooze.event(), state.clock(snooze.at(state.now) + snooze.value()), isOfOneAlarm));
+                found.add(new Snooze(snooze.event(), state.clock(snooze.at(state.now) + snooze.value()), isOfOneAlarm));
             }
         }
         return found;

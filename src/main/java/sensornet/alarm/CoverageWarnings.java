@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sensornet.alarm.Coverage.Check;
 import sensornet.alarm.Coverage.Host;
-import sensornet.alarm.Coverage.Muting;
+import sensornet.alarm.Coverage.Snooze;
 import sensornet.alarm.Coverage.Sensor;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.query.NaturalOrder;
@@ -161,10 +161,10 @@ final class CoverageWarnings {
         }
     }
 
-    private void compareSnoozes(String name, boolean isHost, List<Muting> was, List<Muting> is) {
+    private void compareSnoozes(String name, boolean isHost, List<Snooze> was, List<Snooze> is) {
         List<String> keys = is.stream().map(snooze -> snooze.event().key()).toList();
         boolean hasEndedOne = was.stream().anyMatch(old -> !keys.contains(old.event().key()));
-        for (Muting snooze : is) {
+        for (Snooze snooze : is) {
             if (snooze.isAmong(was) && hasEndedOne) {
                 add(new Line(Effect.STILL_SNOOZED, snooze.words(), isHost), name);
             } else if (!snooze.isAmong(was) && !snooze.isOfOneAlarm()) {

@@ -20,8 +20,8 @@ import sensornet.logbook.Edit;
  */
 final class Decisions {
     /** How long a used alarm id is remembered. This exceeds the time for which a message is kept for a failing channel. */
-    private static final long SPENT_MS = 8 * Spans.DAY;
-    private static final int MAX_SPENT = 500;
+    private static final long USED_ID_TTL_MS = 8 * Spans.DAY;
+    private static final int MAX_USED_IDS = 500;
     /** Limits the stored startups, because a peer without a fixed id appears as a new host after every restart. */
     private static final int MAX_STARTS = 500;
 
@@ -42,30 +42,30 @@ final class Decisions {
         this.now = result.now;
     }
 
-    /** @param missed the missing hosts whose absence must be recorded in the logbook */
-    List<Edit> make(HostPresence presence, List<String> missed) {
-        for (String host : missed) {
+    /** @param missingHosts the missing hosts whose absence must be recorded in the logbook */
+    List<Edit> make(HostPresence presence, List<String> missingHosts) {
+        for (String host : missingHosts) {
             if (!book.gone.has(host)) {
-                edits.add(book.gone.put(host, Map.of("lasted", Long.toString(now.steady() - presence.went(host, now)),
+                edits.add(book.gone.put(host, Map.of("lasted", Long.toString(now.steady() - presence.leftAt(host, now)),
                         Edit.SUMMARY, "Host " + host + " is gone")));
             }
         }
         book.gone.keys().stream().filter(presence::isMember).forEach(host -> edits.add(book.gone.remove(host,
                 "Host " + host + " is back")));
-        book.raised.all().forEach(this::follow);
+        book.raised.all().forEach(this::remindOrEnd);
         result.reraising.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
-        result.findings.forEach((key, alarm) -> {
+        result.alarms.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
                 result.whenDue(Math.max(result.heldUntil(alarm), partitionRecovery.awaitsRowsUntil(alarm)), () -> raiseFirst(alarm));
             }
         });
-        tellStillOpen();
+        remindStillOpen();
         if (result.hasRestartWait()) {
             edits.add(book.restartWaits.put(Long.toString(now.wall()), Map.of()));
         }
         edits.addAll(new DefrostEnds(allClear).edits());
         forgetStarts(presence);
-        forget();
+        forgetExpired();
         return edits;
     }
 
@@ -102,7 +102,7 @@ final class Decisions {
     private void raise(Alarm alarm, long steps, long unansweredMs, boolean isLate) {
         String missing = partitionRecovery.causeOf(alarm.source());
         Alarm announced = steps > 0 ? alarm.withPrefix("It got worse: ") : alarm;
-        tell(announced, Notice.State.RAISED, 0, isLate, false, unansweredMs, details(announced, missing, ""));
+        addNotice(announced, Notice.State.RAISED, 0, isLate, false, unansweredMs, details(announced, missing, ""));
         Map<String, String> fields = alarm.fields();
         fields.putAll(alarm.sentence().fields());
         if (!missing.isEmpty()) {
@@ -113,22 +113,22 @@ final class Decisions {
     }
 
     private void clear(Alarm ending, boolean isRecovery, Map<String, String> more) {
-        String objection = isRecovery ? allClear.objection(ending.source()) : "";
-        Alarm alarm = ending.withText(ending.sentence().then(objection));
+        String caveat = isRecovery ? allClear.caveat(ending.source()) : "";
+        Alarm alarm = ending.withText(ending.sentence().then(caveat));
         boolean isLate = more.containsKey("late");
-        tell(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !objection.isEmpty(), 0,
+        addNotice(alarm, Notice.State.CLEARED, 0, isLate, !isRecovery || !caveat.isEmpty(), 0,
                 details(alarm, more.getOrDefault(NoticeDetails.MISSING, ""), more.getOrDefault(NoticeDetails.OUTAGE, "")));
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
-        if (!isRecovery || mayRingAgainWithItsId(alarm.source(), isLate)) {
-            edits.add(book.spent.put(alarm.id(), Map.of()));
+        if (!isRecovery || mayRepeatId(alarm.source(), isLate)) {
+            edits.add(book.usedIds.put(alarm.id(), Map.of()));
         }
         edits.add(book.cleared.put(alarm.id(), fields));
         edits.add(book.raised.forget(alarm.id()));
     }
 
     /** Returns whether a later alarm could get the same id. Ids are derived from an alarm's cause, and must not be reused. */
-    private boolean mayRingAgainWithItsId(Alarm.Source source, boolean isLate) {
+    private boolean mayRepeatId(Alarm.Source source, boolean isLate) {
         // Later rows may show that the excursion continued intermittently, which raises an alarm with the same first reading.
         boolean mayGoOn = book.ruleOf(source).filter(Judge::canBeIntermittent).isPresent();
         boolean isPastOutage = isLate && source.sensor().isEmpty();
@@ -136,7 +136,7 @@ final class Decisions {
         return mayGoOn || isPastOutage || hasSeveralProbes;
     }
 
-    private void follow(LogbookEntry<Alarm> open) {
+    private void remindOrEnd(LogbookEntry<Alarm> open) {
         String id = open.value().id();
         Assessment.Ending ending = result.endings.get(id);
         AlarmKey key = result.key(open.value());
@@ -154,7 +154,7 @@ final class Decisions {
     }
 
     private long allClearAt(LogbookEntry<Alarm> open) {
-        if (partitionRecovery.isOfOutage(open)) {
+        if (partitionRecovery.isCausedByPartition(open)) {
             allClear.awaitSensors(open.value().source());
             return partitionRecovery.endsAt();
         }
@@ -162,11 +162,11 @@ final class Decisions {
     }
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
-        boolean isOfOutage = partitionRecovery.isOfOutage(open);
+        boolean isOfOutage = partitionRecovery.isCausedByPartition(open);
         // An isolated host's alarms about the others do not count as flapping, or they would delay the alarm for a real failure. Alarms
         // about the isolated host itself do count.
-        boolean wasSaidByCutOffHost = isOfOutage && open.event().field("alone").equals("true");
-        boolean countsAsFlapping = ending.isRecovery() && !wasSaidByCutOffHost;
+        boolean wasRaisedInIsolation = isOfOutage && open.event().field("alone").equals("true");
+        boolean countsAsFlapping = ending.isRecovery() && !wasRaisedInIsolation;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
                 "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, PartitionRecovery.missingHost(open),
                 NoticeDetails.OUTAGE, isOfOutage ? partitionRecovery.sentence() : ""));
@@ -182,15 +182,15 @@ final class Decisions {
     }
 
     private long nextReminder(LogbookEntry<Alarm> open) {
-        LogbookEntry<?> told = book.lastMessage(open);
+        LogbookEntry<?> lastMessage = book.lastMessage(open);
         long snoozed = result.snoozedUntil(open.value());
-        if (snoozed > told.at(now)) {
+        if (snoozed > lastMessage.at(now)) {
             return snoozed;
         }
         // Remind at once if the all-clear of an older excursion, whose rows arrived late, may have switched off this alarm's siren.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
-                .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, told));
-        return wasSirenStopped ? told.at(now) : told.at(now) + Reminders.EVERY_MS;
+                .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, lastMessage));
+        return wasSirenStopped ? lastMessage.at(now) : lastMessage.at(now) + Reminders.EVERY_MS;
     }
 
     /** Returns whether the entry may be the later one. Times count too, since logical clocks do not order events across a partition. */
@@ -202,40 +202,40 @@ final class Decisions {
         Alarm alarm = open.value();
         LogbookEntry<Long> last = book.reminders.get(alarm.id());
         long number = last == null ? 1 : last.value() + 1;
-        Alarm present = result.present(open)
+        Alarm current = result.current(open)
                 .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
-        tell(present, Notice.State.REMINDER, number, false, false, 0, details(present, PartitionRecovery.missingHost(open), ""));
+        addNotice(current, Notice.State.REMINDER, number, false, false, 0, details(current, PartitionRecovery.missingHost(open), ""));
         // Store the value that users know. They get only some of the later reminders, so a worse value in one still counts as unreported. A
         // brief return within the limits does not change the stored value.
-        Alarm before = book.lastTold(open).value();
+        Alarm before = book.lastReported(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
-                .filter(rule -> rule.excess(present.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
+                .filter(rule -> rule.excess(current.evidence().value()) < rule.excess(before.evidence().value())).isPresent();
         boolean isKnownNow = result.isFound(alarm) && (Reminders.oneIn(number) == 1 || isBetter);
-        Map<String, String> fields = (isKnownNow ? present : before).withText(present.sentence()).fields();
+        Map<String, String> fields = (isKnownNow ? current : before).withText(current.sentence()).fields();
         fields.put("number", Long.toString(number));
         edits.add(book.reminders.put(alarm.id(), fields));
     }
 
     /** Reminds users once a day of acknowledged alarms that are still open. Reminders due within half a day join the same message. */
-    private void tellStillOpen() {
-        Map<LogbookEntry<Alarm>, Long> told = new LinkedHashMap<>();
+    private void remindStillOpen() {
+        Map<LogbookEntry<Alarm>, Long> notifiedAt = new LinkedHashMap<>();
         for (LogbookEntry<Alarm> open : book.raised.all()) {
             Alarm alarm = open.value();
             LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
             if (ack != null && !result.isEnding(alarm) && result.isInForce(alarm) && !result.isSnoozed(alarm)) {
-                told.put(open, (book.lasting.has(alarm.id()) ? book.lasting.get(alarm.id()) : ack).at(now));
+                notifiedAt.put(open, (book.stillOpen.has(alarm.id()) ? book.stillOpen.get(alarm.id()) : ack).at(now));
             }
         }
-        long due = told.isEmpty() ? Now.NEVER : Collections.min(told.values()) + Spans.DAY;
+        long due = notifiedAt.isEmpty() ? Now.NEVER : Collections.min(notifiedAt.values()) + Spans.DAY;
         result.lookAgainAt(due);
         if (result.isDue(due)) {
-            told.values().removeIf(at -> now.steady() - at < Spans.DAY / 2);
-            told.keySet().forEach(open -> edits.add(book.lasting.put(open.value().id(), Map.of("text", result.present(open).text()
+            notifiedAt.values().removeIf(at -> now.steady() - at < Spans.DAY / 2);
+            notifiedAt.keySet().forEach(open -> edits.add(book.stillOpen.put(open.value().id(), Map.of("text", result.current(open).text()
                     + "; acknowledged by " + book.acks.get(open.value().id()).event().author()))));
         }
     }
 
-    private void tell(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs,
+    private void addNotice(Alarm alarm, Notice.State state, long number, boolean isLate, boolean isUnresolved, long unansweredMs,
             NoticeDetails details) {
         Alarm.Source source = alarm.source();
         double value = alarm.evidence().value();
@@ -261,29 +261,29 @@ final class Decisions {
         boolean areTooMany = book.starts.keys().size() > MAX_STARTS;
         for (String host : book.starts.keys()) {
             if (!presence.isMember(host) && !book.permanent.has(host)) {
-                editAt(areTooMany ? Now.LONG_AGO : presence.went(host, now) + Spans.DAY, () -> book.starts.forget(host));
+                editAt(areTooMany ? Now.LONG_AGO : presence.leftAt(host, now) + Spans.DAY, () -> book.starts.forget(host));
             }
         }
     }
 
     /** Removes expired entries, because the logbook keeps every entry in memory until it is removed. */
-    private void forget() {
+    private void forgetExpired() {
         Set<String> current = new HashSet<>(book.raised.keys());
-        result.findings.values().forEach(finding -> current.add(finding.id()));
-        for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.lasting, book.recorded)) {
+        result.alarms.values().forEach(finding -> current.add(finding.id()));
+        for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.stillOpen, book.recorded)) {
             for (LogbookEntry<?> value : table.all()) {
                 if (!current.contains(value.event().key())) {
                     editAt(value.at(now) + Alarm.FLAPPING_MS, () -> table.forget(value.event().key()));
                 }
             }
         }
-        int surplus = book.spent.keys().size() - MAX_SPENT;
-        for (LogbookEntry<String> spent : book.spent.all()) {
-            editAt(surplus > 0 ? Now.LONG_AGO : spent.at(now) + SPENT_MS, () -> book.spent.forget(spent.value()));
+        int surplus = book.usedIds.keys().size() - MAX_USED_IDS;
+        for (LogbookEntry<String> used : book.usedIds.all()) {
+            editAt(surplus > 0 ? Now.LONG_AGO : used.at(now) + USED_ID_TTL_MS, () -> book.usedIds.forget(used.value()));
             surplus--;
         }
         for (LogbookEntry<Outage> outage : book.outages.all()) { // The host that wrote the entry may never return to remove it.
-            editAt(outage.at(now) + SPENT_MS, () -> book.outages.forget(outage.event().key()));
+            editAt(outage.at(now) + USED_ID_TTL_MS, () -> book.outages.forget(outage.event().key()));
         }
         for (LogbookEntry<String> wait : book.restartWaits.all()) {
             editAt(wait.at(now) + RestartWait.REMEMBERED_MS, () -> book.restartWaits.forget(wait.value()));
@@ -291,7 +291,7 @@ final class Decisions {
         for (LogbookEntry<Long> snooze : book.snoozes.all()) {
             if (!result.owedSnoozes.contains(snooze.event().key())) {
                 editAt(snooze.at(now) + snooze.value(), () -> book.snoozes.remove(snooze.event().key(),
-                        "The snooze for " + AlarmBook.snoozed(snooze.event(), result.names) + " has ended"));
+                        "The snooze for " + AlarmBook.snoozeLabel(snooze.event(), result.names) + " has ended"));
             }
         }
     }

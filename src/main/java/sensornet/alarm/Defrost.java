@@ -50,7 +50,7 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
 
     /** Returns the steady time at which the defrost began. Extending the defrost does not change that time. */
     long began(Now now) {
-        return snooze.at(now) - Alarm.whole(snooze.event(), ELAPSED);
+        return snooze.at(now) - Alarm.longField(snooze.event(), ELAPSED);
     }
 
     static boolean isEarlyEnd(Edit edit) {

@@ -40,8 +40,8 @@ final class DefrostEnds {
         }
         Set<WatchedSeries> followed = all.stream().flatMap(defrost -> deciding(defrost).stream()).collect(Collectors.toSet());
         allClear.watched().series().filter(series -> !followed.contains(series)).forEach(WatchedSeries::dropRangeHistory);
-        Set<String> present = all.stream().map(Defrost::identity).collect(Collectors.toSet());
-        book.held.all().stream().filter(held -> !present.contains(held.event().field(Defrost.IDENTITY)))
+        Set<String> identities = all.stream().map(Defrost::identity).collect(Collectors.toSet());
+        book.held.all().stream().filter(held -> !identities.contains(held.event().field(Defrost.IDENTITY)))
                 .forEach(held -> edits.add(book.held.forget(held.event().key())));
         return edits;
     }
@@ -95,7 +95,8 @@ final class DefrostEnds {
     private boolean isOverWithoutDeadProbes(Defrost defrost, LogbookEntry<Alarm> held, List<WatchedSeries> live) {
         long resumed = live.stream().mapToLong(WatchedSeries::resumed).min().orElseThrow();
         long deadAt = deciding(defrost).stream().filter(series -> !live.contains(series))
-                .mapToLong(series -> Math.max(series.newest().heard(), resumed) + Math.min(series.standsMs(result.now), MAX_PROBE_WAIT_MS))
+                .mapToLong(series -> Math.max(series.newest().heard(), resumed)
+                        + Math.min(series.validForMs(result.now), MAX_PROBE_WAIT_MS))
                 .max().orElse(Now.LONG_AGO);
         result.lookAgainAt(deadAt);
         Rule rule = book.ruleOf(held.value().source()).orElseThrow();
@@ -104,7 +105,7 @@ final class DefrostEnds {
 
     /** Returns the defrost's alarms: those already open, and those that would be raised without the snooze. */
     private Stream<Alarm> alarmsOf(Defrost defrost) {
-        Stream<Alarm> unraised = result.findings.values().stream().filter(alarm -> result.open(result.key(alarm)).isEmpty());
+        Stream<Alarm> unraised = result.alarms.values().stream().filter(alarm -> result.open(result.key(alarm)).isEmpty());
         return Stream.concat(book.raised.all().stream().map(LogbookEntry::value), unraised)
                 .filter(alarm -> defrost.concerns(alarm.source(), result.names));
     }
@@ -114,7 +115,7 @@ final class DefrostEnds {
     }
 
     private void end(Defrost defrost, String reason) {
-        boolean isWell = allClear.objection(source(defrost)).isEmpty();
+        boolean isWell = allClear.caveat(source(defrost)).isEmpty();
         notifyOfEnd(defrost, isWell ? "it is back within its limits, so its snooze has ended" : "its snooze has ended");
         long newest = deciding(defrost).stream().mapToLong(series -> series.newest().time()).max().orElseThrow();
         edits.add(Edit.remove(AlarmBook.SNOOZE, defrost.sensor(), Map.of(Defrost.RECOVERED_AT, Long.toString(newest),
@@ -135,7 +136,7 @@ final class DefrostEnds {
             String worst = progress(defrost).worst()
                     .map(level -> Sentences.at(level.value(), level.rule().quantity(), result.scale))
                     .map(value -> " At worst it was " + value + ".").orElse("");
-            String text = name + " is watched again: " + why + allClear.objection(source(defrost)) + "." + worst;
+            String text = name + " is watched again: " + why + allClear.caveat(source(defrost)) + "." + worst;
             edits.add(Memo.watchedAgain(Notice.digest("watched " + defrost.identity()), defrost.sensor(), name, text).edit());
         }
     }

@@ -17,8 +17,8 @@ import sensornet.alarm.RangeHistory.Side;
 record DefrostProgress(List<Run> runs, long began) {
     static final long SETTLED_MS = 2 * Spans.HOUR;
 
-    static DefrostProgress of(List<WatchedSeries> probes, long began, SeriesReader record, Now now) {
-        return new DefrostProgress(probes.stream().flatMap(series -> series.rangeHistory(began, record, now).runsAfter(began))
+    static DefrostProgress of(List<WatchedSeries> probes, long began, SeriesReader reader, Now now) {
+        return new DefrostProgress(probes.stream().flatMap(series -> series.rangeHistory(began, reader, now).runsAfter(began))
                 .sorted(Comparator.comparingLong(Run::from)).toList(), began);
     }
 

@@ -21,12 +21,12 @@ record Excursion(Sample first, Sample last, double worst, long since, long end, 
      * Returns the steady time from which this excursion may be reported. If it is long enough only because its last value is carried across
      * a gap in late rows, the missing rows may still arrive. The report then waits for up to the rule's delay.
      *
-     * @param holeEnd the steady time at which the gap after the last value ends
+     * @param gapEnd the steady time at which the gap after the last value ends
      * @param paceMs the shortest pause that counts as a gap
      */
-    long believedFrom(Rule rule, long holeEnd, long arrived, long paceMs) {
-        boolean restsOnHole = last.heard() - since < neededMs && holeEnd - last.heard() >= paceMs;
-        return restsOnHole ? arrived + Math.min(rule.forMs(), SilenceLimit.LONG_MS) : Now.LONG_AGO;
+    long reportableFrom(Rule rule, long gapEnd, long arrived, long paceMs) {
+        boolean dependsOnGap = last.heard() - since < neededMs && gapEnd - last.heard() >= paceMs;
+        return dependsOnGap ? arrived + Math.min(rule.forMs(), SilenceLimit.LONG_MS) : Now.LONG_AGO;
     }
 
     Excursion endingAt(long time) {

@@ -16,8 +16,8 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
      * @param silence must have run already, so that it knows each host's monitored sensors
      */
     List<String> run(SilenceCheck silence) {
-        List<String> missed = presence.absent().stream().filter(host -> isMonitored(host, silence.hasSensorsOn(host))).toList();
-        missed.forEach(host -> judge(host, silence));
+        List<String> missing = presence.absent().stream().filter(host -> isMonitored(host, silence.hasSensorsOn(host))).toList();
+        missing.forEach(host -> checkHost(host, silence));
         for (LogbookEntry<String> disk : book.disks.all()) {
             String host = disk.event().key();
             if (hasChannel && !book.retired.has(host)) {
@@ -26,22 +26,23 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
                         Wording.of("On host " + host + ", ").then(Wording.parse(disk.value(), 0))));
             }
         }
-        book.raised.all().stream().filter(alarm -> !alarm.value().source().host().isEmpty()).forEach(this::review);
-        judgeLosses();
-        return missed;
+        book.raised.all().stream().filter(alarm -> !alarm.value().source().host().isEmpty()).forEach(this::clearIfResolved);
+        checkLosses();
+        return missing;
     }
 
     /** Raises one alarm for all logbook losses. It waits for absent hosts, which may have the events, until they count as missing. */
-    private void judgeLosses() {
+    private void checkLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
         List<LogbookEntry<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
         List<LogbookEntry<String>> due = new ArrayList<>();
         for (LogbookEntry<String> loss : book.losses.all()) {
-            long rings = isTold(loss, open) ? Now.LONG_AGO : Math.min(fetched, presence.came(loss.value()) + RuleParser.MISSING_MS);
-            result.whenDue(rings, () -> due.add(loss));
+            long raiseAt = isReported(loss, open) ? Now.LONG_AGO
+                    : Math.min(fetched, presence.joinedAt(loss.value()) + RuleParser.MISSING_MS);
+            result.whenDue(raiseAt, () -> due.add(loss));
         }
         if (book.losses.keys().isEmpty()) {
-            open.forEach(alarm -> result.unwatched(alarm, book.acks.has(alarm.value().id()) ? "the loss was acknowledged"
+            open.forEach(alarm -> result.endUnmonitored(alarm, book.acks.has(alarm.value().id()) ? "the loss was acknowledged"
                     : "what was lost has come back from another host"));
         }
         if (due.isEmpty()) {
@@ -54,12 +55,12 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
                 + " and then run peer alarm ack group";
         Alarm alarm = result.alarm(LOSS, last.event().key(), last.at(result.now), Alarm.Evidence.NONE, Wording.of(text));
         result.found(alarm);
-        if (!open.isEmpty() && !isTold(last, open)) {
+        if (!open.isEmpty() && !isReported(last, open)) {
             result.renew(alarm, "more was lost", 0);
         }
     }
 
-    static boolean isTold(LogbookEntry<String> loss, List<LogbookEntry<Alarm>> open) {
+    static boolean isReported(LogbookEntry<String> loss, List<LogbookEntry<Alarm>> open) {
         return open.stream().anyMatch(alarm -> alarm.event().clock() > loss.event().clock());
     }
 
@@ -75,34 +76,34 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         return book.ruleList().stream().filter(rule -> rule.isAboutHosts() && rule.subject().matches(host)).toList();
     }
 
-    private void judge(String host, SilenceCheck silence) {
-        List<String> sensors = silence.unwatchedOn(host);
+    private void checkHost(String host, SilenceCheck silence) {
+        List<String> sensors = silence.unmonitoredOn(host);
         List<Rule> rules = rulesAbout(host);
-        rules.forEach(rule -> judge(rule.source("", host), book.identity(rule), rule.forMs(), sensors));
-        boolean isToldAlready = result.findings.values().stream().map(Alarm::source)
+        rules.forEach(rule -> raiseIfMissing(rule.source("", host), book.identity(rule), rule.forMs(), sensors));
+        boolean isReported = result.alarms.values().stream().map(Alarm::source)
                 .anyMatch(source -> source.host().equals(host) && source.channel().isEmpty());
         // A host rule with a long delay must not postpone the alarm for monitored sensors that went silent with the host.
-        if ((rules.isEmpty() || silence.hasOverdueOn(host)) && !isToldAlready) {
-            judge(Alarm.Source.builtIn(Alarm.Kind.HOST, "host " + host + " missing", host), "", RuleParser.MISSING_MS, sensors);
+        if ((rules.isEmpty() || silence.hasOverdueOn(host)) && !isReported) {
+            raiseIfMissing(Alarm.Source.builtIn(Alarm.Kind.HOST, "host " + host + " missing", host), "", RuleParser.MISSING_MS, sensors);
         }
     }
 
-    private void judge(Alarm.Source source, String salt, long forMs, List<String> sensors) {
+    private void raiseIfMissing(Alarm.Source source, String salt, long forMs, List<String> sensors) {
         LogbookEntry<Long> gone = book.gone.get(source.host());
-        long rings = gone == null ? Now.NEVER : presence.missingFor(source.host(), forMs, result.now);
-        result.lookAgainAt(rings);
-        if (result.isDue(rings)) {
-            long since = presence.went(source.host(), result.now);
+        long raiseAt = gone == null ? Now.NEVER : presence.missingAt(source.host(), forMs, result.now);
+        result.lookAgainAt(raiseAt);
+        if (result.isDue(raiseAt)) {
+            long since = presence.leftAt(source.host(), result.now);
             result.found(result.alarm(source, salt + " " + gone.event().id(), since, Alarm.Evidence.NONE,
-                    Sentences.missing(source.host(), result.clock(since), sensors, presence.travellers())));
+                    Sentences.missing(source.host(), result.clock(since), sensors, presence.roamingMembers())));
         }
     }
 
-    private void review(LogbookEntry<Alarm> open) {
+    private void clearIfResolved(LogbookEntry<Alarm> open) {
         String host = open.value().source().host();
         long now = result.now.steady();
         if (book.retired.has(host)) {
-            result.unwatched(open, "it was retired");
+            result.endUnmonitored(open, "it was retired");
         } else if (open.value().source().kind() == Alarm.Kind.DISK) {
             if (!book.disks.has(host)) {
                 result.recovered(open, now, Alarm.Evidence.NONE,
@@ -110,8 +111,9 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
             }
         } else if (presence.isMember(host)) {
             // If the other side of a partition raised the alarm, the host may never have left this member's view.
-            long came = presence.came(host) > result.since(open) ? presence.came(host) : now;
-            result.recovered(open, came, Alarm.Evidence.NONE, Wording.of("Host " + host + " is back after " + result.lasted(open, came)));
+            long joinedAt = presence.joinedAt(host) > result.since(open) ? presence.joinedAt(host) : now;
+            result.recovered(open, joinedAt, Alarm.Evidence.NONE,
+                    Wording.of("Host " + host + " is back after " + result.lasted(open, joinedAt)));
         }
     }
 }

@@ -19,7 +19,7 @@ final class HostPresence {
     private static final int MAX_HOSTS = 1_024;
     /** How long other hosts get to join after this member's startup, however long they have been absent. */
     private static final long START_GRACE_MS = 30_000;
-    private static final long MEETING_MS = 10_000;
+    private static final long RECONNECT_MS = 10_000;
     /** A pause in recording counts as a break only if it is longer than this. Elections and merges merely delay readings. */
     private static final long BREAK_MS = Spans.MINUTE;
 
@@ -69,13 +69,13 @@ final class HostPresence {
         }
         for (String host : roster.members()) {
             if (!members.contains(host)) {
-                away.put(host, now.steady() - went(host, now) + (hasSeen(host) ? 0 : unrecordedMs));
+                away.put(host, now.steady() - leftAt(host, now) + (hasSeen(host) ? 0 : unrecordedMs));
                 changed.put(host, now.steady());
                 viewChanged = now.steady();
             }
             LogbookEntry<Long> gone = book.gone.get(host);
             if (gone != null) { // The logbook may show a longer absence, such as this member's own.
-                away.merge(host, came(host) - gone.at(now) + gone.value(), Math::max);
+                away.merge(host, joinedAt(host) - gone.at(now) + gone.value(), Math::max);
             }
         }
         away.keySet().retainAll(next);
@@ -111,7 +111,7 @@ final class HostPresence {
     }
 
     /** Adds the length of an outage before startup, during which no host ran, to the time without recording. */
-    void hadOutage(long ms) {
+    void addOutage(long ms) {
         unrecordedMs += ms;
     }
 
@@ -126,7 +126,7 @@ final class HostPresence {
 
     /** Returns whether readings that other hosts recorded before this view may still arrive. */
     boolean isCatchingUp(Now now) {
-        return members.isEmpty() || (members.size() > 1 && now.steady() - viewChanged < MEETING_MS);
+        return members.isEmpty() || (members.size() > 1 && now.steady() - viewChanged < RECONNECT_MS);
     }
 
     boolean isRecording() {
@@ -156,23 +156,23 @@ final class HostPresence {
     }
 
     /** Returns whether the host is retired and has no notification channel, like a laptop that only keeps a copy of the history. */
-    boolean isOnlooker(String host) {
+    boolean isObserver(String host) {
         return book.retired.has(host) && !hasChannel.test(host);
     }
 
     /**
-     * Returns whether this view has only {@linkplain #isOnlooker observers} while a regular host is absent. Most likely the observers have
+     * Returns whether this view has only {@linkplain #isObserver observers} while a regular host is absent. Most likely the observers have
      * left the network. Their alarms could be sent only after their return, by the supposedly missing hosts, which are better informed.
      */
     boolean isAway() {
-        return members.stream().allMatch(this::isOnlooker) && !absent().stream().allMatch(this::isOnlooker);
+        return members.stream().allMatch(this::isObserver) && !absent().stream().allMatch(this::isObserver);
     }
 
     /**
      * Returns the members if all are retired, or else an empty list. Retired hosts may leave the network, and cannot distinguish that from
      * a failure of the other hosts.
      */
-    List<String> travellers() {
+    List<String> roamingMembers() {
         return members.stream().allMatch(book.retired::has) ? members.stream().sorted().toList() : List.of();
     }
 
@@ -190,16 +190,16 @@ final class HostPresence {
         boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host)
                 && (changed.size() <= 1 || !book.gone.has(host))
                 && !book.retired.has(host));
-        return awaitsOthers ? started + MEETING_MS : Now.LONG_AGO;
+        return awaitsOthers ? started + RECONNECT_MS : Now.LONG_AGO;
     }
 
     /** Returns when the given member joined, or the startup time if that is unknown. */
-    long came(String host) {
+    long joinedAt(String host) {
         return changed.getOrDefault(host, started);
     }
 
     /** Returns when the given absent host left, or the startup time if that is unknown. */
-    long went(String host, Now now) {
+    long leftAt(String host, Now now) {
         LogbookEntry<Long> gone = book.gone.get(host);
         if (changed.containsKey(host) || gone == null) {
             return changed.getOrDefault(host, started);
@@ -208,8 +208,8 @@ final class HostPresence {
     }
 
     /** Returns the time at which an absent host has been missing for {@code ms}, allowing for the grace period after startup. */
-    long missingFor(String host, long ms, Now now) {
-        return Math.max(went(host, now) + ms, started + Math.min(ms, START_GRACE_MS));
+    long missingAt(String host, long ms, Now now) {
+        return Math.max(leftAt(host, now) + ms, started + Math.min(ms, START_GRACE_MS));
     }
 
     /** Every host that is known to have been in the group, or that a rule names. */

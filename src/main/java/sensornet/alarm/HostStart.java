@@ -12,6 +12,6 @@ import sensornet.logbook.LogbookEvent;
  */
 record HostStart(String sensor, long time, long upMs) {
     static Optional<HostStart> of(LogbookEvent event) {
-        return Optional.of(new HostStart(event.field("sensor"), Alarm.whole(event, "time"), Alarm.whole(event, "up")));
+        return Optional.of(new HostStart(event.field("sensor"), Alarm.longField(event, "time"), Alarm.longField(event, "up")));
     }
 }

@@ -11,9 +11,9 @@ import sensornet.internal.series.Episode;
  * <p>A judge does no I/O, and accepts values only in time order. When a row arrives out of order, a new judge replays the history.
  */
 final class Judge {
-    /** The share of time out of range at which an intermittent excursion begins. It ends below {@link #SELDOM}. */
-    private static final double MOSTLY = 0.8;
-    private static final double SELDOM = 0.5;
+    /** The share of time out of range at which an intermittent excursion begins. It ends below {@link #END_SHARE}. */
+    private static final double START_SHARE = 0.8;
+    private static final double END_SHARE = 0.5;
 
     /** A run of consecutive bad readings. */
     private static final class BadRun {
@@ -92,7 +92,7 @@ final class Judge {
     /** The open episode, from when the rule is broken until readings have been good for long enough; otherwise null. */
     private Episode episode;
     private Sample beforeRelapse;
-    private boolean isDoubted;
+    private boolean needsReplay;
 
     Judge(Rule rule, Now epoch, Consumer<Episode> ended) {
         this.rule = rule;
@@ -123,7 +123,7 @@ final class Judge {
     Excursion take(Sample sample, long limitMs) {
         Sample before = previous;
         long step = before == null ? 0 : clock.step(before, sample);
-        stand(step, limitMs, sample.heard());
+        carryForward(step, limitMs, sample.heard());
         if (bad != null) {
             bad.slowPaceMs = step > limitMs ? step : 0;
         }
@@ -132,7 +132,7 @@ final class Judge {
         }
         boolean hasRecovered = hasRecovered(elapsed + Math.min(step, limitMs));
         Excursion endedIntermittent = null;
-        if (intermittent != null && (hasRecovered || share.fraction() < SELDOM)) {
+        if (intermittent != null && (hasRecovered || share.fraction() < END_SHARE)) {
             endedIntermittent = intermittent(steady(intermittent.newestRun.to));
             intermittent = null;
         }
@@ -141,13 +141,13 @@ final class Judge {
         }
         elapsed += step;
         previous = sample;
-        Excursion endedRun = rule.condition() instanceof Condition.Limits limits ? judgeValue(limits, before, hasRecovered)
-                : judgeChange(before, step);
+        Excursion endedRun = rule.condition() instanceof Condition.Limits limits ? evaluateValue(limits, before, hasRecovered)
+                : evaluateChange(before, step);
         return endedIntermittent != null ? endedIntermittent : endedRun;
     }
 
     /** Compares the newest value with the limits. A value between a limit and {@code until} ends any run, and starts none. */
-    private Excursion judgeValue(Condition.Limits limits, Sample before, boolean hasRecovered) {
+    private Excursion evaluateValue(Condition.Limits limits, Sample before, boolean hasRecovered) {
         double value = previous.value();
         if (!limits.isGood(value)) {
             beforeRelapse = hasRecovered ? before : beforeRelapse;
@@ -159,12 +159,12 @@ final class Judge {
             return endBadRun();
         }
         extendBadRun(previous, elapsed, before != null);
-        weigh(value);
+        trackBadValue(value);
         return null;
     }
 
     /** Evaluates an {@code unchanged} rule. A repeated value counts as bad from its first occurrence, and each change is good. */
-    private Excursion judgeChange(Sample before, long step) {
+    private Excursion evaluateChange(Sample before, long step) {
         if (before == null) {
             return null;
         }
@@ -185,7 +185,7 @@ final class Judge {
      */
     void finish(long time, long limitMs, long until) {
         long rest = previous == null ? 0 : Math.max(0, time - previous.heard());
-        stand(rest, limitMs, until);
+        carryForward(rest, limitMs, until);
         if (episode != null) {
             close(intermittent == null && hasRecovered(elapsed + Math.min(rest, limitMs)) ? goodSince() : until);
         }
@@ -195,7 +195,7 @@ final class Judge {
      * Carries the last value forward for {@code ms}, at most for the silence limit, and reports the rest as unknown up to the steady time
      * {@code until}. Bad values at a regular slower pace, as in a logger's backlog, count in full, so a short limit cannot hide a thaw.
      */
-    private void stand(long ms, long limitMs, long until) {
+    private void carryForward(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;
         if (silent != Now.NEVER && silent < previous.heard() + ms) {
             ended.accept(new Episode(Episode.Kind.UNKNOWN, previous.heard(), silent, until, Double.NaN));
@@ -208,10 +208,10 @@ final class Judge {
         }
         boolean breaksRule = intermittent != null || (bad != null && isLongEnough(bad.to));
         if (breaksRule && (episode == null || episode.due() == Now.NEVER)) {
-            Excursion present = present();
-            long due = present.due(rule, epoch);
+            Excursion current = present();
+            long due = current.due(rule, epoch);
             long badTo = steady(bad != null ? bad.to : intermittent.newestRun.to);
-            episode = new Episode(Episode.Kind.BAD, present.since(), due <= badTo ? due : Now.NEVER, Now.NEVER, present.worst());
+            episode = new Episode(Episode.Kind.BAD, current.since(), due <= badTo ? due : Now.NEVER, Now.NEVER, current.worst());
         }
     }
 
@@ -247,8 +247,8 @@ final class Judge {
     }
 
     /** Updates the worst values with a bad value, and starts or extends an intermittent excursion where one applies. */
-    private void weigh(double value) {
-        if (share != null && intermittent == null && !isLongEnough(elapsed) && share.fraction() >= MOSTLY) {
+    private void trackBadValue(double value) {
+        if (share != null && intermittent == null && !isLongEnough(elapsed) && share.fraction() >= START_SHARE) {
             intermittent = new Intermittent(share, elapsed, rule);
         }
         if (intermittent != null) {
@@ -299,20 +299,20 @@ final class Judge {
     }
 
     /** Marks this judge as needing a replay, because the history has rows that it missed or that arrived out of order. */
-    void doubt() {
-        isDoubted = true;
+    void requestReplay() {
+        needsReplay = true;
     }
 
-    boolean isDoubted() {
-        return isDoubted;
+    boolean needsReplay() {
+        return needsReplay;
     }
 
     /**
      * Returns the judge to keep after a replay of the history up to the same reading. That is {@code replayed}, unless this judge saw the
      * excursion begin earlier than the replay reached.
      */
-    Judge settleDoubt(Judge replayed) {
-        isDoubted = false;
+    Judge afterReplay(Judge replayed) {
+        needsReplay = false;
         boolean mayLackStart = replayed.bad != null && !replayed.bad.hasSeenStart;
         return mayLackStart && covers(replayed.bad.first.time()) ? this : replayed;
     }

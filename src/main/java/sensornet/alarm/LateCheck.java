@@ -17,12 +17,12 @@ import sensornet.logbook.Logbook;
  */
 final class LateCheck {
     /** After this many values, the remaining series wait for a later step, so that current alarms are not delayed. */
-    private static final int VALUES_A_STEP = 20_000;
-    private static final int ALARMS_A_STEP = 100;
+    private static final int VALUES_PER_STEP = 20_000;
+    private static final int ALARMS_PER_STEP = 100;
     static final long REST_MS = 200;
-    private static final int MOST_EXCURSIONS = 10_000;
+    private static final int MAX_EXCURSIONS = 10_000;
     /** If a sensor and rule would get more separate messages than this, they are combined into one. */
-    private static final int MOST_APART = 3;
+    private static final int MAX_SEPARATE = 3;
 
     /**
      * A rule and the period during which it was in force, in steady time.
@@ -35,7 +35,7 @@ final class LateCheck {
     private final WatchList watched;
     private final Logbook logbook;
     private final Assessment result;
-    private final ReportedExcursions told;
+    private final ReportedExcursions reported;
     private final Now now;
     private final List<Assessment.Late> found = new ArrayList<>();
     /** The validity periods of all past and current rules. Loaded on first use. */
@@ -46,7 +46,7 @@ final class LateCheck {
         this.watched = watched;
         this.logbook = logbook;
         this.result = result;
-        this.told = new ReportedExcursions(logbook, result);
+        this.reported = new ReportedExcursions(logbook, result);
         this.now = result.now;
     }
 
@@ -62,9 +62,9 @@ final class LateCheck {
     }
 
     private void recheck(WatchedSeries series, BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
-        if (values < VALUES_A_STEP && found.size() < ALARMS_A_STEP) {
+        if (values < VALUES_PER_STEP && found.size() < ALARMS_PER_STEP) {
             int before = found.size();
-            series.spans.postpone(watched.record.orElse(() -> judge(series), () -> now.steady() + Spans.MINUTE, now));
+            series.spans.postpone(watched.record.orElse(() -> replaySpans(series), () -> now.steady() + Spans.MINUTE, now));
             holdBack.accept(series, found.subList(before, found.size()));
         }
         result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
@@ -74,7 +74,7 @@ final class LateCheck {
      * Replays the series' pending spans, and returns the earliest steady time for the next pass. A span stays pending until a pass finds
      * nothing to report, so a failed logbook append loses nothing.
      */
-    private long judge(WatchedSeries series) {
+    private long replaySpans(WatchedSeries series) {
         List<Term> terms = terms(series);
         if (terms.isEmpty()) {
             series.spans.resolveBefore(Now.NEVER);
@@ -83,7 +83,7 @@ final class LateCheck {
         Alarm.Source source = terms.get(0).rule().source(series.owner.id, "");
         long snoozed = result.book.snoozedUntil(source, result.names, now);
         if (snoozed > now.steady()) {
-            result.coldDefrosts(source).findAny().ifPresent(defrost -> findWarmth(series, terms, defrost.snooze().at(now)));
+            result.coldDefrosts(source).findAny().ifPresent(defrost -> findDuringDefrost(series, terms, defrost.snooze().at(now)));
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
         Pass pass = new Pass(series, terms);
@@ -91,13 +91,13 @@ final class LateCheck {
         long next = Now.NEVER;
         for (Trial trial : pass.trials) {
             if (trial.term().to() == Now.NEVER) {
-                next = Math.min(next, tell(series, trial.term(), trial.ended()));
+                next = Math.min(next, report(series, trial.term(), trial.ended()));
                 if (reachedNewest) {
                     adopt(series, trial.judge());
                 }
             } else if (next == Now.NEVER) { // An edited or removed rule reports only what no other rule reports.
                 pass.finish(trial);
-                next = tell(series, trial.term(), trial.ended());
+                next = report(series, trial.term(), trial.ended());
             }
         }
         if (next != Now.NEVER) {
@@ -109,7 +109,7 @@ final class LateCheck {
     }
 
     /** Finds excursions during a defrost. A buffering logger may upload the whole defrost at once, and the snooze must still end. */
-    private void findWarmth(WatchedSeries series, List<Term> terms, long snoozedFrom) {
+    private void findDuringDefrost(WatchedSeries series, List<Term> terms, long snoozedFrom) {
         Pass pass = new Pass(series, terms);
         if (pass.from <= pass.to) {
             watched.record.replay(series, pass.from - pass.marginMs, pass);
@@ -150,7 +150,7 @@ final class LateCheck {
         private final long from;
         private final long to;
         private final long marginMs;
-        private final long standsMs;
+        private final long validForMs;
         private long reached = Long.MIN_VALUE;
         private int count;
 
@@ -160,7 +160,7 @@ final class LateCheck {
             long ruledFrom = terms.stream().mapToLong(Term::from).min().orElseThrow();
             from = Math.max(series.spans.from(), series.toSensorTime(Math.max(watchedAfter, ruledFrom)));
             to = series.spans.to();
-            standsMs = series.standsMs(now);
+            validForMs = series.validForMs(now);
             marginMs = terms.stream().mapToLong(term -> Judge.memoryMs(term.rule())).max().orElseThrow() + series.silence().millis();
         }
 
@@ -169,15 +169,15 @@ final class LateCheck {
             values++;
             reached = sample.time();
             List<Trial> running = trials.stream().filter(trial -> sample.heard() <= trial.term().to()).toList();
-            running.forEach(trial -> collect(trial, trial.judge().take(sample, standsMs)));
-            return count < MOST_EXCURSIONS
+            running.forEach(trial -> collect(trial, trial.judge().take(sample, validForMs)));
+            return count < MAX_EXCURSIONS
                     && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().present() != null));
         }
 
         /** Ends the excursion that was in progress when the trial's rule was edited or removed. */
         void finish(Trial former) {
             Excursion last = former.judge().present();
-            collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + standsMs)));
+            collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + validForMs)));
         }
 
         private void collect(Trial trial, Excursion over) {
@@ -192,34 +192,35 @@ final class LateCheck {
     /** Switches to the replayed judge if needed, because late rows can move the start of the current excursion. */
     private void adopt(WatchedSeries series, Judge replayed) {
         Judge live = series.judges.of(replayed.rule);
-        if (live == null ? replayed.present() != null && !watched.isFull() : live.isDoubted() && !live.hasAlarm()) {
-            series.judges.put(live == null ? replayed : live.settleDoubt(replayed));
+        if (live == null ? replayed.present() != null && !watched.isFull() : live.needsReplay() && !live.hasAlarm()) {
+            series.judges.put(live == null ? replayed : live.afterReplay(replayed));
             result.lookAgainAtOnce();
         }
     }
 
     /** Adds unreported excursions to the results. Returns the steady time to check again, or {@link Now#NEVER} if there are none. */
-    private long tell(WatchedSeries series, Term term, List<Excursion> excursions) {
+    private long report(WatchedSeries series, Term term, List<Excursion> excursions) {
         Rule rule = term.rule();
         Alarm.Source source = rule.source(series.owner.id, "");
-        List<Excursion> open = told.notLately(rule, source, excursions);
+        List<Excursion> open = reported.notRecentlyReported(rule, source, excursions);
         long held = open.stream().mapToLong(excursion -> Math.max(result.lateHeldUntil(source, excursion.evidence()),
-                excursion.believedFrom(rule, excursion.end(), series.spans.since(), series.silence().paceMs()))).min().orElse(Now.LONG_AGO);
+                excursion.reportableFrom(rule, excursion.end(), series.spans.since(), series.silence().paceMs())))
+                .min().orElse(Now.LONG_AGO);
         if (held > now.steady()) {
             return held;
         }
         List<List<Excursion>> groups = new ArrayList<>();
         long end = Now.LONG_AGO;
-        List<Excursion> untold = result.hasLeftItsRule(source) ? List.of() : told.never(rule, source, open);
-        for (Excursion excursion : untold) {
+        List<Excursion> unreported = result.hasLeftItsRule(source) ? List.of() : reported.neverReported(rule, source, open);
+        for (Excursion excursion : unreported) {
             if (excursion.since() - end >= Alarm.FLAPPING_MS) {
                 groups.add(new ArrayList<>());
             }
             groups.get(groups.size() - 1).add(excursion);
             end = excursion.end();
         }
-        (groups.size() > MOST_APART ? List.of(untold) : groups).forEach(group -> found.add(late(series, term, group)));
-        return untold.isEmpty() ? Now.NEVER : now.steady() + Sample.SETTLE_MS;
+        (groups.size() > MAX_SEPARATE ? List.of(unreported) : groups).forEach(group -> found.add(late(series, term, group)));
+        return unreported.isEmpty() ? Now.NEVER : now.steady() + Sample.SETTLE_MS;
     }
 
     private Assessment.Late late(WatchedSeries series, Term term, List<Excursion> group) {
@@ -235,7 +236,7 @@ final class LateCheck {
         Alarm ending = new Alarm(alarm.id(), source, alarm.since(), last.end() - first.since(),
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
                 alarm.sentence().then(Wording.NOW_IT_IS).thenValue(PairMessageText.at(series, result), series.measuredAt()));
-        return new Assessment.Late(alarm, ending, told.follows(source, first));
+        return new Assessment.Late(alarm, ending, reported.isFlapping(source, first));
     }
 
     private static String howOften(List<Excursion> group) {

@@ -21,8 +21,8 @@ import sensornet.internal.series.Episode;
 final class LimitSearch {
     private static final long PAST_MS = 30 * Spans.DAY;
     /** The minimum history for a suggestion. A shorter one misses the defrost cycles and door openings of a usual day. */
-    private static final long LEAST_MS = 2 * Spans.DAY - Spans.HOUR;
-    private static final int LEAST_SLOTS = 48;
+    private static final long MIN_HISTORY_MS = 2 * Spans.DAY - Spans.HOUR;
+    private static final int MIN_SLOTS = 48;
     /** The minimum history for a reliable suggestion. A shorter one may miss a weekend, a delivery or a rare defrost. */
     private static final long TRUSTED_MS = 7 * Spans.DAY - Spans.HOUR;
     /** A gap between readings adds at most this much to the length of the history. */
@@ -34,7 +34,7 @@ final class LimitSearch {
     private static final long LONGEST_PEAK_MIN = 90;
     /** Minutes added to the minimum delay if the history is short and may lack a defrost. Real defrosts took up to 62 minutes. */
     private static final long UNSEEN_PEAK_MIN = 30;
-    private static final long MOST_DEGREES = 1_000_000;
+    private static final long MAX_DEGREES = 1_000_000;
 
     /** A sensor's location, guessed from its median. A fridge allows only a small margin, while a room drifts with the weather. */
     private enum Place {
@@ -65,10 +65,11 @@ final class LimitSearch {
         this.id = ids.get(ids.size() - 1);
         this.name = lookback.names().name(id);
         this.scale = scale;
-        long end = Math.min(now.wall(), ids.stream().flatMap(each -> lookback.lately(each, 1, now).stream())
+        long end = Math.min(now.wall(), ids.stream().flatMap(each -> lookback.recentRows(each, 1, now).stream())
                 .mapToLong(CommittedReading::millis).reduce(0, Math::max));
         for (Stint each : lookback.names().stints(id)) {
-            for (String column : lookback.watched(each.id(), Rule.TEMPERATURE, lookback.columns(each.id(), Lookback.depth(1), now))) {
+            for (String column : lookback.monitoredColumns(each.id(), Rule.TEMPERATURE,
+                    lookback.columns(each.id(), Lookback.depth(1), now))) {
                 List<Slot> slots = new ArrayList<>();
                 lookback.inTimeOrder(each.id(), Math.max(each.from(), end - PAST_MS), Math.min(each.to(), end + 1), row -> {
                     add(slots, row.millis(), meaning.shown(lookback.value(row, Rule.TEMPERATURE, column), scale));
@@ -81,7 +82,7 @@ final class LimitSearch {
 
     private static void add(List<Slot> slots, long time, double value) {
         Slot last = slots.isEmpty() ? null : slots.get(slots.size() - 1);
-        if (Double.isNaN(value) || Math.abs(value) > MOST_DEGREES) {
+        if (Double.isNaN(value) || Math.abs(value) > MAX_DEGREES) {
             return;
         }
         if (last == null || time - last.from() >= Spans.MINUTE) {
@@ -97,8 +98,8 @@ final class LimitSearch {
             return new RuleSuggestion(id, name, null, name + " has no temperature readings: add its rule manually.");
         }
         long[] times = all.stream().mapToLong(Slot::from).sorted().toArray();
-        if (times[times.length - 1] - times[0] < LEAST_MS || all.size() < LEAST_SLOTS) {
-            return new RuleSuggestion(id, name, null, name + " has too little history: a suggestion needs 2 days and " + LEAST_SLOTS
+        if (times[times.length - 1] - times[0] < MIN_HISTORY_MS || all.size() < MIN_SLOTS) {
+            return new RuleSuggestion(id, name, null, name + " has too little history: a suggestion needs 2 days and " + MIN_SLOTS
                     + " readings. Try again later, or import a file from its data logger.");
         }
         return propose(IntStream.range(1, times.length).mapToLong(i -> Math.min(GAP_MS, times[i] - times[i - 1])).sum(),
@@ -114,9 +115,9 @@ final class LimitSearch {
         Place place = Stream.of(Place.values()).filter(each -> sorted[sorted.length / 2] < meaning.shown(each.belowC, scale))
                 .findFirst().orElseThrow();
         // Treat about one long excursion a week as an appliance failure. Learning it as normal would hide the next failure.
-        long troubles = place == Place.ROOM ? 0 : 1 + historyMs / TRUSTED_MS;
-        long top = least((long) Math.ceil(upper), max, high -> excursions(min, high, LONGEST_PEAK_MIN) <= troubles);
-        long bottom = -least((long) -Math.floor(lower), -min, negated -> excursions(-negated, max, LONGEST_PEAK_MIN) <= troubles);
+        long incidents = place == Place.ROOM ? 0 : 1 + historyMs / TRUSTED_MS;
+        long top = smallest((long) Math.ceil(upper), max, high -> excursions(min, high, LONGEST_PEAK_MIN) <= incidents);
+        long bottom = -smallest((long) -Math.floor(lower), -min, negated -> excursions(-negated, max, LONGEST_PEAK_MIN) <= incidents);
         long freezing = Math.round(meaning.shown(0, scale));
         long margin = Math.round(Math.max(meaning.shown(place.marginC, scale) - freezing, upper - lower));
         long high = top + margin;
@@ -138,9 +139,9 @@ final class LimitSearch {
     }
 
     /** Binary-searches the inclusive range for the smallest number that passes the test. The upper bound is assumed to pass. */
-    private static long least(long from, long most, LongPredicate holds) {
+    private static long smallest(long from, long to, LongPredicate holds) {
         long low = from;
-        long high = most;
+        long high = to;
         while (low < high) {
             long middle = Math.floorDiv(low + high, 2);
             if (holds.test(middle)) {

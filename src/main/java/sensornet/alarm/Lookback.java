@@ -24,11 +24,11 @@ import sensornet.internal.quantity.WatchedColumns;
  */
 public record Lookback(PastReadings past, ImportedRows imported, SensorNames names) {
     /** Bounds on the number of recent rows to read: the minimum and maximum per sensor, and the budget for all sensors. */
-    static final int LEAST_DEPTH = 32;
-    private static final int MOST_DEPTH = 512;
-    private static final int ALL_ROWS = 50_000;
-    private static final int NARROWER = 8;
-    private static final int SORTED = 10_000;
+    static final int MIN_DEPTH = 32;
+    private static final int MAX_DEPTH = 512;
+    private static final int ROW_BUDGET = 50_000;
+    private static final int SHRINK_FACTOR = 8;
+    private static final int MAX_SORTED_ROWS = 10_000;
 
     List<String> sensors() {
         try {
@@ -40,18 +40,18 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
 
     /** Returns how many rows to read per sensor. A sensor that sends long bursts needs many rows to reveal its pauses. */
     static int depth(int sensors) {
-        return Math.max(LEAST_DEPTH, Math.min(MOST_DEPTH, ALL_ROWS / Math.max(1, sensors)));
+        return Math.max(MIN_DEPTH, Math.min(MAX_DEPTH, ROW_BUDGET / Math.max(1, sensors)));
     }
 
     /** Returns the rows leading up to the probe's current value, plus recently recorded late rows, by timestamp. Includes imports. */
-    List<CommittedReading> lately(String id, int depth, Now now) {
+    List<CommittedReading> recentRows(String id, int depth, Now now) {
         try {
             List<CommittedReading> recent = past.recent(id, depth, now.wall());
             SortedMap<Alarm.Mark, CommittedReading> rows = new TreeMap<>(Alarm.Mark.ORDER);
             recent.forEach(row -> rows.put(new Alarm.Mark(row.millis(), row.sequence()), row));
             if (!rows.isEmpty()) {
-                long present = rows.lastKey().time();
-                past.after(id, 0, depth).stream().filter(row -> row.millis() < present)
+                long currentTime = rows.lastKey().time();
+                past.after(id, 0, depth).stream().filter(row -> row.millis() < currentTime)
                         .forEach(row -> rows.put(new Alarm.Mark(row.millis(), row.sequence()), row));
             }
             return List.copyOf(rows.values());
@@ -62,16 +62,16 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
 
     /** Returns the columns in which the probe has recently reported values. */
     Set<String> columns(String id, int depth, Now now) {
-        return lately(id, depth, now).stream().flatMap(row -> names.quantities(row).stream())
+        return recentRows(id, depth, now).stream().flatMap(row -> names.quantities(row).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the probe's columns that a rule about the quantity monitors. */
-    List<String> watched(String id, String quantity, Set<String> columns) {
-        return watched(names, id, quantity, columns);
+    List<String> monitoredColumns(String id, String quantity, Set<String> columns) {
+        return monitoredColumns(names, id, quantity, columns);
     }
 
-    static List<String> watched(SensorNames names, String id, String quantity, Collection<String> columns) {
+    static List<String> monitoredColumns(SensorNames names, String id, String quantity, Collection<String> columns) {
         return Stream.concat(WatchedColumns.of(quantity, columns).stream(), names.rivals(id, quantity).stream()).distinct().toList();
     }
 
@@ -85,18 +85,18 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         try {
             past.between(id, from, to, row -> {
                 if (!sink.test(row)) {
-                    throw new Enough();
+                    throw new StopReading();
                 }
             });
             return true;
-        } catch (Enough e) {
+        } catch (StopReading e) {
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static final class Enough extends RuntimeException {
+    private static final class StopReading extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
@@ -106,9 +106,9 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         for (long start = from; start < to; ) {
             long end = Math.min(to, start + span);
             List<Map.Entry<Long, CommittedReading>> rows = new ArrayList<>();
-            boolean fits = between(id, start, end, row -> rows.add(Map.entry(row.millis(), row)) && rows.size() < SORTED);
+            boolean fits = between(id, start, end, row -> rows.add(Map.entry(row.millis(), row)) && rows.size() < MAX_SORTED_ROWS);
             if (!fits && span > Spans.MINUTE) {
-                span /= NARROWER;
+                span /= SHRINK_FACTOR;
                 continue;
             }
             rows.sort(Map.Entry.comparingByKey());
@@ -116,7 +116,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
             if (!(fits ? rows.stream().map(Map.Entry::getValue).allMatch(sink) : between(id, start, end, sink))) {
                 return false;
             }
-            span = rows.size() < SORTED / NARROWER ? Math.min(2 * span, to - from) : span;
+            span = rows.size() < MAX_SORTED_ROWS / SHRINK_FACTOR ? Math.min(2 * span, to - from) : span;
             start = end;
         }
         return true;

@@ -16,7 +16,7 @@ import sensornet.base.Internal;
 @Internal
 public record NetworkOutage(long since, long until, String sentence) {
     /** How far apart the alarms of one partition may begin, because each host detects the partition independently. */
-    private static final long NOTICED_MS = Spans.MINUTE;
+    private static final long MAX_SKEW_MS = Spans.MINUTE;
 
     /** Returns one item per outage: the last to end, because the alarm for the last host to return states the true end. */
     public static <T> List<T> oneOfEach(List<T> all, Function<T, NetworkOutage> outageOf) {
@@ -33,6 +33,6 @@ public record NetworkOutage(long since, long until, String sentence) {
 
     private boolean isSameAs(NetworkOutage other) {
         boolean overlaps = since < other.until && other.since < until;
-        return sentence.equals(other.sentence) || (overlaps && Math.abs(since - other.since) < NOTICED_MS);
+        return sentence.equals(other.sentence) || (overlaps && Math.abs(since - other.since) < MAX_SKEW_MS);
     }
 }

@@ -43,7 +43,7 @@ public record Notice(String alarm, State state, long number, String rule, String
     public static final long HOURLY_REMINDERS = Reminders.ALL_UP_TO;
     static final String UNANSWERED = "unanswered";
     /** A value that is older than this is described in the past tense. */
-    private static final long PRESENT_MS = 5 * Spans.MINUTE;
+    private static final long FRESH_MS = 5 * Spans.MINUTE;
 
     /** The types of message, in the order in which one alarm sends them. */
     public enum State {
@@ -124,7 +124,7 @@ public record Notice(String alarm, State state, long number, String rule, String
             boolean unresolved = !event.field("unresolved").isEmpty();
             return Optional.of(new Notice(event.field("alarm"), state, number, event.field("rule"), event.field("sensor"),
                     event.field("host"), value, since, event.field(Edit.SUMMARY), event.field("to"), late, unresolved,
-                    Alarm.whole(event, "wait"), Alarm.whole(event, UNANSWERED), NoticeDetails.of(event)));
+                    Alarm.longField(event, "wait"), Alarm.longField(event, UNANSWERED), NoticeDetails.of(event)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -170,12 +170,12 @@ public record Notice(String alarm, State state, long number, String rule, String
     @Internal
     public Notice asReadAt(long wallMs) {
         Wording sentence = sentence();
-        if (!sentence.hasValue() || sentence.measured() == 0 || wallMs - sentence.measured() <= PRESENT_MS) {
+        if (!sentence.hasValue() || sentence.measured() == 0 || wallMs - sentence.measured() <= FRESH_MS) {
             return this;
         }
         // The text may quote both a failed probe's last value and the other probe's value, which may still be current.
         Wording dated = sentence.dated(Sentences.clock(sentence.measured(), wallMs, details.zone()));
-        return with(wallMs - details.measured() > PRESENT_MS ? dated.inThePast() : dated);
+        return with(wallMs - details.measured() > FRESH_MS ? dated.inThePast() : dated);
     }
 
     /** Returns whether the value is at least one {@link Worsening} step worse than in an earlier message with the same subject. */

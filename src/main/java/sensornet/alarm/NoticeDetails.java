@@ -42,7 +42,7 @@ public record NoticeDetails(String wholeSensor, String missing, String outage, l
     }
 
     static NoticeDetails of(LogbookEvent event) {
-        return new NoticeDetails(event.field("whole"), event.field(MISSING), event.field(OUTAGE), Alarm.whole(event, "measured"),
+        return new NoticeDetails(event.field("whole"), event.field(MISSING), event.field(OUTAGE), Alarm.longField(event, "measured"),
                 zone(event.field("zone")), Wording.storedIn(event));
     }
 

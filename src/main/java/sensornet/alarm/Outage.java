@@ -18,7 +18,7 @@ record Outage(String id, long since, long lengthMs, List<String> unheard) {
     private static final int MAX_SAVED_HOSTS = 30;
 
     static Optional<Outage> of(LogbookEvent event) {
-        return Optional.of(new Outage(event.field("alarm"), Alarm.whole(event, "since"), Alarm.whole(event, "lasted"),
+        return Optional.of(new Outage(event.field("alarm"), Alarm.longField(event, "since"), Alarm.longField(event, "lasted"),
                 List.of(event.field("unheard").split(" "))));
     }
 

@@ -18,15 +18,15 @@ import sensornet.logbook.Roster;
  * its own history ended. The history alone cannot show the outage later, because buffering devices fill the gap.
  */
 final class OutageCheck {
-    /** How long to wait for other members' logbook entries. {@link #MEETING_MS} is the wait for hosts that have not joined yet. */
+    /** How long to wait for other members' logbook entries. {@link #RECONNECT_MS} is the wait for hosts that have not joined yet. */
     private static final long CATCH_UP_MS = 5_000;
-    private static final long MEETING_MS = 25_000;
+    private static final long RECONNECT_MS = 25_000;
     /** How long the outage message waits for new readings, so that it can include the state of the sensors. */
-    private static final long SENSORS_MS = 20_000;
+    private static final long SENSOR_WAIT_MS = 20_000;
     /** How long after startup a clock correction is expected. A board without a real-time clock needs the network to get the time. */
     private static final long CLOCK_SET_MS = Spans.HOUR;
     private static final int LAST_ROWS = 8;
-    private static final Set<Alarm.Kind> NO_SILENCES = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
+    private static final Set<Alarm.Kind> NON_SILENCE_KINDS = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
 
     private final WatchList watched;
     private final HostPresence presence;
@@ -36,14 +36,14 @@ final class OutageCheck {
     /** The newest row in the history before {@link #started}. */
     private HostStart lastRow;
     private boolean isUnwritten;
-    private long judgedWall;
+    private long checkedStartWall;
     /** The members whose {@link HostStart} entries the last check took into account. */
-    private List<String> judgedMembers = List.of();
-    /** The latest downtime of the other hosts in {@link #judgedMembers}, except observers. */
+    private List<String> checkedMembers = List.of();
+    /** The latest downtime of the other hosts in {@link #checkedMembers}, except observers. */
     private List<OutageHold.Downtime> otherDowntimes = List.of();
     /** The outage that preceded this startup, or null if there is nothing to report. */
     private Outage unreported;
-    private long tellBy;
+    private long reportBy;
 
     OutageCheck(WatchList watched, HostPresence presence, AlarmBook book) {
         this.watched = watched;
@@ -54,12 +54,12 @@ final class OutageCheck {
     /** Detects a startup or long pause. Call it in every step; the first call must see the history as the previous process left it. */
     void noteStart(Now now) {
         // A short pause is not an outage. A slow host pauses while it boots, and such a pause must not replace the real startup.
-        if (started != presence.started() && presence.started() - lastStep > RecordingCheck.LEAST_MS) {
-            boolean interruptsStart = judgedWall == Now.LONG_AGO && lastStep - started < RecordingCheck.LEAST_MS;
+        if (started != presence.started() && presence.started() - lastStep > RecordingCheck.MIN_OUTAGE_MS) {
+            boolean interruptsStart = checkedStartWall == Now.LONG_AGO && lastStep - started < RecordingCheck.MIN_OUTAGE_MS;
             lastRow = interruptsStart ? lastRow : lastRow(now);
             started = presence.started();
-            judgedWall = Now.LONG_AGO;
-            judgedMembers = List.of();
+            checkedStartWall = Now.LONG_AGO;
+            checkedMembers = List.of();
             isUnwritten = true;
         }
     }
@@ -80,7 +80,7 @@ final class OutageCheck {
     }
 
     private List<CommittedReading> rows(String id, int depth, Now now) {
-        return watched.record.lately(id, depth, now).stream().filter(watched.record.lookback::isMeasured).toList();
+        return watched.record.recentRows(id, depth, now).stream().filter(watched.record.lookback::isMeasured).toList();
     }
 
     /** Returns the edit that writes this host's {@link HostStart}, once after each startup or long pause. */
@@ -98,11 +98,11 @@ final class OutageCheck {
      * @param report returns the edits that raise and clear an alarm
      */
     List<Edit> run(Assessment result, AllClear allClear, Roster roster, Function<Assessment.Late, List<Edit>> report) {
-        judgeWhenInformed(result, roster);
-        if (unreported != null && book.spent.has(unreported.id())) {
+        checkWhenCaughtUp(result, roster);
+        if (unreported != null && book.usedIds.has(unreported.id())) {
             unreported = null;
         }
-        if (!presence.isRecording() || !judgedMembers.containsAll(roster.members())) {
+        if (!presence.isRecording() || !checkedMembers.containsAll(roster.members())) {
             return List.of();
         }
         OutageHold hold = new OutageHold(presence, result, roster.self(), started, otherDowntimes);
@@ -139,19 +139,19 @@ final class OutageCheck {
             }
             allClear.awaitSensors(outage.source());
         }
-        return tellBy;
+        return reportBy;
     }
 
-    private void judgeWhenInformed(Assessment result, Roster roster) {
+    private void checkWhenCaughtUp(Assessment result, Roster roster) {
         Now now = result.now;
-        boolean isJudged = Math.abs(now.toWall(started) - judgedWall) < Spans.MINUTE
-                || (judgedWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS);
+        boolean isChecked = Math.abs(now.toWall(started) - checkedStartWall) < Spans.MINUTE
+                || (checkedStartWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS);
         long caughtUp = presence.viewChanged() + CATCH_UP_MS;
-        if (!isJudged) {
-            boolean hasMetAll = expectedHosts().allMatch(presence::hasSeen);
-            result.whenDue(Math.max(caughtUp, hasMetAll ? started : started + MEETING_MS), () -> judge(result, roster));
-        } else if (!judgedMembers.containsAll(roster.members())) {
-            result.whenDue(caughtUp, () -> judgeAgain(result, roster));
+        if (!isChecked) {
+            boolean hasSeenAll = expectedHosts().allMatch(presence::hasSeen);
+            result.whenDue(Math.max(caughtUp, hasSeenAll ? started : started + RECONNECT_MS), () -> check(result, roster));
+        } else if (!checkedMembers.containsAll(roster.members())) {
+            result.whenDue(caughtUp, () -> recheck(result, roster));
         }
     }
 
@@ -159,10 +159,10 @@ final class OutageCheck {
         return book.permanent.keys().stream().filter(host -> !book.retired.has(host));
     }
 
-    private void judge(Assessment result, Roster roster) {
-        judgedWall = result.now.toWall(started);
+    private void check(Assessment result, Roster roster) {
+        checkedStartWall = result.now.toWall(started);
         Optional<Outage> found = find(result, roster.members());
-        found.ifPresent(outage -> presence.hadOutage(outage.lengthMs()));
+        found.ifPresent(outage -> presence.addOutage(outage.lengthMs()));
         // A board often sets its clock and reconnects to the other hosts at the same moment, so this check too may refute the outage.
         boolean hasNewWitness = unreported != null && unreported.unheard().stream().anyMatch(presence::isMember);
         unreported = found.orElse(hasNewWitness ? null : unreported);
@@ -171,26 +171,26 @@ final class OutageCheck {
     }
 
     /** Repeats the check after another host has joined, which confirms, shortens or refutes the outage. */
-    private void judgeAgain(Assessment result, Roster roster) {
+    private void recheck(Assessment result, Roster roster) {
         if (unreported != null) {
             unreported = find(result, roster.members()).orElse(null);
         }
         noteMembers(roster, result.now);
-        if (result.isDue(tellBy)) {
+        if (result.isDue(reportBy)) {
             awaitSensors(roster, result.now);
         }
     }
 
     private void noteMembers(Roster roster, Now now) {
-        judgedMembers = roster.members();
-        otherDowntimes = judgedMembers.stream()
-                .filter(host -> !host.equals(roster.self()) && !presence.isOnlooker(host) && book.starts.has(host))
+        checkedMembers = roster.members();
+        otherDowntimes = checkedMembers.stream()
+                .filter(host -> !host.equals(roster.self()) && !presence.isObserver(host) && book.starts.has(host))
                 .map(host -> new OutageHold.Downtime(host, lastRowAt(book.starts.get(host).value(), now), startOf(host, now)))
                 .toList();
     }
 
     private void awaitSensors(Roster roster, Now now) {
-        tellBy = now.steady() + SENSORS_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
+        reportBy = now.steady() + SENSOR_WAIT_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
     }
 
     private long lastRowAt(HostStart start, Now now) {
@@ -208,14 +208,14 @@ final class OutageCheck {
             return Optional.empty(); // An absent host, or one with an older release, may have been running all the time.
         }
         // An observer that kept running does not shorten the outage, because it could not notify anyone.
-        boolean areAllOnlookers = members.stream().allMatch(presence::isOnlooker);
+        boolean areAllObservers = members.stream().allMatch(presence::isObserver);
         HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
         long from = lastRowAt(last, now);
-        long to = members.stream().filter(host -> areAllOnlookers || !presence.isOnlooker(host))
+        long to = members.stream().filter(host -> areAllObservers || !presence.isObserver(host))
                 .mapToLong(host -> startOf(host, now)).min().orElseThrow();
-        if (to - from <= RecordingCheck.LEAST_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)
-                || !hasCostReadings(witnesses(from, to, result), last.time(), to - from, now)) {
+        if (to - from <= RecordingCheck.MIN_OUTAGE_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)
+                || !hasMissedReadings(witnesses(from, to, result), last.time(), to - from, now)) {
             return Optional.empty();
         }
         List<String> unheard = expectedHosts().filter(host -> !members.contains(host)).sorted().toList();
@@ -223,7 +223,7 @@ final class OutageCheck {
     }
 
     private boolean endedAnAlarmJustBefore(long time, Now now) {
-        return book.cleared.all().stream().anyMatch(over -> over.at(now) > time - RecordingCheck.LEAST_MS && over.at(now) <= time);
+        return book.cleared.all().stream().anyMatch(over -> over.at(now) > time - RecordingCheck.MIN_OUTAGE_MS && over.at(now) <= time);
     }
 
     /**
@@ -232,25 +232,27 @@ final class OutageCheck {
      */
     private List<String> witnesses(long from, long to, Assessment result) {
         Now now = result.now;
-        if (book.raised.all().stream().noneMatch(open -> !NO_SILENCES.contains(open.value().source().kind())
-                && open.at(now) > from + SilenceLimit.LEAST_MS / 2 && open.at(now) < to)) {
+        if (book.raised.all().stream().noneMatch(open -> !NON_SILENCE_KINDS.contains(open.value().source().kind())
+                && open.at(now) > from + SilenceLimit.MIN_MS / 2 && open.at(now) < to)) {
             return watched.record.ids(now);
         }
-        List<Alarm.Source> told = Stream.concat(book.raised.all().stream(), book.cleared.all().stream().filter(over -> over.at(now) > from))
-                .map(alarm -> alarm.value().source()).filter(source -> !NO_SILENCES.contains(source.kind())).toList();
-        return watched.ids().stream().filter(id -> wouldRing(id, result) && told.stream().noneMatch(source -> source.sensor().isEmpty()
+        List<Alarm.Source> reported = Stream.concat(book.raised.all().stream(),
+                book.cleared.all().stream().filter(over -> over.at(now) > from))
+                .map(alarm -> alarm.value().source()).filter(source -> !NON_SILENCE_KINDS.contains(source.kind())).toList();
+        return watched.ids().stream().filter(id -> wouldRaiseAlarm(id, result)
+                && reported.stream().noneMatch(source -> source.sensor().isEmpty()
                 ? source.host().isEmpty() || source.host().equals(id.host()) : result.names.ids(source.sensor()).contains(id.id)))
                 .map(id -> id.id).toList();
     }
 
-    private boolean wouldRing(WatchedId id, Assessment result) {
+    private boolean wouldRaiseAlarm(WatchedId id, Assessment result) {
         return !book.retired.has(id.host()) && id.series().stream().filter(series -> series.newest() != null)
                 .flatMap(series -> series.rules().onValues().stream())
                 .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady());
     }
 
     /** Returns whether the gap exceeds an active sensor's silence limit. With slow sensors, a mere reboot looks like a long gap. */
-    private boolean hasCostReadings(List<String> ids, long last, long gapMs, Now now) {
+    private boolean hasMissedReadings(List<String> ids, long last, long gapMs, Now now) {
         return last != 0 && ids.stream().anyMatch(id -> {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
             // Estimate the usual interval from earlier rows, so that the gap itself does not inflate it.

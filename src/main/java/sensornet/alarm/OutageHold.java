@@ -16,7 +16,7 @@ import sensornet.logbook.Edit;
  * @param others the latest downtime of each other member
  */
 record OutageHold(HostPresence presence, Assessment result, String self, long started, List<Downtime> others) {
-    private static final long LONGEST_MS = 5 * Spans.MINUTE;
+    private static final long MAX_HOLD_MS = 5 * Spans.MINUTE;
 
     /** The period between a host's last reading before a restart and that restart, in steady time. */
     record Downtime(String host, long from, long to) {
@@ -25,7 +25,7 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
     /** Returns the steady time from which the outage may be reported. */
     long endsAt(Outage outage) {
         boolean areAllHeard = outage.unheard().stream().allMatch(presence::isMember);
-        return areAllHeard ? Now.LONG_AGO : Math.min(outage.end(result.now), started) + LONGEST_MS;
+        return areAllHeard ? Now.LONG_AGO : Math.min(outage.end(result.now), started) + MAX_HOLD_MS;
     }
 
     /** Returns the oldest outage that this host was holding when it stopped, and still has to report. */
@@ -36,10 +36,10 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
     /**
      * Returns edits that save the current outage while its message is held back, and remove saved outages that were reported or refuted.
      *
-     * @param verdict the outage that preceded this startup, or null if there is none to report
+     * @param current the outage that preceded this startup, or null if there is none to report
      */
-    List<Edit> edits(Outage verdict) {
-        String heldKey = verdict == null || verdict.unheard().isEmpty() ? "" : self + " " + verdict.id();
+    List<Edit> edits(Outage current) {
+        String heldKey = current == null || current.unheard().isEmpty() ? "" : self + " " + current.id();
         List<Edit> edits = new ArrayList<>();
         for (LogbookEntry<Outage> entry : saved()) {
             if (!entry.event().key().equals(heldKey) && !isInterrupted(entry)) {
@@ -47,14 +47,14 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
             }
         }
         if (!heldKey.isEmpty() && !result.book.outages.has(heldKey)) {
-            edits.add(result.book.outages.put(heldKey, verdict.fields()));
+            edits.add(result.book.outages.put(heldKey, current.fields()));
         }
         return edits;
     }
 
     private boolean isInterrupted(LogbookEntry<Outage> entry) {
         boolean isFromEarlierStart = entry.seen() <= started;
-        return isFromEarlierStart && unrefutedPart(entry.value()).isPresent() && !result.book.spent.has(entry.value().id());
+        return isFromEarlierStart && unrefutedPart(entry.value()).isPresent() && !result.book.usedIds.has(entry.value().id());
     }
 
     /**
@@ -74,8 +74,8 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
             }
         }
         // If its hold has expired, the member that restarted first has already reported any outage.
-        boolean isOtherHoldOver = to + LONGEST_MS <= end;
-        if (isOtherHoldOver || to - from <= RecordingCheck.LEAST_MS) {
+        boolean isOtherHoldOver = to + MAX_HOLD_MS <= end;
+        if (isOtherHoldOver || to - from <= RecordingCheck.MIN_OUTAGE_MS) {
             return Optional.empty();
         }
         return Optional.of(new Outage(outage.id(), result.now.toWall(from), to - from, unheard));

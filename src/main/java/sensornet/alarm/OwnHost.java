@@ -8,7 +8,7 @@ import sensornet.logbook.Edit;
 
 /** Writes into the logbook what only this host knows: whether it runs with {@code --keep-data}, and whether its disk is filling up. */
 public final class OwnHost {
-    private static final long LOOK_MS = 15_000;
+    private static final long CHECK_INTERVAL_MS = 15_000;
     /** How long a peer needs after startup to learn how fast its disk fills. Until then, a warning from before the restart is kept. */
     private static final long LEARNING_MS = 5 * Spans.MINUTE;
 
@@ -42,7 +42,7 @@ public final class OwnHost {
     }
 
     /** Returns the steady time at which to call {@link #edits} again. */
-    long nextLook(Now now) {
-        return now.steady() + LOOK_MS;
+    long nextCheckAt(Now now) {
+        return now.steady() + CHECK_INTERVAL_MS;
     }
 }

@@ -72,9 +72,9 @@ final class PairChanges {
 
     /** Returns whether the probe reports again. A lost probe needs all its quantities, as its battery level may never have stopped. */
     private static boolean hasReturned(WatchedId id) {
-        List<WatchedSeries> owed = id.series().stream().filter(series -> series.lastSign() != null).toList();
-        long back = owed.stream().filter(series -> !id.hasGivenUp(series)).count();
-        return back > 0 && (back == owed.size() || id.pairing().state() == Pairing.State.GONE);
+        List<WatchedSeries> expected = id.series().stream().filter(series -> series.lastSign() != null).toList();
+        long back = expected.stream().filter(series -> !id.hasGivenUp(series)).count();
+        return back > 0 && (back == expected.size() || id.pairing().state() == Pairing.State.GONE);
     }
 
     private void giveUpIfAsked(WatchedId id) {
@@ -111,7 +111,7 @@ final class PairChanges {
 
     /** Probes that fail together usually return together, so the stopped one gets three intervals after its partner resumes. */
     private long coveredFrom(WatchedSeries stopped) {
-        return silence.watchingInsteadOf(stopped).stream().filter(other -> other.owner.isPaired())
+        return silence.backupsFor(stopped).stream().filter(other -> other.owner.isPaired())
                 .mapToLong(other -> other.resumed() + stopped.silence().missedMs()).min().orElse(Now.NEVER);
     }
 

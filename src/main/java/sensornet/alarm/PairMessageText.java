@@ -28,7 +28,7 @@ final class PairMessageText {
         return Sentences.at(series.newest().value(), series.rules().quantity(), result.scale);
     }
 
-    static Wording whoWatches(WatchedSeries stopped, List<WatchedSeries> others) {
+    static Wording coverageNote(WatchedSeries stopped, List<WatchedSeries> others) {
         WatchedSensor sensor = stopped.owner.sensor();
         long giving = sensor.allSeries().filter(series -> series.rules() == stopped.rules() && series.exists()).count();
         if (!sensor.isPair() || giving < 2) {

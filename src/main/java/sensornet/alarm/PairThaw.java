@@ -38,13 +38,13 @@ record PairThaw(SeriesReader record, Rule rule, Now now) {
             samples.add(sample);
             return sample.heard() < end;
         }), () -> false, now);
-        long standsMs = probe.quietMs(now);
+        long validForMs = probe.quietMs(now);
         List<BadSpan> spans = new ArrayList<>();
         for (int i = 0; i < samples.size(); i++) {
             Sample sample = samples.get(i);
             long next = i + 1 < samples.size() ? samples.get(i + 1).heard() : Now.NEVER;
             if (rule.isBad(sample.value())) {
-                spans.add(new BadSpan(sample.heard(), Math.min(next, sample.heard() + standsMs)));
+                spans.add(new BadSpan(sample.heard(), Math.min(next, sample.heard() + validForMs)));
             }
         }
         return spans;

@@ -27,12 +27,12 @@ public record Pairing(State state, long lastTime) {
 
     static Pairing of(LogbookEvent metadata) {
         if (!metadata.field("lost").isEmpty()) {
-            return new Pairing(State.LOST, Alarm.whole(metadata, "lost"));
+            return new Pairing(State.LOST, Alarm.longField(metadata, "lost"));
         }
         if (!metadata.field("gone").isEmpty()) {
-            return new Pairing(State.GONE, Alarm.whole(metadata, "gone"));
+            return new Pairing(State.GONE, Alarm.longField(metadata, "gone"));
         }
-        return metadata.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.whole(metadata, "after")) : NONE;
+        return metadata.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.longField(metadata, "after")) : NONE;
     }
 
     /** Release 0.7.0 reads only the {@code twin} field. It treats a given-up probe as replaced, and so raises no alarm either. */

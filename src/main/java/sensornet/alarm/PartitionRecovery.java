@@ -14,11 +14,11 @@ import sensornet.logbook.Edit;
  */
 final class PartitionRecovery {
     /** How long to wait for more hosts after the first one reconnects, before the partition is reported. */
-    private static final long GATHER_MS = 15_000;
+    private static final long HOST_WAIT_MS = 15_000;
     /** How long to wait for a reconnected host's report. A host that runs release 0.8.0 never sends one. */
-    private static final long REPORT_MS = 10_000;
+    private static final long REPORT_WAIT_MS = 10_000;
     /** The time allowed for the other side's rows to arrive after reconnecting. A longer silence is attributed to the sensor. */
-    private static final long ROWS_MS = Spans.MINUTE;
+    private static final long ROW_WAIT_MS = Spans.MINUTE;
 
     private final AllClear allClear;
     private final HostPresence presence;
@@ -72,17 +72,17 @@ final class PartitionRecovery {
     }
 
     private boolean isFresh(LogbookEntry<Alarm> open) {
-        return !open.value().source().isSilence() || !result.isDue(met(open) + ROWS_MS);
+        return !open.value().source().isSilence() || !result.isDue(reconnectedAt(open) + ROW_WAIT_MS);
     }
 
     /** Returns the steady time at which this member, on either side of the partition, had both the alarm and the missing host. */
-    private long met(LogbookEntry<Alarm> open) {
-        return Math.max(open.seen(), presence.came(missingHost(open)));
+    private long reconnectedAt(LogbookEntry<Alarm> open) {
+        return Math.max(open.seen(), presence.joinedAt(missingHost(open)));
     }
 
     /** Returns the steady time until which the alarm stays open to wait for the reconnected host's report. */
     long awaitsReportUntil(LogbookEntry<Alarm> open) {
-        return presence.isMember(missingHost(open)) && reportOn(open).isEmpty() ? met(open) + REPORT_MS : Now.LONG_AGO;
+        return presence.isMember(missingHost(open)) && reportOn(open).isEmpty() ? reconnectedAt(open) + REPORT_WAIT_MS : Now.LONG_AGO;
     }
 
     /**
@@ -94,19 +94,19 @@ final class PartitionRecovery {
         if (probe == null || alarm.source().isSilence() || presence.awayMs(probe.host()) < Alarm.FLAPPING_MS) {
             return Now.LONG_AGO;
         }
-        long came = presence.came(probe.host());
-        boolean isFromBefore = probe.heard() <= came - presence.awayMs(probe.host());
-        return isFromBefore ? came + ROWS_MS : Now.LONG_AGO;
+        long joinedAt = presence.joinedAt(probe.host());
+        boolean isFromBefore = probe.heard() <= joinedAt - presence.awayMs(probe.host());
+        return isFromBefore ? joinedAt + ROW_WAIT_MS : Now.LONG_AGO;
     }
 
-    boolean isOfOutage(LogbookEntry<Alarm> open) {
+    boolean isCausedByPartition(LogbookEntry<Alarm> open) {
         return cutOff.contains(open);
     }
 
     /** The steady time at which the alarms of the outage end. */
     long endsAt() {
         boolean areAllBack = absences.stream().allMatch(this::isBack);
-        return areAllBack ? Now.LONG_AGO : cutOff.stream().mapToLong(this::met).min().orElseThrow() + GATHER_MS;
+        return areAllBack ? Now.LONG_AGO : cutOff.stream().mapToLong(this::reconnectedAt).min().orElseThrow() + HOST_WAIT_MS;
     }
 
     private boolean isBack(LogbookEntry<Alarm> open) {
@@ -116,13 +116,13 @@ final class PartitionRecovery {
     /** Describes the partition, such as "a, b and c could not reach each other from 03:10 to 03:15". */
     String sentence() {
         List<String> hosts = cutOff.stream().flatMap(PartitionRecovery::bothSides).distinct().sorted().toList();
-        List<String> loners = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
+        List<String> isolated = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
                 .toList();
-        String who = loners.size() == 1 ? loners.get(0) + " and the other hosts" : Sentences.some(hosts);
+        String who = isolated.size() == 1 ? isolated.get(0) + " and the other hosts" : Sentences.some(hosts);
         // Prefer alarms that this member witnessed, because the age of the other side's alarms depends on another host's clock.
         Comparator<LogbookEntry<Alarm>> ownFirst = Comparator.comparing(open -> !open.wasWitnessed());
         LogbookEntry<Alarm> first = cutOff.stream().min(ownFirst.thenComparingLong(result::since)).orElseThrow();
-        long to = cutOff.stream().mapToLong(this::met).max().orElseThrow();
+        long to = cutOff.stream().mapToLong(this::reconnectedAt).max().orElseThrow();
         return who + " could not reach each other from " + result.clock(result.since(first)) + " to " + result.clock(to);
     }
 

@@ -42,7 +42,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
     /** Returns an id of each sensor that the rule monitors, by the sensor's name. */
     private Map<String, String> sensorsUnder(Rule rule) {
         Map<String, String> sensors = new TreeMap<>();
-        watcher.watched.counting().stream().filter(series -> series.exists() && series.rules().all().anyMatch(rule::equals))
+        watcher.watched.activeSeries().stream().filter(series -> series.exists() && series.rules().all().anyMatch(rule::equals))
                 .forEach(series -> sensors.put(series.owner.sensor().name, series.owner.id));
         return sensors;
     }

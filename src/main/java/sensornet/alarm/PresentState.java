@@ -23,10 +23,10 @@ public enum PresentState {
     /**
      * Returns the named sensor's state. For a sensor without rules, {@code hasMissedThree} decides whether it is silent.
      *
-     * @param watched the states of the monitored sensors, by sensor name
+     * @param monitored the states of the monitored sensors, by sensor name
      */
-    public static PresentState of(String name, Map<String, PresentState> watched, boolean hasMissedThree) {
-        return watched.getOrDefault(name, hasMissedThree ? SILENT : NO_RULE);
+    public static PresentState of(String name, Map<String, PresentState> monitored, boolean hasMissedThree) {
+        return monitored.getOrDefault(name, hasMissedThree ? SILENT : NO_RULE);
     }
 
     public String word() {

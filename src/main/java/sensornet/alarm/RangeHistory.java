@@ -49,12 +49,12 @@ final class RangeHistory {
     private boolean lacksRows;
 
     /** Replays the series from {@code since} on. Unreadable rows count as silence, which can only end a defrost sooner. */
-    RangeHistory(WatchedSeries series, long since, SeriesReader record, Now now) {
-        long limitMs = series.standsMs(now);
+    RangeHistory(WatchedSeries series, long since, SeriesReader reader, Now now) {
+        long limitMs = series.validForMs(now);
         rules = series.rules();
         from = since - limitMs;
         trustsSensorClock = !series.newest().isLive();
-        boolean isComplete = record.orElse(() -> record.replay(series, series.toSensorTime(from), sample -> {
+        boolean isComplete = reader.orElse(() -> reader.replay(series, series.toSensorTime(from), sample -> {
             take(sample, limitMs, now);
             return true;
         }), () -> false, now);

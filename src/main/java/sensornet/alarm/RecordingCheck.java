@@ -2,7 +2,7 @@ package sensornet.alarm;
 
 /** Raises an alarm when the group records nothing, because it has no quorum or no sensor is reporting. */
 final class RecordingCheck {
-    static final long LEAST_MS = 2 * Spans.MINUTE;
+    static final long MIN_OUTAGE_MS = 2 * Spans.MINUTE;
     static final String RULE = "group records nothing";
 
     private final HostPresence presence;
@@ -39,13 +39,13 @@ final class RecordingCheck {
         long changed = presence.recordingChanged();
         if (hasChannel) {
             if (presence.isRecording()) {
-                result.whenDue(Math.max(lastHeard, changed) + LEAST_MS, () -> judgeIdle(result, explainedFrom));
+                result.whenDue(Math.max(lastHeard, changed) + MIN_OUTAGE_MS, () -> checkIdle(result, explainedFrom));
             } else {
-                result.whenDue(changed + LEAST_MS,
+                result.whenDue(changed + MIN_OUTAGE_MS,
                         () -> found(result, Alarm.Kind.QUORUM, changed, "too few hosts are running for its --quorum"));
             }
             // Poll, because readings may resume and stop again without waking the watcher.
-            result.lookAgainAt(result.now.steady() + LEAST_MS);
+            result.lookAgainAt(result.now.steady() + MIN_OUTAGE_MS);
         }
         for (LogbookEntry<Alarm> open : result.open(Alarm.Kind.QUORUM)) {
             if (presence.isRecording()) {
@@ -62,35 +62,36 @@ final class RecordingCheck {
         }
     }
 
-    /** Call this only after {@link #LEAST_MS} without a reading, because it reads the history to find the last sensor's interval. */
-    private void judgeIdle(Assessment result, long explainedFrom) {
+    /** Call this only after {@link #MIN_OUTAGE_MS} without a reading, because it reads the history to find the last sensor's interval. */
+    private void checkIdle(Assessment result, long explainedFrom) {
         long changed = presence.recordingChanged();
         long usual = usualMs(result.now);
-        long rings = Math.max(lastHeard, changed) + usual;
-        result.lookAgainAt(rings);
+        long raiseAt = Math.max(lastHeard, changed) + usual;
+        result.lookAgainAt(raiseAt);
         boolean hasAlarmOfItsOwn = explainedFrom != Now.LONG_AGO && explainedFrom >= lastHeard - usual;
-        if (result.isDue(rings) && !hasAlarmOfItsOwn) {
+        if (result.isDue(raiseAt) && !hasAlarmOfItsOwn) {
             found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
         }
     }
 
     boolean isIdle(Now now) {
         long silence = now.steady() - Math.max(lastHeard, presence.recordingChanged());
-        return silence >= LEAST_MS && silence >= usualMs(now);
+        return silence >= MIN_OUTAGE_MS && silence >= usualMs(now);
     }
 
     private long usualMs(Now now) {
         if (usualMs == 0 && lastSensor != null) {
             usualMs = watched.record.orElse(() -> watched.allowedSilenceMs(lastSensor,
-                    lookback.lately(lastSensor, Lookback.depth(1), now).stream().filter(lookback::isMeasured).toList()),
-                    () -> LEAST_MS, now); // If the history is unreadable, an early alarm is better than none.
+                    lookback.recentRows(lastSensor, Lookback.depth(1), now).stream().filter(lookback::isMeasured).toList()),
+                    () -> MIN_OUTAGE_MS, now); // If the history is unreadable, an early alarm is better than none.
         }
         return usualMs;
     }
 
     /** Adds the alarm. Its id includes the time, to distinguish outages with no reading in between, rounded so that members agree. */
     private void found(Assessment result, Alarm.Kind kind, long since, String why) {
-        result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""), lastSequence + " " + result.now.toWall(since) / LEAST_MS, since,
+        result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""),
+                lastSequence + " " + result.now.toWall(since) / MIN_OUTAGE_MS, since,
                 Alarm.Evidence.NONE, Wording.of("The group has recorded nothing since " + result.clock(since) + ": " + why)));
     }
 

@@ -26,12 +26,13 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
             return; // Wait: once its rows arrive, the given-up probe counts again and keeps the alarm open.
         }
         long goodSince = all.stream().filter(this::isGood).mapToLong(series -> judge(series).goodSince()).max().orElse(Now.LONG_AGO);
-        List<WatchedSeries> living = probes.stream().filter(series -> !series.isCovered(result.now)).toList();
-        Optional<WatchedSeries> heldToTheEnd = left.stream().filter(series -> living.isEmpty() || held(series, goodSince)).findFirst();
+        List<WatchedSeries> active = probes.stream().filter(series -> !series.isCovered(result.now)).toList();
+        Optional<WatchedSeries> heldToTheEnd = left.stream()
+                .filter(series -> active.isEmpty() || keptAlarmOpen(series, goodSince)).findFirst();
         if (heldToTheEnd.isPresent()) {
-            goOnWithout(heldToTheEnd.get(), living, worst(all));
-        } else if (!living.isEmpty()) { // A recovery requires at least one reporting probe.
-            recover(Collections.max(living, Comparator.comparingLong(series -> judge(series).goodSince())), goodSince, worst(all));
+            endWithoutProbe(heldToTheEnd.get(), active, worst(all));
+        } else if (!active.isEmpty()) { // A recovery requires at least one reporting probe.
+            recover(Collections.max(active, Comparator.comparingLong(series -> judge(series).goodSince())), goodSince, worst(all));
         }
     }
 
@@ -58,8 +59,8 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
     }
 
     /** Returns whether a probe that has left the pair was still keeping the alarm open at the given steady time. */
-    private boolean held(WatchedSeries left, long time) {
-        return lacksRows(left) || (holds(left) && left.owner.leftPairAt(result.now) >= time);
+    private boolean keptAlarmOpen(WatchedSeries left, long time) {
+        return lacksRows(left) || (keepsAlarmOpen(left) && left.owner.leftPairAt(result.now) >= time);
     }
 
     private Judge judge(WatchedSeries series) {
@@ -70,7 +71,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         Judge judge = judge(series);
         // Rebuild the judge from the history if this member missed the alarm's start or some of its rows.
         if (judge == null || !judge.covers(open.value())
-                || (judge.isDoubted() && result.isDue(Math.min(judge.nextDecision(), series.spans.due())))) {
+                || (judge.needsReplay() && result.isDue(Math.min(judge.nextDecision(), series.spans.due())))) {
             judge = series.judges.put(watched.record.judge(series, rule, open.value().evidence().from(), result.now));
             series.keepWorseningsOf(Set.of());
         }
@@ -90,7 +91,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
     }
 
     /** Returns whether the probe has been bad during this alarm, and has not become good since. */
-    private boolean holds(WatchedSeries series) {
+    private boolean keepsAlarmOpen(WatchedSeries series) {
         return !isGood(series) && (judge(series).present() != null || !Double.isNaN(judge(series).worstOfAlarm()));
     }
 
@@ -98,7 +99,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
     private long releasesAt(WatchedSeries series) {
         boolean isCovered = series.isCovered(result.now) && !lacksRows(series);
         if (!isGood(series)) {
-            return isCovered && !holds(series) ? Now.LONG_AGO : Now.NEVER;
+            return isCovered && !keepsAlarmOpen(series) ? Now.LONG_AGO : Now.NEVER;
         }
         if (!isCovered && (!series.isAlive(result.now) || series.isQuiet(result.now))) {
             return Now.NEVER; // A good value followed by silence is not a recovery, unless another probe is reporting.
@@ -115,12 +116,12 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
     }
 
     /** Ends the alarm without an all-clear, because the given-up probe was never seen to recover. */
-    private void goOnWithout(WatchedSeries givenUp, List<WatchedSeries> living, double worst) {
+    private void endWithoutProbe(WatchedSeries givenUp, List<WatchedSeries> active, double worst) {
         Sample last = givenUp.newest();
-        Alarm.Mark covered = living.stream().map(series -> series.newest().mark()).max(Alarm.Mark.ORDER).orElse(last.mark());
+        Alarm.Mark covered = active.stream().map(series -> series.newest().mark()).max(Alarm.Mark.ORDER).orElse(last.mark());
         result.endWithoutAllClear(open, new Alarm.Evidence(last.value(), worst, open.value().evidence().from(), covered),
                 Wording.of("it goes on without " + givenUp.owner.id + ", which was last " + PairMessageText.at(givenUp, result))
-                        .then(PairMessageText.values(living.stream(), result)));
+                        .then(PairMessageText.values(active.stream(), result)));
     }
 
     private void recover(WatchedSeries series, long goodSince, double worst) {

@@ -7,7 +7,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 
 /** Detects readings that only repeat earlier ones. A polled gateway keeps returning a failed probe's last timestamp and values. */
 final class RepeatedRows {
-    private static final int MOST_VALUES = 64;
+    private static final int MAX_VALUES = 64;
 
     private long time = CommittedReading.NO_TIME;
     /** The latest value of each quantity with the timestamp {@link #time}. A device may send them in separate readings. */
@@ -22,13 +22,14 @@ final class RepeatedRows {
             isRepeat = false;
             return;
         }
-        List<CommittedReading.Value> news = reading.values().stream().filter(value -> !values.contains(value)).toList();
-        isRepeat = news.isEmpty() || (news.size() < reading.values().size() && news.stream().allMatch(value ->
+        List<CommittedReading.Value> changed = reading.values().stream().filter(value -> !values.contains(value)).toList();
+        isRepeat = changed.isEmpty() || (changed.size() < reading.values().size() && changed.stream().allMatch(value ->
                 ColumnMeaning.of(value.quantity()).isHousekeeping()
                     && values.stream().anyMatch(known -> known.quantity().equals(value.quantity()))));
         if (!isRepeat) {
-            List<CommittedReading.Value> all = new ArrayList<>(news);
-            values.stream().filter(known -> news.stream().noneMatch(value -> value.quantity().equals(known.quantity()))).limit(MOST_VALUES)
+            List<CommittedReading.Value> all = new ArrayList<>(changed);
+            values.stream().filter(known -> changed.stream().noneMatch(value -> value.quantity().equals(known.quantity())))
+                    .limit(MAX_VALUES)
                     .forEach(all::add);
             values = all;
         }

@@ -18,7 +18,7 @@ import sensornet.logbook.LogbookEvent;
  * if an excursion is not covered by any of them.
  */
 final class ReportedExcursions {
-    private static final int MOST_EVENTS = 20_000;
+    private static final int MAX_EVENTS = 20_000;
 
     /**
      * The period that one alarm has reported, on the sensor's clock.
@@ -61,7 +61,7 @@ final class ReportedExcursions {
     }
 
     /** Returns the excursions that no open or recent alarm covers. */
-    List<Excursion> notLately(Rule rule, Alarm.Source source, List<Excursion> excursions) {
+    List<Excursion> notRecentlyReported(Rule rule, Alarm.Source source, List<Excursion> excursions) {
         if (!hasReadMemory && !excursions.isEmpty()) {
             hasReadMemory = true;
             readMemory();
@@ -71,8 +71,8 @@ final class ReportedExcursions {
                 && !isBetweenTwo(source, excursion)).toList();
     }
 
-    /** Like {@link #notLately}, but also reads the logbook file to exclude excursions covered by older alarms or by snoozes. */
-    List<Excursion> never(Rule rule, Alarm.Source source, List<Excursion> excursions) {
+    /** Like {@link #notRecentlyReported}, but also reads the logbook file to exclude excursions covered by older alarms or by snoozes. */
+    List<Excursion> neverReported(Rule rule, Alarm.Source source, List<Excursion> excursions) {
         if (!hasReadFile && !excursions.isEmpty()) {
             hasReadFile = true;
             readFile();
@@ -82,7 +82,7 @@ final class ReportedExcursions {
         List<Snoozed> own = Stream.concat(endedSnoozes.stream(), snoozes.values().stream())
                 .filter(snooze -> AlarmBook.concerns(new Selector(snooze.subject()), source, result.names))
                 .sorted(Comparator.comparingLong(Snoozed::from)).toList();
-        return notLately(rule, source, excursions).stream().filter(excursion -> {
+        return notRecentlyReported(rule, source, excursions).stream().filter(excursion -> {
             long awake = now.toWall(excursion.due(rule, now));
             for (Snoozed snooze : own) {
                 if (snooze.endedWith(excursion, awake)) {
@@ -95,13 +95,13 @@ final class ReportedExcursions {
     }
 
     /** Returns whether the excursion began so soon after another alarm that the sensor counts as flapping. */
-    boolean follows(Alarm.Source source, Excursion excursion) {
+    boolean isFlapping(Alarm.Source source, Excursion excursion) {
         return spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(excursion.first().time(), span.to()));
     }
 
     /** Returns whether a short excursion lies between two alarms of a flapping sensor. The delayed second alarm covers it. */
     private boolean isBetweenTwo(Alarm.Source source, Excursion excursion) {
-        return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && follows(source, excursion)
+        return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && isFlapping(source, excursion)
                 && spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(span.from(), excursion.last().time()));
     }
 
@@ -139,12 +139,12 @@ final class ReportedExcursions {
 
     private void snooze(LogbookEvent event) {
         Snoozed before = event.action() != Edit.Action.PUT ? snoozes.remove(event.key())
-                : snoozes.put(event.key(), new Snoozed(event.key(), event.timeMs(), event.timeMs() + Alarm.whole(event, "length"), 0));
+                : snoozes.put(event.key(), new Snoozed(event.key(), event.timeMs(), event.timeMs() + Alarm.longField(event, "length"), 0));
         if (before != null) {
             endedSnoozes.add(new Snoozed(before.subject(), before.from(), Math.min(before.to(), event.timeMs()),
-                    Alarm.whole(event, Defrost.RECOVERED_AT)));
+                    Alarm.longField(event, Defrost.RECOVERED_AT)));
         }
-        if (endedSnoozes.size() > MOST_EVENTS) {
+        if (endedSnoozes.size() > MAX_EVENTS) {
             endedSnoozes.remove();
         }
     }
@@ -155,7 +155,7 @@ final class ReportedExcursions {
         covered.computeIfAbsent(key, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(),
                 isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
         order.add(key);
-        if (order.size() > MOST_EVENTS) {
+        if (order.size() > MAX_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {
                 spans.remove();
                 return spans.isEmpty() ? null : spans;

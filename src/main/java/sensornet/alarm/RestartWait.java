@@ -12,8 +12,8 @@ import sensornet.internal.series.SilenceLimit;
 record RestartWait(HostPresence presence, Assessment result) {
     static final long REMEMBERED_MS = 15 * Spans.MINUTE;
 
-    private static final long LEAST_MS = 30_000;
-    private static final int MOST_TIMES = 2;
+    private static final long MIN_WAIT_MS = 30_000;
+    private static final int MAX_WAITS = 2;
 
     /**
      * A running grace period, in steady time.
@@ -28,7 +28,7 @@ record RestartWait(HostPresence presence, Assessment result) {
         String host = series.owner.host();
         Optional<Wait> wait = after(presence.recordingChanged(), presence.unrecordedMs(), series, due, limitMs);
         if (wait.isEmpty() && presence.isMember(host)) {
-            wait = after(presence.came(host), presence.awayMs(host), series, due, limitMs);
+            wait = after(presence.joinedAt(host), presence.awayMs(host), series, due, limitMs);
         }
         if (wait.isEmpty()) {
             action.run();
@@ -38,25 +38,25 @@ record RestartWait(HostPresence presence, Assessment result) {
         }
     }
 
-    /** Returns the running grace period, if any, after the host or the group returned at the steady time {@code back}. */
-    private Optional<Wait> after(long back, long awayMs, WatchedSeries series, long due, long limitMs) {
+    /** Returns the running grace period, if any, after the host or the group returned at the steady time {@code returnedAt}. */
+    private Optional<Wait> after(long returnedAt, long awayMs, WatchedSeries series, long due, long limitMs) {
         long usual = series.silence().usualMs();
         // An absence this long had its own alarm, and a reading was missed. The next reading may take a whole interval.
         if (awayMs >= Math.max(RuleParser.MISSING_MS, usual)) {
-            long until = back + Math.min(limitMs, Math.max(SilenceLimit.LEAST_MS, usual * 3 / 2));
+            long until = returnedAt + Math.min(limitMs, Math.max(SilenceLimit.MIN_MS, usual * 3 / 2));
             return result.isDue(until) ? Optional.empty() : Optional.of(new Wait(until, Now.NEVER));
         }
-        long length = Math.max(LEAST_MS, Math.min(RuleParser.MISSING_MS, usual + SensorClock.PUNCTUAL_MS));
-        long until = back + Math.min(limitMs, length);
-        if (series.lastSign().heard() > back || result.isDue(until)) {
+        long length = Math.max(MIN_WAIT_MS, Math.min(RuleParser.MISSING_MS, usual + SensorClock.PUNCTUAL_MS));
+        long until = returnedAt + Math.min(limitMs, length);
+        if (series.lastSign().heard() > returnedAt || result.isDue(until)) {
             return Optional.empty();
         }
         List<Long> given = result.book.restartWaits.all().stream().map(entry -> entry.at(result.now)).filter(at -> at >= due).toList();
-        if (given.stream().filter(at -> at < back).count() >= MOST_TIMES) {
+        if (given.stream().filter(at -> at < returnedAt).count() >= MAX_WAITS) {
             return Optional.empty();
         }
-        boolean isCounted = given.stream().anyMatch(at -> at >= back);
+        boolean isCounted = given.stream().anyMatch(at -> at >= returnedAt);
         // Count the wait only after a few seconds, so that a sensor that reports promptly causes no logbook entry.
-        return Optional.of(new Wait(until, isCounted ? Now.NEVER : back + Sample.SETTLE_MS));
+        return Optional.of(new Wait(until, isCounted ? Now.NEVER : returnedAt + Sample.SETTLE_MS));
     }
 }

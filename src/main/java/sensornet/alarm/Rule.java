@@ -20,10 +20,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     /** Stands for any quantity of a sensor. */
     public static final String ANY = "";
     public static final String TEMPERATURE = "temperature_c";
-    private static final long LONGEST_CLEARING_MS = 5 * 60_000;
+    private static final long MAX_CLEARING_MS = 5 * 60_000;
     /** Bounds in °C on a temperature's {@link #step}, the change that counts as clearly worse: 5 suits a freezer, and 2 a fridge. */
-    private static final double MOST_DEGREES = 5;
-    private static final double LEAST_DEGREES = 2;
+    private static final double MAX_STEP_C = 5;
+    private static final double MIN_STEP_C = 2;
     /** These two weights are lower than the {@link #weight} of any temperature. */
     private static final double WEIGHT_OF_OTHER_LIMITS = -1;
     private static final double WEIGHT_OF_A_BATTERY = -3;
@@ -34,7 +34,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
 
     /** Returns how long readings must be good before an alarm clears. It is 0 for rules without limits, which clear at once. */
     long clearingMs() {
-        return condition instanceof Condition.Limits ? Math.min(forMs, LONGEST_CLEARING_MS) : 0;
+        return condition instanceof Condition.Limits ? Math.min(forMs, MAX_CLEARING_MS) : 0;
     }
 
     boolean isAboutValues() {
@@ -123,8 +123,8 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         if (limits.separateZeroFromOne() && isState(value) && isState(other)) {
             return false; // An on/off state, such as an open door, cannot get worse.
         }
-        double further = limits.excess(value) - Math.max(0, limits.excess(other));
-        return further > 0 && further >= steps * step(limits, value, other) * (1 - 1e-9);
+        double worseBy = limits.excess(value) - Math.max(0, limits.excess(other));
+        return worseBy > 0 && worseBy >= steps * step(limits, value, other) * (1 - 1e-9);
     }
 
     private static boolean isState(double value) {
@@ -139,8 +139,8 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         boolean hasRange = Double.isFinite(third) && third > 0;
         if (meaning.isTemperature() || meaning.isCelsius()) {
             double degree = 1 / (meaning.toCelsius(1) - meaning.toCelsius(0));
-            return Math.min(MOST_DEGREES * degree,
-                    hasRange ? third : Math.max(LEAST_DEGREES, Math.abs(meaning.toCelsius(limit)) / 3) * degree);
+            return Math.min(MAX_STEP_C * degree,
+                    hasRange ? third : Math.max(MIN_STEP_C, Math.abs(meaning.toCelsius(limit)) / 3) * degree);
         }
         double size = Math.max(Math.abs(limit), limits.isBad(other) ? Math.abs(other) : 0);
         double room = value > limits.high() ? 100 - limit : limit;

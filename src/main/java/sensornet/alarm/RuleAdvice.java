@@ -28,21 +28,21 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
 
     /** Describes which of the probes the rule monitors, with values that the user can compare with the sensor's own display. */
     String sensors(Rule rule, List<String> ids, TemperatureScale scale) {
-        Map<Probe, CommittedReading> judged = new LinkedHashMap<>();
+        Map<Probe, CommittedReading> evaluated = new LinkedHashMap<>();
         Map<Probe, CommittedReading> others = new LinkedHashMap<>();
         boolean isOfTemperature = ColumnMeaning.of(rule.quantity()).isTemperature();
-        Set<String> watched = new LinkedHashSet<>();
+        Set<String> monitored = new LinkedHashSet<>();
         Set<String> lacking = new LinkedHashSet<>();
         Set<String> broken = new LinkedHashSet<>();
         DoubleSummaryStatistics values = new DoubleSummaryStatistics();
         for (String id : ids) {
-            List<CommittedReading> rows = watcher.watched.record.lately(id, Lookback.depth(ids.size()), now);
+            List<CommittedReading> rows = watcher.watched.record.recentRows(id, Lookback.depth(ids.size()), now);
             Set<String> given = rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet());
-            List<String> columns = lookback.watched(id, rule.quantity(), given);
+            List<String> columns = lookback.monitoredColumns(id, rule.quantity(), given);
             List<String> recorded = columns.stream().map(column -> names.column(id, column)).toList();
-            boolean isBroken = !WatchedId.measures(given) && WatchedId.measures(List.of(rule.quantity()));
+            boolean isBroken = !WatchedId.hasMeasurements(given) && WatchedId.hasMeasurements(List.of(rule.quantity()));
             if (!columns.isEmpty()) {
-                watched.add(names.name(id));
+                monitored.add(names.name(id));
             } else if (isBroken) {
                 broken.add(names.name(id));
             } else {
@@ -51,24 +51,24 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             columns.forEach(column -> rows.stream().mapToDouble(row -> lookback.value(row, rule.quantity(), column))
                     .filter(Double::isFinite).reduce((older, newer) -> newer).ifPresent(values));
             for (CommittedReading row : rows) {
-                columns.stream().filter(column -> !column.isEmpty()).forEach(column -> note(judged, row, column));
+                columns.stream().filter(column -> !column.isEmpty()).forEach(column -> keepNewest(evaluated, row, column));
                 row.values().stream().map(CommittedReading.Value::quantity)
                         .filter(column -> isOfTemperature && !recorded.contains(column) && ColumnMeaning.of(column).isTemperature())
-                        .forEach(column -> note(others, row, column));
+                        .forEach(column -> keepNewest(others, row, column));
             }
         }
-        lacking.removeAll(watched);
-        broken.removeAll(watched);
-        return listed("\nThe pattern currently matches ", rule.subject().isPattern() ? watched : Set.of(), ".")
-                + listed("\nMonitoring ", shown(judged, scale), ".")
+        lacking.removeAll(monitored);
+        broken.removeAll(monitored);
+        return listed("\nThe pattern currently matches ", rule.subject().isPattern() ? monitored : Set.of(), ".")
+                + listed("\nMonitoring ", shown(evaluated, scale), ".")
                 + listed("\nThis rule does not monitor ", shown(others, scale), ".")
-                + listed("\nWarning: this rule does not monitor ", lacking, ": no " + spoken(rule.quantity()) + " readings.")
-                + listed("\nWarning: no " + spoken(rule.quantity()) + " readings from ", broken, ", which will be reported as silent.")
-                + distance(rule, values);
+                + listed("\nWarning: this rule does not monitor ", lacking, ": no " + label(rule.quantity()) + " readings.")
+                + listed("\nWarning: no " + label(rule.quantity()) + " readings from ", broken, ", which will be reported as silent.")
+                + farLimitWarning(rule, values);
     }
 
     /** Keeps the newest row per sensor name and column, because a replaced probe has the same name but an outdated value. */
-    private void note(Map<Probe, CommittedReading> newest, CommittedReading row, String column) {
+    private void keepNewest(Map<Probe, CommittedReading> newest, CommittedReading row, String column) {
         if (Double.isFinite(names.value(row, column))) {
             newest.merge(new Probe(names.name(row.sensor()), column), row, (old, other) -> other.millis() < old.millis() ? old : other);
         }
@@ -84,22 +84,22 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
             Optional<String> state = meaning.states().filter(words -> value == 0 || value == 1)
                     .map(words -> value == 0 ? words.zero() : words.one());
             String reading = state.orElseGet(() -> meaning.reading(value, scale));
-            return "the " + spoken(probe.column()) + " of " + probe.sensor() + " (" + when + " " + reading + ")";
+            return "the " + label(probe.column()) + " of " + probe.sensor() + " (" + when + " " + reading + ")";
         }).toList();
     }
 
     /** Returns the column's label. An extra temperature is shown with its column name, which a rule needs in order to select it. */
-    private static String spoken(String column) {
+    private static String label(String column) {
         ColumnMeaning meaning = ColumnMeaning.of(column);
-        boolean isFurther = meaning.isTemperature() && !meaning.topic().isEmpty();
-        return isFurther ? "temperature '" + column + "'" : meaning.label();
+        boolean isExtra = meaning.isTemperature() && !meaning.topic().isEmpty();
+        return isExtra ? "temperature '" + column + "'" : meaning.label();
     }
 
     private static String listed(String before, Collection<String> some, String after) {
         return some.isEmpty() ? "" : before + Sentences.some(List.copyOf(some)) + after;
     }
 
-    private String distance(Rule rule, DoubleSummaryStatistics values) {
+    private String farLimitWarning(Rule rule, DoubleSummaryStatistics values) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         if (!(rule.condition() instanceof Condition.Limits limits) || values.getCount() == 0) {
             return "";

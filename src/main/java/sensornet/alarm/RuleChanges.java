@@ -76,7 +76,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     }
 
     String quoted(Rule rule) {
-        return Sentences.quoted(rule, rule.subject().presentName(names()), watcher.scale());
+        return Sentences.quoted(rule, rule.subject().currentName(names()), watcher.scale());
     }
 
     private SensorNames names() {
@@ -137,7 +137,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     }
 
     private Rule shown(Rule rule) {
-        String name = rule.subject().presentName(names());
+        String name = rule.subject().currentName(names());
         return new Rule(rule.textFor(name), new Selector(name), rule.quantity(), rule.condition(), rule.forMs(), rule.during(),
                 rule.channel());
     }

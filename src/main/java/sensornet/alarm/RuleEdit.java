@@ -18,7 +18,7 @@ final class RuleEdit {
     static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer, String summary) {
         String was = old.value().text();
         return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, summary, "bearer", bearer,
-                WAS, was, "place", Long.toString(AlarmBook.place(old)))), book.rules.forget(was));
+                WAS, was, "place", Long.toString(AlarmBook.position(old)))), book.rules.forget(was));
     }
 
     /** Returns the rule that replaced the open alarm's rule, or empty if that rule was not edited. */
@@ -59,7 +59,7 @@ final class RuleEdit {
         if (isSameLimit(rule, old.rule()) && !result.hasLeftItsRule(source)) {
             return true; // The value may be in the hysteresis band ("until"), where a new rule would raise no alarm.
         }
-        return result.findings.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
+        return result.alarms.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
                 .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
     }
 

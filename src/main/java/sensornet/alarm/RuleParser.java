@@ -138,7 +138,7 @@ public final class RuleParser {
 
     /** Counts the words before the condition. A column's name may look like a condition, as in {@code door open above 0}. */
     private int wordsBeforeCondition() {
-        for (int i = 0; i < words.left(); i++) {
+        for (int i = 0; i < words.remaining(); i++) {
             String next = words.peek(i + 1);
             boolean isCondition = CONDITIONS.contains(words.peek(i)) && !CONDITIONS.contains(next);
             boolean isState = STATES.containsKey(words.peek(i)) && (next.isEmpty() || CLAUSES.contains(next));

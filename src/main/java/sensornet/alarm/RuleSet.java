@@ -12,16 +12,16 @@ import sensornet.internal.series.SilenceLimit;
  *
  * @param onValues the limit rules and {@code unchanged} rules
  * @param calmLow values from {@code calmLow} to {@code calmHigh}, inclusive, cannot begin an excursion under any rule
- * @param leastSilenceMs the shortest silence that can raise an alarm
+ * @param minSilenceMs the shortest silence that can raise an alarm
  * @param shortestForMs the shortest delay of the limit rules, or 0 if there are none
  */
-record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, double calmLow, double calmHigh, long leastSilenceMs,
+record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, double calmLow, double calmHigh, long minSilenceMs,
                long shortestForMs) {
     /** @param rules one or more rules, all for the same quantity */
     static RuleSet of(List<Rule> rules) {
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;
-        long silence = SilenceLimit.LEAST_MS;
+        long silence = SilenceLimit.MIN_MS;
         for (Rule rule : rules) {
             if (rule.condition() instanceof Condition.Limits limits) {
                 low = Math.max(low, limits.low());
@@ -44,20 +44,20 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
     }
 
     /** Returns the {@code silent} rules, among the sensor's sets, that define this quantity's silence limit at the given wall time. */
-    Stream<Rule> settingRules(List<RuleSet> sets, long time) {
+    Stream<Rule> silenceLimitRules(List<RuleSet> sets, long time) {
         return sets.stream().filter(set -> set.quantity.equals(quantity) || set.quantity.equals(Rule.ANY))
                 .flatMap(set -> set.onSilence.stream()).filter(rule -> rule.setsSilenceLimit(onValues, time));
     }
 
     SilenceLimit.Terms terms(List<RuleSet> sets, long time) {
-        return new SilenceLimit.Terms(settingRules(sets, time).mapToLong(Rule::forMs).min().orElse(0), learning(sets).forMs());
+        return new SilenceLimit.Terms(silenceLimitRules(sets, time).mapToLong(Rule::forMs).min().orElse(0), defaultTerms(sets).forMs());
     }
 
     /**
      * Returns the inputs for a learned silence limit, ignoring {@code silent} rules. For the silence of a whole sensor, they use the
      * shortest delay among all its quantities.
      */
-    SilenceLimit.Terms learning(List<RuleSet> sets) {
+    SilenceLimit.Terms defaultTerms(List<RuleSet> sets) {
         return new SilenceLimit.Terms(0, !quantity.equals(Rule.ANY) ? shortestForMs
                 : sets.stream().filter(set -> !set.onValues.isEmpty()).mapToLong(RuleSet::shortestForMs).min().orElse(0));
     }

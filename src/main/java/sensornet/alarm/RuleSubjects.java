@@ -26,9 +26,9 @@ record RuleSubjects(Lookback lookback) {
         return isName ? RuleParser.parse(whole + rule.text().substring(end)) : rule;
     }
 
-    /** Returns this probe's columns that the rule would monitor. {@code ids} is the number of probes that share the read budget. */
-    List<String> columns(Rule rule, String id, int ids, Now now) {
-        return WatchedColumns.of(rule.quantity(), lookback.columns(id, Lookback.depth(ids), now));
+    /** Returns this probe's columns that the rule would monitor. {@code probeCount} is the number of probes that share the read budget. */
+    List<String> columns(Rule rule, String id, int probeCount, Now now) {
+        return WatchedColumns.of(rule.quantity(), lookback.columns(id, Lookback.depth(probeCount), now));
     }
 
     /**

@@ -73,7 +73,7 @@ final class RuleTokenizer {
         return words.get(next++).text();
     }
 
-    int left() {
+    int remaining() {
         return words.size() - next;
     }
 

@@ -32,7 +32,7 @@ public record Selector(String text, String bearer) {
     }
 
     /** Returns the current name of the selected sensor, or the selector's own text for a pattern or a host. */
-    String presentName(SensorNames names) {
+    String currentName(SensorNames names) {
         if (bearer.isEmpty()) {
             return text;
         }

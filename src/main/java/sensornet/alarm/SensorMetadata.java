@@ -19,21 +19,21 @@ import sensornet.logbook.LogbookEvent;
 record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing pairing, long watchedMs) {
     static final SensorMetadata NONE = new SensorMetadata("", 0, Set.of(), Pairing.NONE, 0);
     /** Limits the entries because the logbook holds them in memory. Paired probes need an entry, so they are exempt. */
-    static final int MOST = 500;
+    static final int MAX_ENTRIES = 500;
 
-    private static final int MOST_COLUMNS = 16;
+    private static final int MAX_COLUMNS = 16;
     private static final long FOR_EVER_MS = 100 * 365 * Spans.DAY;
 
     static Optional<SensorMetadata> of(LogbookEvent event) {
-        return Optional.of(new SensorMetadata(event.field("host"), Alarm.whole(event, "upload"),
+        return Optional.of(new SensorMetadata(event.field("host"), Alarm.longField(event, "upload"),
                 Arrays.stream(event.field("columns").split(" ")).filter(column -> !column.isEmpty()).collect(Collectors.toSet()),
-                Pairing.of(event), Alarm.whole(event, "watched")));
+                Pairing.of(event), Alarm.longField(event, "watched")));
     }
 
     Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>(pairing.fields());
         fields.putAll(Map.of("host", host, "upload", Long.toString(uploadMs),
-                "columns", columns.stream().limit(MOST_COLUMNS).collect(Collectors.joining(" ")),
+                "columns", columns.stream().limit(MAX_COLUMNS).collect(Collectors.joining(" ")),
                 "watched", Long.toString(Math.min(FOR_EVER_MS, watchedMs))));
         return fields;
     }
@@ -44,9 +44,9 @@ record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing p
      */
     boolean isOutdatedBy(SensorMetadata next, long ageMs, Predicate<String> isInService) {
         boolean hasMoved = !next.host.equals(host) && (!isInService.test(host) || ageMs >= Spans.DAY);
-        boolean uploadsOtherwise = Math.max(next.uploadMs, uploadMs) > 2 * Math.min(next.uploadMs, uploadMs)
+        boolean hasUploadChanged = Math.max(next.uploadMs, uploadMs) > 2 * Math.min(next.uploadMs, uploadMs)
                 && (uploadMs == 0 || ageMs >= Spans.HOUR);
-        boolean hasNewColumn = columns.size() < MOST_COLUMNS && next.columns.size() > columns.size();
-        return hasMoved || uploadsOtherwise || hasNewColumn;
+        boolean hasNewColumn = columns.size() < MAX_COLUMNS && next.columns.size() > columns.size();
+        return hasMoved || hasUploadChanged || hasNewColumn;
     }
 }

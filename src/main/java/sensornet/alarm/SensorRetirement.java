@@ -30,7 +30,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         List<String> own = book.ruleList().stream()
                 .filter(rule -> !rule.isAboutHosts() && !rule.subject().isPattern() && names.selectsEvenIfRetired(rule.subject(), id))
                 .map(Rule::text).toList();
-        Set<String> all = removed(probes);
+        Set<String> all = removedRules(probes);
         all.addAll(own);
         List<Edit> edits = new ArrayList<>();
         probes.forEach(each -> edits.add(Edit.put(HIDE, each, Map.of(RULES, String.join("\n", all), Edit.SUMMARY, "Retired " + name,
@@ -53,15 +53,17 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         if (hidden.isEmpty()) {
             throw new RuleException(name + " is not retired: peer alarm list shows its rules");
         }
-        List<String> back = removed(hidden).stream().map(this::restored).distinct().filter(rule -> !book.rules.has(rule)).toList();
-        if (book.rules.keys().size() + back.size() > AlarmDesk.MAX_RULES) {
+        List<String> toRestore = removedRules(hidden).stream().map(this::restored).distinct()
+                .filter(rule -> !book.rules.has(rule)).toList();
+        if (book.rules.keys().size() + toRestore.size() > AlarmDesk.MAX_RULES) {
             throw new RuleException("restoring " + name + " would exceed the limit of " + AlarmDesk.MAX_RULES + " rules: remove some");
         }
         List<Edit> edits = new ArrayList<>();
         String bearer = hidden.get(0);
-        back.forEach(rule -> edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + quoted(rule), "bearer", bearer))));
+        toRestore.forEach(rule ->
+                edits.add(book.rules.put(rule, Map.of(Edit.SUMMARY, "Added the rule " + quoted(rule), "bearer", bearer))));
         hidden.forEach(each -> edits.add(Edit.remove(HIDE, each, Map.of(Edit.SUMMARY, name + " is no longer retired"))));
-        return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", back));
+        return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", toRestore));
     }
 
     /** Returns the sensor's hidden ids, without the probes of an earlier freezer that was retired under the same name. */
@@ -82,7 +84,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
     }
 
     /** Returns the rules that these probes had before they were retired. */
-    private Set<String> removed(List<String> probes) {
+    private Set<String> removedRules(List<String> probes) {
         return probes.stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream())
                 .flatMap(hiding -> hiding.field(RULES).lines()).collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -14,8 +14,8 @@ import sensornet.internal.health.Finding;
  * @param alarms the open alarms, as listed in the {@link AlarmBoard}
  */
 record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> alarms) {
-    /** @param rings the steady time at which the alarm is due, or {@link Now#NEVER} if unknown or after the rule's hours end */
-    private record PastLimit(WatchedSeries series, Rule rule, long since, long rings) {
+    /** @param raiseAt the steady time at which the alarm is due, or {@link Now#NEVER} if unknown or after the rule's hours end */
+    private record PastLimit(WatchedSeries series, Rule rule, long since, long raiseAt) {
         double weight() {
             return rule.weight(series.newest().value());
         }
@@ -59,7 +59,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     private Optional<PastLimit> worstWithoutAlarm(WatchedSensor sensor) {
         return sensor.series().stream().filter(this::isPastLimit).filter(series -> !hasLimitAlarm(series))
-                .flatMap(series -> firstToRing(series).stream()).max(Comparator.comparingDouble(PastLimit::weight));
+                .flatMap(series -> firstToRaiseAlarm(series).stream()).max(Comparator.comparingDouble(PastLimit::weight));
     }
 
     /**
@@ -78,8 +78,8 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
                 && open.alarm().source().kind() == Alarm.Kind.LIMIT && open.alarm().source().quantity().equals(series.rules().quantity()));
     }
 
-    private Optional<PastLimit> firstToRing(WatchedSeries series) {
-        return series.brokenLimits(result.now).map(rule -> timed(series, rule)).min(Comparator.comparingLong(PastLimit::rings));
+    private Optional<PastLimit> firstToRaiseAlarm(WatchedSeries series) {
+        return series.brokenLimits(result.now).map(rule -> timed(series, rule)).min(Comparator.comparingLong(PastLimit::raiseAt));
     }
 
     private PastLimit timed(WatchedSeries series, Rule rule) {
@@ -104,7 +104,7 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
             text = breach.past() + ", and has been silent since " + result.clock(series.newest().heard());
         } else {
             text = breach.text() + " for " + roughly(now - past.since())
-                    + (past.rings() == Now.NEVER ? "" : "; alarm in " + roughly(past.rings() - now));
+                    + (past.raiseAt() == Now.NEVER ? "" : "; alarm in " + roughly(past.raiseAt() - now));
         }
         return Finding.trouble(Finding.PAST_LIMIT, series.owner.sensor().name, text, "");
     }

@@ -19,7 +19,7 @@ import sensornet.internal.quantity.TemperatureScale;
 public final class Sentences {
     static final String MOSTLY = " for most of the time";
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
     private static final int MANY_NAMED = 20;
     /** The space for listing a missing host's sensors. The rest of {@link Notice#MAX_TEXT} is for the alarm and reminder text. */
     private static final int SENSORS_BYTES = 700;
@@ -41,7 +41,7 @@ public final class Sentences {
     public static String describe(Rule rule, String subject, TemperatureScale scale) {
         String usual = rule.condition() instanceof Condition.Silent ? " for longer than is usual for it" : "";
         String lasting = rule.forMs() == 0 ? usual : " for " + Spans.words(rule.forMs());
-        return "Alarm when " + who(rule, subject) + " is " + bad(rule, scale) + lasting + until(rule, scale)
+        return "Alarm when " + who(rule, subject) + " is " + condition(rule, scale) + lasting + until(rule, scale)
                 + (rule.during() == null ? "" : ", " + rule.during().words())
                 + (rule.channel() == null ? "." : "; notify only " + some(rule.channels()) + ".");
     }
@@ -54,10 +54,10 @@ public final class Sentences {
     /** Returns the rule's condition without its sensor and delay, for a table cell: "humidity above 80 %", or "open". */
     @Internal
     public static String limit(Rule rule, TemperatureScale scale) {
-        return (ColumnMeaning.of(rule.quantity()).topic() + " " + bad(rule, scale) + until(rule, scale)).strip();
+        return (ColumnMeaning.of(rule.quantity()).topic() + " " + condition(rule, scale) + until(rule, scale)).strip();
     }
 
-    private static String bad(Rule rule, TemperatureScale scale) {
+    private static String condition(Rule rule, TemperatureScale scale) {
         if (rule.condition() instanceof Condition.Limits limits) {
             return badState(rule).orElseGet(() -> beyond(limits, ColumnMeaning.of(rule.quantity()), scale));
         }
@@ -101,7 +101,7 @@ public final class Sentences {
     }
 
     /** Describes how the value breaks the rule: "above -15 °C", "open" or "unchanged". */
-    static String passed(Rule rule, double value, TemperatureScale scale) {
+    static String violation(Rule rule, double value, TemperatureScale scale) {
         if (!(rule.condition() instanceof Condition.Limits limits)) {
             return "unchanged";
         }
@@ -129,11 +129,11 @@ public final class Sentences {
 
     /** Returns the alarm text between the sensor's name and "since 03:12", such as " is at -4 °C, above -15 °C". */
     static Wording breach(Rule rule, double lastBad, boolean isIntermittent, double newest, long measured, TemperatureScale scale) {
-        String passed = passed(rule, lastBad, scale);
+        String violation = violation(rule, lastBad, scale);
         if (badState(rule).isPresent()) {
-            return Wording.of(" has been " + passed);
+            return Wording.of(" has been " + violation);
         }
-        return Wording.IS.thenValue(at(newest, rule, scale), measured).then(", " + passed + (isIntermittent ? MOSTLY : ""));
+        return Wording.IS.thenValue(at(newest, rule, scale), measured).then(", " + violation + (isIntermittent ? MOSTLY : ""));
     }
 
     /** Returns text such as ", rising 4 °C an hour", or "" if the rate is NaN or the quantity is not a temperature. */
@@ -149,13 +149,13 @@ public final class Sentences {
 
     /** Returns the text after the sensor's name for an excursion that has ended, such as " was above -15 °C ...". */
     static String past(Rule rule, double worst, String when, TemperatureScale scale) {
-        return " was " + passed(rule, worst, scale) + when + worst(rule, worst, scale);
+        return " was " + violation(rule, worst, scale) + when + worst(rule, worst, scale);
     }
 
     /** Returns the text after the sensor's name in an all-clear, such as " is back at -18 °C after ...". */
     static Wording recovery(Rule rule, double value, long measured, double worst, String lasted, TemperatureScale scale) {
         String at = at(value, rule, scale);
-        String after = " after " + lasted + (Double.isNaN(worst) ? "" : " " + passed(rule, worst, scale) + worst(rule, worst, scale));
+        String after = " after " + lasted + (Double.isNaN(worst) ? "" : " " + violation(rule, worst, scale) + worst(rule, worst, scale));
         if (rule.condition() instanceof Condition.Unchanged) {
             return Wording.of(" changes again and").then(Wording.IS).thenValue(at, measured).then("," + after);
         }
@@ -180,19 +180,19 @@ public final class Sentences {
      * Returns the message for a missing host. Its first sentence works alone as a headline. The second lists as many of the host's sensors
      * as fit, because someone may have to check each of them.
      */
-    static Wording missing(String host, String since, List<String> sensors, List<String> travellers) {
-        int most = sensors.size();
+    static Wording missing(String host, String since, List<String> sensors, List<String> roamingMembers) {
+        int maxNamed = sensors.size();
         int bytes = String.join(", ", sensors).getBytes(StandardCharsets.UTF_8).length;
-        while (bytes > SENSORS_BYTES && most > 2) {
-            bytes -= (", " + sensors.get(--most)).getBytes(StandardCharsets.UTF_8).length;
+        while (bytes > SENSORS_BYTES && maxNamed > 2) {
+            bytes -= (", " + sensors.get(--maxNamed)).getBytes(StandardCharsets.UTF_8).length;
         }
         String headline = "Host " + host + " has been missing since " + since
-                + (travellers.isEmpty() ? "" : " (as seen from " + some(travellers) + ", which may have been away)");
+                + (roamingMembers.isEmpty() ? "" : " (as seen from " + some(roamingMembers) + ", which may have been away)");
         if (sensors.isEmpty()) {
             return Wording.of(headline);
         }
         return Wording.of(headline + ". That leaves " + sensors.size() + (sensors.size() == 1 ? " sensor" : " sensors") + " unwatched: "
-                + some(sensors, most));
+                + some(sensors, maxNamed));
     }
 
     /** Formats a value with its unit, such as "-12.5 °C". */
@@ -216,7 +216,7 @@ public final class Sentences {
 
     /** Joins names as "a, b and c". A long list is shortened to "a, b, c, d and 3 more". */
     static String some(List<String> names) {
-        return some(names, MOST_NAMED);
+        return some(names, MAX_NAMED);
     }
 
     /** Like {@link #some}, but for a list in which every name matters, so only a very long one ends with a count. */
@@ -224,10 +224,10 @@ public final class Sentences {
         return some(List.copyOf(names), MANY_NAMED);
     }
 
-    private static String some(List<String> names, int most) {
+    private static String some(List<String> names, int maxNamed) {
         int last = names.size() - 1;
-        if (last >= most) {
-            return String.join(", ", names.subList(0, most - 1)) + " and " + (names.size() - most + 1) + " more";
+        if (last >= maxNamed) {
+            return String.join(", ", names.subList(0, maxNamed - 1)) + " and " + (names.size() - maxNamed + 1) + " more";
         }
         return last < 1 ? String.join("", names) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }

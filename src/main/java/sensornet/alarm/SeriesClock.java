@@ -8,10 +8,10 @@ import sensornet.feed.SensorClock;
  */
 final class SeriesClock {
     /** A larger jump between two timestamps of one upload is taken to mean that the sensor's clock was set. */
-    private static final long LONGEST_STEP_MS = 6 * Spans.HOUR;
+    private static final long MAX_STEP_MS = 6 * Spans.HOUR;
 
     /** How far the arrival times of the current burst have run ahead of its timestamps. Summing cancels whole-second rounding. */
-    private long lag;
+    private long lagMs;
 
     /**
      * Returns the milliseconds between two samples. Live samples use steady time, since the sensor's clock may stop or be set. Live samples
@@ -22,13 +22,13 @@ final class SeriesClock {
         long measured = Math.max(0, sample.time() - before.time());
         long waited = Math.max(0, sample.heard() - before.heard());
         boolean isLive = before.isLive() && sample.isLive();
-        if (!isLive || waited >= Sample.SETTLE_MS || measured > LONGEST_STEP_MS) {
-            lag = 0;
+        if (!isLive || waited >= Sample.SETTLE_MS || measured > MAX_STEP_MS) {
+            lagMs = 0;
             return isLive ? waited : measured;
         }
-        long next = lag + waited - measured;
-        long step = measured + Math.max(0, next) - Math.max(0, lag);
-        lag = Math.max(-SensorClock.PUNCTUAL_MS, Math.min(SensorClock.PUNCTUAL_MS, next));
+        long next = lagMs + waited - measured;
+        long step = measured + Math.max(0, next) - Math.max(0, lagMs);
+        lagMs = Math.max(-SensorClock.PUNCTUAL_MS, Math.min(SensorClock.PUNCTUAL_MS, next));
         return step;
     }
 }

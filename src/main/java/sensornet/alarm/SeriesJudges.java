@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 final class SeriesJudges {
     /** Counts the judges of all series, to bound memory when many sensors break many rules. */
     static final class Count {
-        private static final int MOST = 50_000;
+        private static final int MAX_JUDGES = 50_000;
         private int judges;
 
         boolean isFull() {
-            return judges >= MOST;
+            return judges >= MAX_JUDGES;
         }
 
         void recount(Stream<SeriesJudges> all) {
@@ -63,14 +63,14 @@ final class SeriesJudges {
     }
 
     /** Evaluates the newest sample, and returns the earliest steady time at which an alarm may be raised or cleared. */
-    long take(Sample sample, RuleSet rules, long standsMs, SpansToRecheck spans, Now now) {
+    long take(Sample sample, RuleSet rules, long validForMs, SpansToRecheck spans, Now now) {
         if (!rules.isCalm(sample.value())) {
             rules.onValues().stream().filter(rule -> !ofAllSeries.isFull() && rule.needsJudge(sample.value()) && of(rule) == null)
                     .forEach(rule -> put(new Judge(rule, now)));
         }
         long next = Now.NEVER;
         for (Judge judge : judges) {
-            Excursion ended = judge.take(sample, standsMs);
+            Excursion ended = judge.take(sample, validForMs);
             if (ended != null) { // It may be unreported: it fell between steps, its alarm was held back, or the watcher just failed.
                 spans.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
                         sample.isLive() ? 0 : Sample.SETTLE_MS);

@@ -17,17 +17,17 @@ import sensornet.internal.series.IntervalEstimator;
 
 /** Reads the history of monitored series. An unreadable file must not block alarms for new readings or other sensors. */
 final class SeriesReader {
-    private static final long TROUBLE_MS = Spans.HOUR;
+    private static final long WARNING_MS = Spans.HOUR;
     private static final long RETRY_MS = 2_000;
     /** The search for the start of an excursion stops widening its time span once the span holds this many readings. */
-    private static final int ENOUGH = 2_000;
-    private static final int WIDENINGS = 5;
-    private static final int WIDER = 8;
-    private static final int MOST_REPLAYED = 500_000;
+    private static final int ENOUGH_READINGS = 2_000;
+    private static final int MAX_WIDENINGS = 5;
+    private static final int WIDENING_FACTOR = 8;
+    private static final int MAX_REPLAYED_ROWS = 500_000;
     /** Row budgets for learning silence limits: per step, for all probes together, and the minimum per series. */
-    private static final long LEARNED_A_STEP = IntervalEstimator.MOST_ROWS;
-    private static final long ALL_LEARNED = 2_000_000;
-    private static final long LEAST_LEARNED = 1_000;
+    private static final long LEARN_ROWS_PER_STEP = IntervalEstimator.MAX_ROWS;
+    private static final long LEARN_ROWS_TOTAL = 2_000_000;
+    private static final long MIN_LEARN_ROWS = 1_000;
 
     final Lookback lookback;
     /** The series that wait for {@link #learn} to read a week of history, each with the mean time between its rows in ms. */
@@ -35,31 +35,31 @@ final class SeriesReader {
     /** The failed read to retry, by probe id. Startup skips old rows, so the alarm engine is often first to find them damaged. */
     private final Map<String, Supplier<?>> failed = new LinkedHashMap<>();
     private long retryAt = Now.NEVER;
-    private String trouble;
-    private long troubleEnds = Now.LONG_AGO;
+    private String warning;
+    private long warningEnds = Now.LONG_AGO;
 
     SeriesReader(Lookback lookback) {
         this.lookback = lookback;
     }
 
-    <T> T orElse(Supplier<T> fromRecord, Supplier<T> without, Now now) {
+    <T> T orElse(Supplier<T> read, Supplier<T> fallback, Now now) {
         try {
-            return fromRecord.get();
+            return read.get();
         } catch (UncheckedIOException e) {
-            trouble = e.getCause() instanceof DamagedFile
+            warning = e.getCause() instanceof DamagedFile
                     ? "a damaged CSV file could not be read, which may delay alarms; the host rebuilds it from its journal automatically"
                     : "the history cannot be read (" + e.getCause().getMessage() + "), so alarm delays start over: run peer verify";
-            troubleEnds = now.steady() + TROUBLE_MS;
-            return without.get();
+            warningEnds = now.steady() + WARNING_MS;
+            return fallback.get();
         }
     }
 
     /** Runs a read with a fallback. If the read fails, {@link #repaired} retries it, so it must have no side effects. */
-    private <T> T orElse(String id, Supplier<T> fromRecord, Supplier<T> without, Now now) {
-        return orElse(fromRecord, () -> {
-            failed.putIfAbsent(id, fromRecord);
+    private <T> T orElse(String id, Supplier<T> read, Supplier<T> fallback, Now now) {
+        return orElse(read, () -> {
+            failed.putIfAbsent(id, read);
             retryAt = Math.min(retryAt, now.steady() + RETRY_MS);
-            return without.get();
+            return fallback.get();
         }, now);
     }
 
@@ -74,7 +74,7 @@ final class SeriesReader {
         List<String> ids = failed.keySet().stream().filter(id -> orElse(() -> failed.get(id).get() != null, () -> false, now)).toList();
         ids.forEach(failed::remove);
         retryAt = failed.isEmpty() ? Now.NEVER : now.steady() + RETRY_MS;
-        troubleEnds = failed.isEmpty() ? Now.LONG_AGO : troubleEnds;
+        warningEnds = failed.isEmpty() ? Now.LONG_AGO : warningEnds;
         return ids;
     }
 
@@ -84,8 +84,8 @@ final class SeriesReader {
     }
 
     /** Returns a warning for the user if reading the history failed recently, or null otherwise. */
-    String trouble(Now now) {
-        return now.steady() < troubleEnds ? trouble : null;
+    String warning(Now now) {
+        return now.steady() < warningEnds ? warning : null;
     }
 
     /** Returns all probe ids in the history, or an empty list if it cannot be read. */
@@ -93,9 +93,9 @@ final class SeriesReader {
         return orElse(lookback::sensors, List::of, now);
     }
 
-    /** Returns the probe's recent rows (see {@link Lookback#lately}), or an empty list if they cannot be read. */
-    List<CommittedReading> lately(String id, int depth, Now now) {
-        return orElse(id, () -> lookback.lately(id, depth, now), List::of, now);
+    /** Returns the probe's recent rows (see {@link Lookback#recentRows}), or an empty list if they cannot be read. */
+    List<CommittedReading> recentRows(String id, int depth, Now now) {
+        return orElse(id, () -> lookback.recentRows(id, depth, now), List::of, now);
     }
 
     /** Initializes a new series from its recent rows, as if they had been received at the steady time {@code arrived}. */
@@ -108,7 +108,7 @@ final class SeriesReader {
             return;
         }
         long spanMs = measured.get(measured.size() - 1).millis() - measured.get(0).millis();
-        if (rows.size() >= Lookback.LEAST_DEPTH && spanMs < IntervalEstimator.MEMORY_MS) {
+        if (rows.size() >= Lookback.MIN_DEPTH && spanMs < IntervalEstimator.MEMORY_MS) {
             unlearned.put(series, spanMs / measured.size());
         }
     }
@@ -118,12 +118,12 @@ final class SeriesReader {
      * a restart or a new rule.
      */
     void learn(Map<String, WatchedId> ids, Now now) {
-        long each = Math.max(LEAST_LEARNED, Math.min(LEARNED_A_STEP, ALL_LEARNED / Math.max(1, ids.size())));
+        long rowsPerSeries = Math.max(MIN_LEARN_ROWS, Math.min(LEARN_ROWS_PER_STEP, LEARN_ROWS_TOTAL / Math.max(1, ids.size())));
         Iterator<Map.Entry<WatchedSeries, Long>> waiting = unlearned.entrySet().iterator();
-        for (long rows = 0; rows < LEARNED_A_STEP && waiting.hasNext(); waiting.remove()) {
+        for (long rows = 0; rows < LEARN_ROWS_PER_STEP && waiting.hasNext(); waiting.remove()) {
             Map.Entry<WatchedSeries, Long> next = waiting.next();
             WatchedSeries series = next.getKey();
-            long span = Math.min(IntervalEstimator.MEMORY_MS + Spans.DAY, each * next.getValue());
+            long span = Math.min(IntervalEstimator.MEMORY_MS + Spans.DAY, rowsPerSeries * next.getValue());
             if (series.newest() != null && span > 0 && ids.get(series.owner.id) == series.owner) {
                 IntervalEstimator estimator = new IntervalEstimator();
                 if (orElse(series.owner.id, () -> replay(series, series.newest().time() - span, sample -> {
@@ -157,7 +157,7 @@ final class SeriesReader {
             double value = state.next(time, series.owner.value(row, series));
             boolean counts = !Double.isNaN(value) && !lookback.imported().contains(row.sensor(), time)
                     && (time < newest.time() || row.sequence() < newest.sequence());
-            return ++rows[0] <= MOST_REPLAYED
+            return ++rows[0] <= MAX_REPLAYED_ROWS
                     && (!counts || sink.test(new Sample(row.sequence(), time, value, series.toSteady(time), newest.arrived(), false)));
         }) && sink.test(newest);
     }
@@ -177,7 +177,7 @@ final class SeriesReader {
 
     private Optional<Judge> replayed(WatchedSeries series, Rule rule, long alarmFrom, Now now) {
         long newest = series.newest().time();
-        long standsMs = series.standsMs(now);
+        long validForMs = series.validForMs(now);
         long span = newest - Math.min(alarmFrom, newest) + Judge.memoryMs(rule);
         boolean mayWiden = true;
         for (int i = 0; span > 0; i++) {
@@ -186,16 +186,16 @@ final class SeriesReader {
             boolean isWhole = replay(series, newest - span, sample -> {
                 times.accept(sample.time());
                 judge.noteAlarm(sample.time() >= alarmFrom);
-                judge.take(sample, standsMs);
+                judge.take(sample, validForMs);
                 return true;
             });
             boolean mayBeLonger = times.getCount() == 1 || (judge.present() != null && judge.present().first().time() == times.getMin());
-            boolean looksFurtherBack = mayBeLonger && mayWiden && times.getCount() < ENOUGH && i != WIDENINGS;
+            boolean looksFurtherBack = mayBeLonger && mayWiden && times.getCount() < ENOUGH_READINGS && i != MAX_WIDENINGS;
             if (isWhole && !looksFurtherBack) {
                 return Optional.of(judge);
             }
             mayWiden = isWhole;
-            span = isWhole ? span * WIDER : span / (WIDER * WIDER);
+            span = isWhole ? span * WIDENING_FACTOR : span / (WIDENING_FACTOR * WIDENING_FACTOR);
         }
         return Optional.empty();
     }

@@ -8,9 +8,9 @@ import java.util.List;
  * and the others are sent with it.
  */
 final class SilenceBatching {
-    private static final long LONGEST_MS = 10 * Spans.MINUTE;
+    private static final long MAX_WAIT_MS = 10 * Spans.MINUTE;
     /** How many other sensors must be about to raise an alarm before the first message is delayed. Fewer may be coincidence. */
-    private static final int CROWD = 2;
+    private static final int MIN_OTHER_SENSORS = 2;
 
     private final WatchList watched;
     private final Assessment result;
@@ -31,12 +31,12 @@ final class SilenceBatching {
             return 0;
         }
         if (overdue == null) {
-            overdue = watched.counting().stream()
+            overdue = watched.activeSeries().stream()
                     .filter(series -> isAlive(series, 0) && !isAlive(series, now.steady() - series.newest().heard())).toList();
         }
-        boolean follows = silent().stream().anyMatch(open -> now.steady() - open.at(now) < LONGEST_MS);
-        long waitMs = follows ? LONGEST_MS : share(alarm);
-        int needed = follows ? 1 : CROWD;
+        boolean follows = silent().stream().anyMatch(open -> now.steady() - open.at(now) < MAX_WAIT_MS);
+        long waitMs = follows ? MAX_WAIT_MS : batchWaitMs(alarm);
+        int needed = follows ? 1 : MIN_OTHER_SENSORS;
         return overdue.stream().filter(series -> !isAlive(series, waitMs)).map(series -> series.owner.sensor()).distinct().limit(needed)
                 .count() == needed ? waitMs : 0;
     }
@@ -44,13 +44,13 @@ final class SilenceBatching {
     /** Returns how many ms an all-clear may wait for other sensors that fell silent at about the same time, or 0. */
     long forAllClear(Alarm ending) {
         return !ending.source().isSilence() ? 0 : silent().stream().map(LogbookEntry::value)
-                .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * LONGEST_MS))
-                .mapToLong(SilenceBatching::share).max().orElse(0);
+                .filter(other -> Math.abs(other.since() - ending.since()) <= Math.min(other.lastedMs(), 2 * MAX_WAIT_MS))
+                .mapToLong(SilenceBatching::batchWaitMs).max().orElse(0);
     }
 
     /** Returns a wait that covers one reporting interval: half of the silence, which had lasted two or three intervals. */
-    private static long share(Alarm raised) {
-        return Math.min(LONGEST_MS, raised.lastedMs() / 2);
+    private static long batchWaitMs(Alarm raised) {
+        return Math.min(MAX_WAIT_MS, raised.lastedMs() / 2);
     }
 
     private boolean isAlive(WatchedSeries series, long inMs) {

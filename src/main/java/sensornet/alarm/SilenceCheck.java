@@ -19,7 +19,7 @@ import sensornet.internal.quantity.ColumnMeaning;
  */
 final class SilenceCheck {
     /** How far ahead a sensor's exact silence limit is computed. This avoids a step per reading for sensors that report every minute. */
-    private static final long SOON_MS = 15_000;
+    private static final long LOOKAHEAD_MS = 15_000;
 
     /** The time allowed to switch off a host that was retired while running. Sensors that report later are still in service. */
     private static final long SWITCHING_OFF_MS = Spans.HOUR;
@@ -33,7 +33,7 @@ final class SilenceCheck {
     private final RestartWait restartWait;
     private final Now now;
     private final List<String> absent;
-    private final Map<String, Set<WatchedSensor>> stranded = new HashMap<>();
+    private final Map<String, Set<WatchedSensor>> sensorsByAbsentHost = new HashMap<>();
     private final Set<String> overdueHosts = new HashSet<>();
     private final Map<OnHost, List<WatchedSeries>> silentOnHost = new LinkedHashMap<>();
     private long lastHeard = Now.LONG_AGO;
@@ -48,26 +48,26 @@ final class SilenceCheck {
     }
 
     void run() {
-        watched.counting().stream().filter(WatchedSeries::isExpected).forEach(this::judge);
-        silentOnHost.forEach(this::judgeTogether);
+        watched.activeSeries().stream().filter(WatchedSeries::isExpected).forEach(this::evaluate);
+        silentOnHost.forEach(this::evaluateTogether);
         result.open(Alarm.Kind.SILENT).forEach(this::review);
         result.open(Alarm.Kind.QUIET).forEach(this::review);
     }
 
     /** Returns whether this missing host had monitored sensors. */
     boolean hasSensorsOn(String host) {
-        return stranded.containsKey(host);
+        return sensorsByAbsentHost.containsKey(host);
     }
 
     /** Returns the names of a missing host's sensors, except those that a second probe on a running host still covers. */
-    List<String> unwatchedOn(String host) {
-        return stranded.getOrDefault(host, Set.of()).stream().filter(sensor -> sensor.series().stream()
-                .anyMatch(series -> series.owner.host().equals(host) && series.isExpected() && watchingInsteadOf(series).isEmpty()))
+    List<String> unmonitoredOn(String host) {
+        return sensorsByAbsentHost.getOrDefault(host, Set.of()).stream().filter(sensor -> sensor.series().stream()
+                .anyMatch(series -> series.owner.host().equals(host) && series.isExpected() && backupsFor(series).isEmpty()))
                 .map(sensor -> sensor.name).toList();
     }
 
     /** Returns the series of the sensor's other probes that still report the same quantity. */
-    List<WatchedSeries> watchingInsteadOf(WatchedSeries series) {
+    List<WatchedSeries> backupsFor(WatchedSeries series) {
         return series.owner.sensor().otherProbes(series).filter(other -> !hasStopped(other)).toList();
     }
 
@@ -87,23 +87,23 @@ final class SilenceCheck {
         return lastHeard;
     }
 
-    private void judge(WatchedSeries series) {
+    private void evaluate(WatchedSeries series) {
         long heard = series.lastSign().heard();
         lastHeard = Math.max(lastHeard, heard);
         String host = absent.isEmpty() ? "" : series.owner.host();
-        boolean isStranded = absent.contains(host) && !result.book.retired.has(host);
-        if (isStranded) {
-            stranded.computeIfAbsent(host, any -> new LinkedHashSet<>()).add(series.owner.sensor());
+        boolean isHostAbsent = absent.contains(host) && !result.book.retired.has(host);
+        if (isHostAbsent) {
+            sensorsByAbsentHost.computeIfAbsent(host, any -> new LinkedHashSet<>()).add(series.owner.sensor());
         }
-        long earliest = presence.isRecording() ? heard + series.rules().leastSilenceMs() : Now.NEVER;
-        if (!result.isDue(earliest - SOON_MS)) {
+        long earliest = presence.isRecording() ? heard + series.rules().minSilenceMs() : Now.NEVER;
+        if (!result.isDue(earliest - LOOKAHEAD_MS)) {
             result.lookAgainAt(earliest);
             return;
         }
         long usual = series.silence().millis();
         for (Rule rule : series.rules().onSilence()) {
             whenOverdue(series, Math.max(heard, result.inForceFrom(rule)), rule.forMs() > 0 ? rule.forMs() : usual, () -> {
-                if (isStranded) {
+                if (isHostAbsent) {
                     silentOnHost.computeIfAbsent(new OnHost(rule, host), key -> new ArrayList<>()).add(series);
                 } else {
                     found(rule, series);
@@ -114,10 +114,10 @@ final class SilenceCheck {
             return;
         }
         whenOverdue(series, heard, usual, () -> {
-            if (series.rules().settingRules(series.settingSets(), now.wall()).findAny().isPresent()) {
+            if (series.rules().silenceLimitRules(series.settingSets(), now.wall()).findAny().isPresent()) {
                 return; // A "silent" rule overrides the learned limit.
             }
-            if (isStranded) {
+            if (isHostAbsent) {
                 overdueHosts.add(host);
             } else {
                 foundWithoutRule(series);
@@ -140,8 +140,8 @@ final class SilenceCheck {
         long at = retired.at(now);
         LogbookEntry<?> start = result.book.starts.get(id.host());
         boolean isBack = id.arrivals.hasNewOriginSince(at) || (start != null && start.at(now) > at && id.heard() >= start.at(now));
-        boolean ranOn = retired.event().field("running").equals("true") && !isBack;
-        return id.heard() <= at + (ranOn ? SWITCHING_OFF_MS : 0);
+        boolean keptRunning = retired.event().field("running").equals("true") && !isBack;
+        return id.heard() <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
     }
 
     /** Returns whether the probe was marked as lost while its host was missing, and the host is back. The probe may then still work. */
@@ -153,36 +153,36 @@ final class SilenceCheck {
     /** Reports a silence without a {@code silent} rule. Columns that stop together share an alarm; one that stops later gets its own. */
     private void foundWithoutRule(WatchedSeries series) {
         WatchedId id = series.owner;
-        List<WatchedSeries> ringing = id.series().stream()
-                .filter(other -> other != series && other.lastSign() != null && isRinging(other)).toList();
-        if (!isRinging(series) && ringing.stream().anyMatch(other -> !other.isPartial()
+        List<WatchedSeries> inAlarm = id.series().stream()
+                .filter(other -> other != series && other.lastSign() != null && hasAlarm(other)).toList();
+        if (!hasAlarm(series) && inAlarm.stream().anyMatch(other -> !other.isPartial()
                 || other.lastSign().heard() >= series.lastSign().heard())) {
             return;
         }
-        String rule = new Selector(id.id) + (ringing.isEmpty() ? "" : " " + series.column) + " silent";
+        String rule = new Selector(id.id) + (inAlarm.isEmpty() ? "" : " " + series.column) + " silent";
         found(new Alarm.Source(Alarm.Kind.QUIET, rule, id.id, series.column, "", ""), "", series, series.isPartial(),
                 series.silence().millis());
     }
 
-    private boolean isRinging(WatchedSeries series) {
+    private boolean hasAlarm(WatchedSeries series) {
         AlarmKey key = result.key(new Alarm.Source(Alarm.Kind.QUIET, "", series.owner.id, series.column, "", ""));
-        return result.findings.containsKey(key) || !result.open(key).isEmpty();
+        return result.alarms.containsKey(key) || !result.open(key).isEmpty();
     }
 
-    private void judgeTogether(OnHost key, List<WatchedSeries> overdue) {
+    private void evaluateTogether(OnHost key, List<WatchedSeries> overdue) {
         Rule rule = key.rule();
-        List<String> all = stranded.get(key.host()).stream().filter(sensor -> sensor.rules().anyMatch(rule::equals))
+        List<String> all = sensorsByAbsentHost.get(key.host()).stream().filter(sensor -> sensor.rules().anyMatch(rule::equals))
                 .filter(sensor -> sensor.ids().stream().allMatch(id -> result.open(result.key(rule.source(id.id, ""))).isEmpty()))
                 .map(sensor -> sensor.name).toList();
-        List<String> unwatched = unwatchedOn(key.host()).stream().filter(all::contains).toList();
+        List<String> unmonitored = unmonitoredOn(key.host()).stream().filter(all::contains).toList();
         LogbookEntry<Long> gone = result.book.gone.get(key.host());
         for (WatchedSeries one : overdue) {
             if (all.size() < 2 || !all.contains(one.owner.sensor().name)) {
                 found(rule, one);
             } else if (gone != null) {
-                long since = presence.went(key.host(), now);
+                long since = presence.leftAt(key.host(), now);
                 result.found(result.alarm(rule.source("", key.host()), gone.event().id().toString(), since, Alarm.Evidence.NONE,
-                        Sentences.missing(key.host(), result.clock(since), unwatched, presence.travellers())));
+                        Sentences.missing(key.host(), result.clock(since), unmonitored, presence.roamingMembers())));
             }
         }
     }
@@ -207,12 +207,12 @@ final class SilenceCheck {
         String lastValue = Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale);
         String limit = " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
         Wording text = Wording.of(series.owner.name() + what + since + lastValue + limit)
-                .then(PairMessageText.whoWatches(series, watchingInsteadOf(series)));
+                .then(PairMessageText.coverageNote(series, backupsFor(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
         // Use a distinct id: if the absent host also finds its sensor silent, a network outage does not explain that alarm.
         if (!presence.isMember(series.owner.host())) {
-            alarm = alarm.withId(result.unused(Notice.idForAbsentHost(alarm.id())));
+            alarm = alarm.withId(result.unusedId(Notice.idForAbsentHost(alarm.id())));
         }
         result.found(alarm);
         LogbookEntry<Alarm> ack = result.acknowledgement(key);
@@ -234,18 +234,18 @@ final class SilenceCheck {
         if (own.isPresent()) {
             review(open, own.get());
         } else if (source.kind() == Alarm.Kind.QUIET && (id != null || !isNamedByARule(source.sensor()))) {
-            result.unselected(open, "no rule names it any more");
+            result.endUnselected(open, "no rule names it any more");
         }
     }
 
     private void review(LogbookEntry<Alarm> open, WatchedSeries own) {
         WatchedId id = own.owner;
         if (open.value().source().kind() == Alarm.Kind.QUIET && isRetired(id)) {
-            result.unwatched(open, "its host was retired");
+            result.endUnmonitored(open, "its host was retired");
         } else if (own.measuresSomethingElse() && id.hasMetadata()) {
-            result.unwatched(open, "it measures something else");
+            result.endUnmonitored(open, "it measures something else");
         } else if (id.hasGivenUp(own)) {
-            result.unwatched(open, "it goes on without " + id.id);
+            result.endUnmonitored(open, "it goes on without " + id.id);
         } else {
             // If several probes could end a replaced probe's alarm, the one that was named last wins.
             id.sensor().series().stream().filter(series -> series == own || succeeds(series, own))

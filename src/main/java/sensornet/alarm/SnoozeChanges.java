@@ -154,7 +154,7 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
     }
 
     private String snoozed(String key) {
-        return AlarmBook.snoozed(book.snoozes.get(key).event(), names);
+        return AlarmBook.snoozeLabel(book.snoozes.get(key).event(), names);
     }
 
     /** Returns the logbook key for a snooze. A sensor's name is resolved to an id, so that the snooze survives a rename. */

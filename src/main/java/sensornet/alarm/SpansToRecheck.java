@@ -8,8 +8,8 @@ final class SpansToRecheck {
     /** How long a member that is not deciding alarms keeps a span, in case the watcher fails and this member takes over. */
     private static final long KEPT_MS = 3 * Alarm.FLAPPING_MS;
     /** The longest wait for an upload to finish. After this time, its rows are evaluated even if more keep arriving. */
-    private static final long LONGEST_WAIT_MS = Spans.MINUTE;
-    private static final int MOST = 5;
+    private static final long MAX_WAIT_MS = Spans.MINUTE;
+    private static final int MAX_SPANS = 5;
 
     /** {@code from} and {@code to} are on the sensor's clock; {@code noted} is the steady time at which the span was added. */
     private record Span(long from, long to, long noted) {
@@ -25,7 +25,7 @@ final class SpansToRecheck {
         waitingSince = all.isEmpty() ? now : waitingSince;
         settled = Math.max(settled, now + settleMs);
         Span last = all.isEmpty() ? null : all.get(all.size() - 1);
-        if (last != null && (now - last.noted() < Alarm.FLAPPING_MS || all.size() == MOST)) {
+        if (last != null && (now - last.noted() < Alarm.FLAPPING_MS || all.size() == MAX_SPANS)) {
             all.set(all.size() - 1, new Span(Math.min(from, last.from()), Math.max(to, last.to()), last.noted()));
         } else {
             all.add(new Span(from, to, now));
@@ -34,7 +34,7 @@ final class SpansToRecheck {
 
     /** Returns the steady time at which to recheck the spans, or {@link Now#NEVER} if there are none. */
     long due() {
-        return all.isEmpty() ? Now.NEVER : Math.max(notBefore, Math.min(settled, waitingSince + LONGEST_WAIT_MS));
+        return all.isEmpty() ? Now.NEVER : Math.max(notBefore, Math.min(settled, waitingSince + MAX_WAIT_MS));
     }
 
     boolean isEmpty() {

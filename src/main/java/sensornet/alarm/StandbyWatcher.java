@@ -21,7 +21,7 @@ import sensornet.logbook.Roster;
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;
-    private final StallDetector present = new StallDetector();
+    private final StallDetector pendingEdits = new StallDetector();
     /** A takeover timer for each series with spans to recheck. Keys are weak, because a discarded series never empties its spans. */
     private final Map<WatchedSeries, StallDetector> late = new WeakHashMap<>();
     private Roster roster;
@@ -31,11 +31,11 @@ final class StandbyWatcher {
     }
 
     /** Updates the roster. Must be called first in each step. */
-    void see(Roster next) {
+    void updateRoster(Roster next) {
         roster = next;
         late.keySet().removeIf(series -> series.spans.isEmpty());
         if (!takesPart(roster) || roster.isWatcher()) {
-            present.clear();
+            pendingEdits.clear();
             late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // A new watcher must recheck these spans at once.
             late.clear();
         }
@@ -61,7 +61,7 @@ final class StandbyWatcher {
         if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
             Predicate<Alarm> isDisputed = alarm -> alarm.source().isSilence() && watched.series(alarm.source().sensor()).stream()
                     .anyMatch(WatchedSeries::isHeldOrRepeated);
-            result.findings.values().removeIf(isDisputed);
+            result.alarms.values().removeIf(isDisputed);
             result.endings.values().removeIf(ending -> isDisputed.test(ending.alarm()));
         }
     }
@@ -75,37 +75,37 @@ final class StandbyWatcher {
     }
 
     /** Returns whether the edit is a message or a precondition for one. Other edits are cleanup, whose timing may differ by member. */
-    static boolean matters(Edit edit) {
-        List<String> told = List.of(Notice.KIND, Memo.KIND, AlarmBook.RAISED, AlarmBook.GONE, AlarmBook.HELD);
+    static boolean affectsMessages(Edit edit) {
+        List<String> messageKinds = List.of(Notice.KIND, Memo.KIND, AlarmBook.RAISED, AlarmBook.GONE, AlarmBook.HELD);
         return edit.kind().equals(AlarmBook.RULE) || Defrost.isEarlyEnd(edit)
-                || (edit.action() == Edit.Action.PUT && told.contains(edit.kind()));
+                || (edit.action() == Edit.Action.PUT && messageKinds.contains(edit.kind()));
     }
 
     /** Notes that the watcher should make these edits. Returns the steady time from which this member makes them itself. */
     long noteOwed(List<Edit> edits, Assessment result) {
-        List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::matters)
+        List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::affectsMessages)
                 .map(edit -> edit.kind() + " " + edit.key()).toList());
         if (!owed.isEmpty()) { // Also time the wait for any new decision, since each of many short alarms may end before its timeout.
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
         }
-        return present.at(owed, waitMs(), result.now.steady());
+        return pendingEdits.overdueAt(owed, waitMs(), result.now.steady());
     }
 
     /** Clears the list of excursions that {@link LateCheck} found in the series, if the watcher still has time to report them. */
-    void leaveToWatcher(WatchedSeries series, List<Assessment.Late> untold, Now now) {
+    void leaveToWatcher(WatchedSeries series, List<Assessment.Late> unreported, Now now) {
         if (roster.isWatcher()) {
             return;
         }
-        List<String> owed = untold.stream().map(each -> each.raised().id()).toList();
-        long takesOver = late.computeIfAbsent(series, any -> new StallDetector()).at(owed, waitMs(), now.steady());
+        List<String> owed = unreported.stream().map(each -> each.raised().id()).toList();
+        long takesOver = late.computeIfAbsent(series, any -> new StallDetector()).overdueAt(owed, waitMs(), now.steady());
         if (now.steady() < takesOver) {
-            untold.clear();
+            unreported.clear();
         }
     }
 
     /** Returns the edits, plus an entry that says this member wrote them in place of the stalled watcher. */
-    List<Edit> signed(List<Edit> edits) {
+    List<Edit> withTakeoverNote(List<Edit> edits) {
         // Release 0.9.0 ends a defrost in fewer cases, which does not mean that its host has stalled.
         boolean isExcused = roster.withoutCoverage().contains(watcher()) && edits.stream().anyMatch(Defrost::isEarlyEnd);
         return edits.isEmpty() || isExcused ? edits

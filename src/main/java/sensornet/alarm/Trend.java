@@ -7,10 +7,10 @@ import java.util.List;
 final class Trend {
     private static final long STEP_MS = 2 * Spans.MINUTE;
     private static final long SPAN_MS = 20 * Spans.MINUTE;
-    private static final long LONGEST_SPAN_MS = 4 * Spans.HOUR;
+    private static final long MAX_SPAN_MS = 4 * Spans.HOUR;
     /** A smaller change is treated as probe noise. */
-    private static final double LEAST_CHANGE = 0.25;
-    private static final int POINTS = 3;
+    private static final double MIN_CHANGE = 0.25;
+    private static final int MIN_POINTS = 3;
 
     private record Point(long time, double value) {
     }
@@ -26,20 +26,20 @@ final class Trend {
         }
         last = sample.time();
         points.add(new Point(last, sample.value()));
-        while (last - points.get(0).time() > (points.size() > POINTS ? SPAN_MS : LONGEST_SPAN_MS)) {
+        while (last - points.get(0).time() > (points.size() > MIN_POINTS ? SPAN_MS : MAX_SPAN_MS)) {
             points.remove(0);
         }
     }
 
     /** Returns the change per hour, or NaN if there are too few points, or the change is tiny or not gradual (such as a jump). */
     double perHour(Sample newest) {
-        if (points.size() < POINTS) {
+        if (points.size() < MIN_POINTS) {
             return Double.NaN;
         }
         Point first = points.get(0);
         double change = newest.value() - first.value();
         double byHalfTime = (points.get((points.size() - 1) / 2).value() - first.value()) / change;
-        return Math.abs(change) >= LEAST_CHANGE && byHalfTime > 0.1 && byHalfTime < 0.9
+        return Math.abs(change) >= MIN_CHANGE && byHalfTime > 0.1 && byHalfTime < 0.9
                 ? change * Spans.HOUR / (newest.time() - first.time()) : Double.NaN;
     }
 }

@@ -21,7 +21,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         held.stream().filter(alarm -> !result.book.raised.has(alarm.value().id())).forEach(this::reviewRecovery);
         Set<AlarmKey> heldKeys = held.stream().map(alarm -> result.key(alarm.value())).collect(Collectors.toSet());
         Map<AlarmKey, List<Breach>> breaches = new LinkedHashMap<>();
-        for (WatchedSeries series : watched.counting()) {
+        for (WatchedSeries series : watched.activeSeries()) {
             for (Judge judge : series.judges.all()) {
                 AlarmKey key = AlarmKey.of(judge.rule.source(series.owner.id, ""), result.names);
                 judge.noteAlarm(!result.open(key).isEmpty() || heldKeys.contains(key));
@@ -45,27 +45,27 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         Sample newest = series.newest();
         boolean isOpen = !result.open(key).isEmpty();
         Judge judge = known;
-        if (!isOpen && known.isDoubted() && result.isDue(known.nextDecision())) {
-            judge = series.judges.put(known.settleDoubt(watched.record.judge(series, rule, Now.NEVER, now)));
+        if (!isOpen && known.needsReplay() && result.isDue(known.nextDecision())) {
+            judge = series.judges.put(known.afterReplay(watched.record.judge(series, rule, Now.NEVER, now)));
         }
-        Excursion present = judge.present();
-        if (present == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, present.last())) {
+        Excursion current = judge.present();
+        if (current == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, current.last())) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
             return Optional.empty(); // This backlog predates the rule. Newer backlogs count: a member that was away catches up with one.
         }
-        present = isOpen ? present : new PairThaw(watched.record, rule, now).of(series, present);
-        long reached = Math.max(present.since(), result.inForceFrom(rule)) + present.neededMs();
-        if (!isOpen && reached > newest.heard() + series.standsMs(now)) {
+        current = isOpen ? current : new PairThaw(watched.record, rule, now).of(series, current);
+        long reached = Math.max(current.since(), result.inForceFrom(rule)) + current.neededMs();
+        if (!isOpen && reached > newest.heard() + series.validForMs(now)) {
             series.awaitNextValue();
             return Optional.empty(); // The value will be stale before the alarm is due, so a silence alarm covers this case.
         }
-        long believed = present.believedFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
-        long rings = Math.max(reached, Math.max(series.settlesAt(), believed));
-        result.lookAgainAt(rings);
-        boolean isDue = result.isDue(rings);
-        return isDue || isOpen ? Optional.of(new Breach(series, judge, present, isDue)) : Optional.empty();
+        long believed = current.reportableFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
+        long raiseAt = Math.max(reached, Math.max(series.settlesAt(), believed));
+        result.lookAgainAt(raiseAt);
+        boolean isDue = result.isDue(raiseAt);
+        return isDue || isOpen ? Optional.of(new Breach(series, judge, current, isDue)) : Optional.empty();
     }
 
     /** Reports one alarm for a sensor's breaches. It shows the worst value, preferring probes that still report. */

@@ -30,9 +30,9 @@ final class WatchList {
     private final AlarmBook book;
     /** The arrival statistics by probe id. Unmonitored probes are included, in case a rule is added for them later. */
     private final Map<String, Arrivals> arrivals = new HashMap<>();
-    private final Set<String> unwatched = new HashSet<>();
+    private final Set<String> unmonitored = new HashSet<>();
     /** The index of each rule in {@link #rules}. */
-    private final Map<Rule, Integer> places = new IdentityHashMap<>();
+    private final Map<Rule, Integer> ruleIndexes = new IdentityHashMap<>();
     /** The rule sets that sensors with the same rules share, keyed by the indexes of those rules. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
     private final Map<String, WatchedSensor> byName = new LinkedHashMap<>();
@@ -55,18 +55,18 @@ final class WatchList {
         List<Rule> next = book.ruleList().stream().filter(rule -> !rule.isAboutHosts()).toList();
         long version = names.version();
         if (!next.equals(rules) || version != namesVersion) {
-            watch(next, version != namesVersion, now);
+            rebuild(next, version != namesVersion, now);
             namesVersion = version;
         }
         book.metadata.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.metadata.get(id.id)));
-        record.repaired(now).stream().map(byId::get).filter(Objects::nonNull).forEach(id -> readAnew(id, now));
+        record.repaired(now).stream().map(byId::get).filter(Objects::nonNull).forEach(id -> reload(id, now));
         record.learn(byId, now);
     }
 
     /** Rebuilds a probe's series once its history is readable again. Timers that began without the history would raise alarms late. */
-    private void readAnew(WatchedId id, Now now) {
+    private void reload(WatchedId id, Now now) {
         id.dropSeries();
-        equip(id, Long.MAX_VALUE, Lookback.depth(byId.size()), now);
+        initSeries(id, Long.MAX_VALUE, Lookback.depth(byId.size()), now);
         judges.recount(series().map(series -> series.judges));
     }
 
@@ -74,32 +74,32 @@ final class WatchList {
      * Rebuilds the list for new rules or names. Readings wait while this runs, so unless names have changed, a known id is matched only
      * against its previous rules and the added rules.
      */
-    private void watch(List<Rule> next, boolean hasNewNames, Now now) {
+    private void rebuild(List<Rule> next, boolean hasNewNames, Now now) {
         Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
         ids.addAll(byId.keySet());
         ids.addAll(book.metadata.keys());
         Map<String, WatchedId> before = byId;
-        Set<String> unwatchedBefore = Set.copyOf(unwatched);
+        Set<String> unmonitoredBefore = Set.copyOf(unmonitored);
         Set<Rule> older = Set.copyOf(rules);
-        List<Rule> added = next.stream().filter(rule -> !places.containsKey(rule)).toList();
+        List<Rule> added = next.stream().filter(rule -> !ruleIndexes.containsKey(rule)).toList();
         RuleIndex index = new RuleIndex(next);
         rules = next;
-        places.clear();
-        next.forEach(rule -> places.put(rule, places.size()));
+        ruleIndexes.clear();
+        next.forEach(rule -> ruleIndexes.put(rule, ruleIndexes.size()));
         byId = new LinkedHashMap<>();
         byName.clear();
-        unwatched.clear();
+        unmonitored.clear();
         sharedSets.clear();
         for (String id : ids) {
             WatchedId known = before.get(id);
             WatchedSensor was = known == null ? null : known.sensor();
-            boolean wasMatched = !hasNewNames && (was != null || unwatchedBefore.contains(id));
+            boolean wasMatched = !hasNewNames && (was != null || unmonitoredBefore.contains(id));
             WatchedId watched = resolve(id, known, wasMatched ? Stream.concat(Stream.ofNullable(was).flatMap(WatchedSensor::rules),
-                    added.stream()).filter(places::containsKey) : index.candidates(id, names), now);
+                    added.stream()).filter(ruleIndexes::containsKey) : index.candidates(id, names), now);
             if (watched != null) {
-                equip(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
+                initSeries(watched, known == null ? Long.MAX_VALUE : known.sequence(), Lookback.depth(ids.size()), now);
                 watched.noteWatched(was, hasNewNames && watched.sensor().rules().filter(older::contains)
-                        .anyMatch(rule -> was == null ? unwatchedBefore.contains(id) : was.rules().noneMatch(rule::equals)));
+                        .anyMatch(rule -> was == null ? unmonitoredBefore.contains(id) : was.rules().noneMatch(rule::equals)));
             }
         }
         judges.recount(series().map(series -> series.judges));
@@ -108,15 +108,15 @@ final class WatchList {
     /** Adds the probe to its monitored sensor and returns it, or returns null if the probe is retired or no rule selects it. */
     private WatchedId resolve(String id, WatchedId known, Stream<Rule> candidates, Now now) {
         if (names.isRetired(id)) {
-            unwatched.add(id);
+            unmonitored.add(id);
             return null;
         }
         String name = names.name(id);
         if (!byName.containsKey(name)) {
             BitSet own = new BitSet();
-            candidates.filter(rule -> names.selects(rule.subject(), id)).forEach(rule -> own.set(places.get(rule)));
+            candidates.filter(rule -> names.selects(rule.subject(), id)).forEach(rule -> own.set(ruleIndexes.get(rule)));
             if (own.isEmpty()) {
-                unwatched.add(id);
+                unmonitored.add(id);
                 return null;
             }
             byName.put(name, new WatchedSensor(name,
@@ -135,12 +135,12 @@ final class WatchList {
     }
 
     /** Creates the series and judges that a probe's rules need. New series get the rows up to sequence number {@code upTo}. */
-    private void equip(WatchedId id, long upTo, int depth, Now now) {
+    private void initSeries(WatchedId id, long upTo, int depth, Now now) {
         id.dropSeriesOfMovedColumns();
         List<WatchedSeries> known = id.series();
-        id.cover(List.of());
-        List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : record.lately(id.id, depth, now);
-        id.cover(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()));
+        id.updateSeries(List.of());
+        List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : record.recentRows(id.id, depth, now);
+        id.updateSeries(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()));
         for (WatchedSeries series : id.series()) {
             series.judges.removeIf(judge -> !series.isUnder(judge.rule));
             if (!known.contains(series)) {
@@ -164,14 +164,14 @@ final class WatchList {
      */
     long take(CommittedReading reading, Arrival arrival, boolean isCatchingUp, Now now) {
         WatchedId id = byId.get(reading.sensor());
-        if (id == null && !rules.isEmpty() && !unwatched.contains(reading.sensor())) {
+        if (id == null && !rules.isEmpty() && !unmonitored.contains(reading.sensor())) {
             id = resolve(reading.sensor(), null, rules.stream(), now);
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
             return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER; // A discarded probe that reports again needs a step.
         }
-        boolean needsMetadata = id.series().isEmpty() && book.metadata.keys().size() < SensorMetadata.MOST;
+        boolean needsMetadata = id.series().isEmpty() && book.metadata.keys().size() < SensorMetadata.MAX_ENTRIES;
         return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMetadata ? now.steady() : Now.NEVER);
     }
 
@@ -180,7 +180,7 @@ final class WatchList {
         List<Edit> edits = new ArrayList<>();
         book.metadata.keys().stream().filter(id -> !byId.containsKey(id) && !staysDiscarded(id, now))
                 .forEach(id -> edits.add(book.metadata.forget(id)));
-        int room = SensorMetadata.MOST - book.metadata.keys().size();
+        int room = SensorMetadata.MAX_ENTRIES - book.metadata.keys().size();
         for (WatchedId id : ids()) {
             if (id.hasMetadata() ? id.isMetadataOutdated(isMember.and(host -> !book.retired.has(host)), now)
                     : id.wasHeard() && room-- > 0) {
@@ -193,7 +193,7 @@ final class WatchList {
     /** Returns whether a discarded probe is still silent. If so, its metadata must stay, because that hides it from the dashboard. */
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
-        return book.isDiscarded(id, names) && record.lately(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
+        return book.isDiscarded(id, names) && record.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
     }
 
     Collection<WatchedSensor> sensors() {
@@ -221,7 +221,7 @@ final class WatchList {
     }
 
     /** Returns the active series of all sensors, which excludes those of lost or replaced probes. */
-    List<WatchedSeries> counting() {
+    List<WatchedSeries> activeSeries() {
         return sensors().stream().flatMap(sensor -> sensor.series().stream()).toList();
     }
 
@@ -232,7 +232,7 @@ final class WatchList {
         WatchedId watched = byId.get(id);
         return watched == null ? arrivals(id).silence(estimator, 0).millis() : watched.sensor().sets.stream()
                 .flatMapToLong(set -> LongStream.concat(set.onSilence().stream().mapToLong(Rule::forMs),
-                        LongStream.of(watched.silence(estimator).under(set.learning(watched.sensor().sets)).millis())))
+                        LongStream.of(watched.silence(estimator).under(set.defaultTerms(watched.sensor().sets)).millis())))
                 .max().orElseThrow();
     }
 

@@ -19,8 +19,8 @@ import sensornet.internal.series.SilenceLimit;
  */
 final class WatchedId {
     /** How often a probe must alternate with another probe of its sensor to count as a partner rather than a replacement. */
-    private static final int TURNS_OF_A_TWIN = 3;
-    private static final int MOST_SERIES = 64;
+    private static final int TURNS_TO_PAIR = 3;
+    private static final int MAX_SERIES = 64;
 
     final String id;
     final Arrivals arrivals;
@@ -33,7 +33,7 @@ final class WatchedId {
     private long heard = Now.LONG_AGO;
     private int turns;
     /** Whether the probe has reported more than battery and radio status. Only kept up to date while a monitored column is missing. */
-    private boolean measures;
+    private boolean hasMeasurements;
     /** The steady times of the probe's newest reading when monitoring began, and when a rename last put it under another rule. */
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
@@ -139,8 +139,8 @@ final class WatchedId {
             }
             noteHeard(measured);
         }
-        if (!isCovered()) {
-            cover(lookback.names().quantities(reading));
+        if (!hasFinalSeries()) {
+            updateSeries(lookback.names().quantities(reading));
         }
         sequence = Math.max(sequence, reading.sequence());
         long next = turns == turnsBefore ? Now.NEVER : now.steady(); // Step at once if the probe may be about to join a pair.
@@ -178,7 +178,7 @@ final class WatchedId {
     }
 
     SensorMetadata newMetadata(Pairing pairing, Now now) {
-        return new SensorMetadata(host(), arrivals.uploadMs(remembered().uploadMs()), givenColumns(), pairing,
+        return new SensorMetadata(host(), arrivals.uploadMs(remembered().uploadMs()), reportedColumns(), pairing,
                 now.steady() - watchedAfter(now));
     }
 
@@ -213,8 +213,8 @@ final class WatchedId {
     }
 
     ProbeRole role(Now now) {
-        List<WatchedSeries> counting = sensor.series();
-        boolean isOutlived = series.stream().noneMatch(own -> own.exists() && counting.contains(own));
+        List<WatchedSeries> active = sensor.series();
+        boolean isOutlived = series.stream().noneMatch(own -> own.exists() && active.contains(own));
         return pairing().role(series.stream().anyMatch(own -> own.isQuiet(now)), isOutlived);
     }
 
@@ -239,7 +239,7 @@ final class WatchedId {
     }
 
     boolean hasTakenTurns() {
-        return turns >= TURNS_OF_A_TWIN;
+        return turns >= TURNS_TO_PAIR;
     }
 
     boolean isAlive(Now now) {
@@ -262,30 +262,30 @@ final class WatchedId {
     }
 
     /** Returns whether the probe should report this column, so that missing values mean a failure and not another type of sensor. */
-    boolean owes(String column) {
-        return remembered().columns().contains(column) || (!measures && !ColumnMeaning.of(column).isHousekeeping());
+    boolean shouldReport(String column) {
+        return remembered().columns().contains(column) || (!hasMeasurements && !ColumnMeaning.of(column).isHousekeeping());
     }
 
     /** Returns whether any column is more than device status. A voltage beside a battery column is status, as Zigbee devices send it. */
-    static boolean measures(Collection<String> columns) {
+    static boolean hasMeasurements(Collection<String> columns) {
         boolean hasBattery = columns.stream().anyMatch(column -> ColumnMeaning.of(column).isBattery());
         return columns.stream().map(ColumnMeaning::of)
                 .anyMatch(meaning -> !meaning.isHousekeeping() && !(hasBattery && meaning.label().equals("voltage")));
     }
 
     /** Gives each rule set a series for each column that it monitors, choosing from the known columns and {@code more}. */
-    void cover(Collection<String> more) {
+    void updateSeries(Collection<String> more) {
         Set<String> columns = new TreeSet<>(more);
-        columns.addAll(givenColumns());
-        measures = measures || measures(columns);
+        columns.addAll(reportedColumns());
+        hasMeasurements = hasMeasurements || hasMeasurements(columns);
         List<WatchedSeries> next = new ArrayList<>(1);
         for (RuleSet set : sensor.sets) {
-            List<String> watched = lookback.watched(id, set.quantity(), columns);
-            for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MOST_SERIES, watched.size()))) {
+            List<String> watched = lookback.monitoredColumns(id, set.quantity(), columns);
+            for (String column : watched.isEmpty() ? List.of(set.quantity()) : watched.subList(0, Math.min(MAX_SERIES, watched.size()))) {
                 WatchedSeries own = series.stream()
                         .filter(old -> old.column.equals(column) && old.rules().quantity().equals(set.quantity())).findAny()
                         .orElseGet(() -> new WatchedSeries(this, column, lookback.names().column(id, column), new SeriesJudges(allJudges)));
-                own.putUnder(set);
+                own.setRules(set);
                 next.add(own);
             }
         }
@@ -305,7 +305,7 @@ final class WatchedId {
     }
 
     /** Returns whether every series has a value in exactly the column that its rules name, so no reading can change the series list. */
-    private boolean isCovered() {
+    private boolean hasFinalSeries() {
         for (WatchedSeries own : series) {
             if (own.newest() == null || !own.column.equals(own.rules().quantity())) {
                 return false;
@@ -315,7 +315,7 @@ final class WatchedId {
     }
 
     /** Returns the monitored columns in which the probe has ever reported a value. */
-    private Set<String> givenColumns() {
+    private Set<String> reportedColumns() {
         Set<String> columns = new TreeSet<>(remembered().columns());
         series.stream().filter(own -> own.newest() != null && !own.column.isEmpty()).forEach(own -> columns.add(own.column));
         return columns;

@@ -14,7 +14,7 @@ final class WatchedSensor {
     final long rulesSince;
     private final List<WatchedId> ids = new ArrayList<>(1);
     /** The probe that reported last, or null before the first reading. */
-    private WatchedId speaker;
+    private WatchedId lastReporter;
 
     WatchedSensor(String name, List<RuleSet> sets, long rulesSince) {
         this.name = name;
@@ -32,8 +32,8 @@ final class WatchedSensor {
 
     /** Notes that the probe has reported, and returns whether the previous reading came from a different probe. */
     boolean noteReportFrom(WatchedId id) {
-        boolean takesTurn = speaker != null && speaker != id;
-        speaker = id;
+        boolean takesTurn = lastReporter != null && lastReporter != id;
+        lastReporter = id;
         return takesTurn;
     }
 
@@ -47,14 +47,14 @@ final class WatchedSensor {
         if (ids.size() == 1 && !ids.get(0).pairing().isGivenUp()) {
             return ids.get(0).series();
         }
-        return allSeries().filter(this::counts).toList();
+        return allSeries().filter(this::isActive).toList();
     }
 
     Stream<WatchedSeries> allSeries() {
         return ids.stream().flatMap(id -> id.series().stream());
     }
 
-    private boolean counts(WatchedSeries series) {
+    private boolean isActive(WatchedSeries series) {
         if (series.owner.pairing().isMember()) {
             return !series.owner.hasGivenUp(series);
         }
@@ -76,7 +76,7 @@ final class WatchedSensor {
     /** Returns whether more values are expected. For an unpaired probe, that ends once another probe has a newer value of the quantity. */
     boolean expects(WatchedSeries series) {
         if (series.owner.pairing().isMember()) {
-            return counts(series);
+            return isActive(series);
         }
         return ids.size() == 1 || allSeries().noneMatch(other -> follows(other, series));
     }

@@ -14,7 +14,7 @@ import sensornet.internal.series.SilenceLimit;
 /** One monitored column of one probe: its newest value, how often it reports, and its ongoing excursions. */
 final class WatchedSeries {
     /** Readings with the same timestamp that arrive within twice this time count as parts of one measurement. */
-    private static final long LEAST_WAIT_MS = 250;
+    private static final long MIN_WAIT_MS = 250;
     /** How long to wait for the remaining rows of an upload. */
     private static final long UPLOAD_MS = 1_000;
     /** How far back to search for rows that the feed has skipped, if their times are unknown. */
@@ -57,7 +57,7 @@ final class WatchedSeries {
         state = new HeldState(ColumnMeaning.of(column));
     }
 
-    void putUnder(RuleSet next) {
+    void setRules(RuleSet next) {
         rules = next;
     }
 
@@ -106,23 +106,23 @@ final class WatchedSeries {
         isImportedOnly = true;
     }
 
-    void learn(IntervalEstimator fromRecord) {
-        estimator = fromRecord;
+    void learn(IntervalEstimator fromHistory) {
+        estimator = fromHistory;
     }
 
     /**
      * Evaluates a reading from the feed.
      *
-     * @param isPresent false if the probe has a newer reading, perhaps of another quantity
+     * @param isCurrent false if the probe has a newer reading, perhaps of another quantity
      * @param followsSkip whether the feed has skipped rows before this reading
      * @param mayHaveWaited whether the reading may have been queued on another host, so its arrival does not prove that the probe works
      * @return the earliest steady time at which the reading can lead to a decision
      */
-    long take(Sample reading, boolean isPresent, boolean followsSkip, boolean mayHaveWaited, Now now) {
-        Sample sample = isPresent ? reading.withValue(state.next(reading.time(), reading.value())) : reading;
+    long take(Sample reading, boolean isCurrent, boolean followsSkip, boolean mayHaveWaited, Now now) {
+        Sample sample = isCurrent ? reading.withValue(state.next(reading.time(), reading.value())) : reading;
         recheckIfLate(sample, followsSkip);
         // A device may report its current battery level first, and then upload the temperatures of the last hour.
-        boolean isNewest = isPresent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
+        boolean isNewest = isCurrent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
         if (rangeHistory != null && (followsSkip || !isNewest)) {
             rangeHistory.noteMissedRows();
         }
@@ -134,11 +134,11 @@ final class WatchedSeries {
         long known = newest == null ? sample.time() : newest.time();
         if (followsSkip && !rules.onValues().isEmpty()) {
             // An overloaded feed skips rows constantly, so avoid replaying each open alarm from its start every time.
-            judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::doubt);
+            judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::requestReplay);
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
         } else if (sample.hasValue() && (sample.time() < known || !sample.isLive()) && mayChangeAVerdict(sample)) {
-            judges.all().stream().filter(judge -> sample.time() < known).forEach(Judge::doubt);
+            judges.all().stream().filter(judge -> sample.time() < known).forEach(Judge::requestReplay);
             spans.add(sample.time(), sample.time(), sample.arrived(), Sample.SETTLE_MS);
         }
     }
@@ -149,23 +149,23 @@ final class WatchedSeries {
     }
 
     private long advance(Sample sample, boolean mayHaveWaited, Now now) {
-        long standsMs = judges.isEmpty() ? Long.MAX_VALUE : standsMs(now);
+        long validForMs = judges.isEmpty() ? Long.MAX_VALUE : validForMs(now);
         boolean resumes = owner.pairing().isMember() && sample.hasValue() && !isReporting(now);
         resumed = resumes ? now.steady() : resumed;
         note(sample);
         if (!sample.hasValue()) {
-            return sample.arrived() + rules.leastSilenceMs();
+            return sample.arrived() + rules.minSilenceMs();
         }
         delivered = mayHaveWaited ? delivered : sample.arrived();
         if (rangeHistory != null) {
-            isAwaited |= rangeHistory.take(sample, standsMs(now), now);
+            isAwaited |= rangeHistory.take(sample, validForMs(now), now);
         }
-        long next = isAwaited ? sample.arrived() : sample.heard() + rules.leastSilenceMs();
+        long next = isAwaited ? sample.arrived() : sample.heard() + rules.minSilenceMs();
         isAwaited = false;
         for (Worsening course : worsenings.values()) {
             next = Math.min(next, course.due());
         }
-        return Math.min(next, judges.take(sample, rules, standsMs, spans, now));
+        return Math.min(next, judges.take(sample, rules, validForMs, spans, now));
     }
 
     /** Updates the interval estimate and the newest sample. Samples without a value only count until the first value arrives. */
@@ -183,7 +183,7 @@ final class WatchedSeries {
             long step = sample.time() - newest.time();
             long waited = newest.isLive() && sample.isLive() ? sample.heard() - newest.heard() : 0;
             // Use the steady clock instead if the sensor's clock has stopped or runs far too slowly.
-            estimator.pause(waited / 2 > Math.max(step, LEAST_WAIT_MS) ? waited : step, sample.time());
+            estimator.pause(waited / 2 > Math.max(step, MIN_WAIT_MS) ? waited : step, sample.time());
         }
         if (!sample.lags()) {
             uploadEnds = Now.LONG_AGO;
@@ -202,8 +202,8 @@ final class WatchedSeries {
     }
 
     /** Returns the tracker of how much worse the alarm has got since {@code seen}, creating it if needed. New samples update it. */
-    Worsening worsening(LogbookEntry<Alarm> seen, Rule rule, Supplier<Worsening> fromRecord) {
-        return worsenings.compute(seen.value().id(), (id, known) -> known != null && known.isOf(seen, rule) ? known : fromRecord.get());
+    Worsening worsening(LogbookEntry<Alarm> seen, Rule rule, Supplier<Worsening> fromHistory) {
+        return worsenings.compute(seen.value().id(), (id, known) -> known != null && known.isOf(seen, rule) ? known : fromHistory.get());
     }
 
     void keepWorseningsOf(Set<String> alarms) {
@@ -211,9 +211,9 @@ final class WatchedSeries {
     }
 
     /** Returns the range history since the given steady time. New readings extend it until {@link #dropRangeHistory} is called. */
-    RangeHistory rangeHistory(long since, SeriesReader record, Now now) {
+    RangeHistory rangeHistory(long since, SeriesReader reader, Now now) {
         if (rangeHistory == null || rangeHistory.needsRebuild(this, since, now)) {
-            rangeHistory = new RangeHistory(this, since, record, now);
+            rangeHistory = new RangeHistory(this, since, reader, now);
         }
         return rangeHistory;
     }
@@ -228,7 +228,7 @@ final class WatchedSeries {
 
     /** Returns the last sign of life, from which silence is timed, or null if no value is expected in this column. */
     Sample lastSign() {
-        return newest != null || !owner.owes(column) ? newest : lacking;
+        return newest != null || !owner.shouldReport(column) ? newest : lacking;
     }
 
     /** Returns whether the probe reports readings, but is a type of sensor that does not have this column. */
@@ -256,7 +256,7 @@ final class WatchedSeries {
 
     /** Returns the learned silence limit, allowing for the delays of limit rules but ignoring {@code silent} rules. */
     SilenceLimit silence() {
-        return owner.silence(estimator).under(rules.learning(owner.sensor().sets));
+        return owner.silence(estimator).under(rules.defaultTerms(owner.sensor().sets));
     }
 
     /** Returns the silence limit that currently applies, which a {@code silent} rule may set. */
@@ -270,7 +270,7 @@ final class WatchedSeries {
     }
 
     /** Returns how long a value stays valid for the rules if no newer value arrives. */
-    long standsMs(Now now) {
+    long validForMs(Now now) {
         return owner.silence(estimator).under(rules.terms(owner.sensor().sets, now.wall())).millis();
     }
 

@@ -36,7 +36,7 @@ public record Wording(String text, String past, int valueEnd, long measured) {
     static Wording storedIn(LogbookEvent event) {
         String text = event.field(Edit.SUMMARY);
         return event.field(VALUE_END).isEmpty() ? null : new Wording(text, event.fields().getOrDefault("past", text),
-                (int) Alarm.whole(event, VALUE_END), Alarm.whole(event, "value_time"));
+                (int) Alarm.longField(event, VALUE_END), Alarm.longField(event, "value_time"));
     }
 
     /** Guesses the past tense from plain text, which is all that older public constructors and hosts running release 0.9.0 supply. */

@@ -13,10 +13,10 @@ import sensornet.internal.quantity.TemperatureScale;
  */
 final class Worsening {
     /** The logbook field for the value at the time of an acknowledgement, which may be better than the value that the person saw. */
-    static final String PRESENT = "present";
+    static final String VALUE_AT_ACK = "present";
     /** The logbook stores {@link #steps(LogbookEntry)} multiplied by this factor, because release 0.4.0 reads the field as °C. */
     static final long STEP = 5;
-    private static final long MOST_STEPS = 1_024;
+    private static final long MAX_STEPS = 1_024;
 
     /** Times a run of consecutive worse readings, which becomes due once it has lasted {@code neededMs}. */
     private static final class WorseRun {
@@ -37,7 +37,7 @@ final class Worsening {
         }
     }
 
-    private final LogbookEntry<Alarm> told;
+    private final LogbookEntry<Alarm> reported;
     private final Rule rule;
     private final long steps;
     private final double seen;
@@ -50,15 +50,15 @@ final class Worsening {
     /** The worst value since {@link #best}. */
     private double peak = Double.NaN;
 
-    Worsening(LogbookEntry<Alarm> told, Rule rule, long steps) {
-        this.told = told;
+    Worsening(LogbookEntry<Alarm> reported, Rule rule, long steps) {
+        this.reported = reported;
         this.rule = rule;
         this.steps = steps;
-        seen = told.value().evidence().value();
+        seen = reported.value().evidence().value();
         beyondBest = new WorseRun(rule.forMs());
         lasting = new WorseRun(Math.max(rule.forMs(), Math.min(Spans.DAY, steps * Spans.HOUR)));
         best = seen;
-        improve(Alarm.number(told.event(), PRESENT));
+        improve(Alarm.number(reported.event(), VALUE_AT_ACK));
     }
 
     /**
@@ -66,16 +66,16 @@ final class Worsening {
      * so that peaks cannot raise new alarms indefinitely.
      */
     static long steps(LogbookEntry<Alarm> open) {
-        return Math.max(1, Math.min(MOST_STEPS, Alarm.whole(open.event(), "step") / STEP));
+        return Math.max(1, Math.min(MAX_STEPS, Alarm.longField(open.event(), "step") / STEP));
     }
 
     boolean isOf(LogbookEntry<Alarm> other, Rule itsRule) {
-        return told.event().kind().equals(other.event().kind()) && told.value().evidence().equals(other.value().evidence())
+        return reported.event().kind().equals(other.event().kind()) && reported.value().evidence().equals(other.value().evidence())
                 && rule.text().equals(itsRule.text());
     }
 
     private boolean isAcknowledged() {
-        return told.event().kind().equals(AlarmBook.ACK);
+        return reported.event().kind().equals(AlarmBook.ACK);
     }
 
     /** Processes the next sample. Always returns true, so that it can be the sink of {@link SeriesReader#replay}. */

@@ -14,8 +14,8 @@ import sensornet.json.JsonReader;
 /** Caches the group's sensor names and hidden sensors, polled from the peer that the bridge reads from. Not thread-safe. */
 final class CatalogWatch implements Supplier<Catalog> {
     private static final long EVERY_NANOS = 4_000_000_000L;
-    private static final int ANSWER_MS = 2_000;
-    private static final int MAX_ANSWER = 8 << 20;
+    private static final int TIMEOUT_MS = 2_000;
+    private static final int MAX_RESPONSE = 8 << 20;
 
     private final HttpText client;
     private String peer;
@@ -27,8 +27,8 @@ final class CatalogWatch implements Supplier<Catalog> {
         this.client = client;
     }
 
-    void askAt(String page) {
-        peer = page;
+    void askAt(String address) {
+        peer = address;
         due = System.nanoTime();
     }
 
@@ -37,7 +37,7 @@ final class CatalogWatch implements Supplier<Catalog> {
     public Catalog get() {
         if (peer != null && System.nanoTime() - due >= 0) {
             try {
-                String answer = client.get(peer, "/catalog?brief", ANSWER_MS, MAX_ANSWER);
+                String answer = client.get(peer, "/catalog?brief", TIMEOUT_MS, MAX_RESPONSE);
                 catalog = answer.equals(text) ? catalog : parse(answer);
                 text = answer;
             } catch (IOException | IllegalArgumentException e) {

@@ -39,7 +39,7 @@ public final class CatalogDesk {
     public record Decision(String text, List<Edit> edits) {
     }
 
-    private record Stretch(long start, long end) {
+    private record Period(long start, long end) {
     }
 
     private final Catalog catalog;
@@ -77,12 +77,12 @@ public final class CatalogDesk {
 
     /** Renames all probes of a sensor that is given by name. Given an id, renames only that probe, so that it can be split off. */
     public Decision name(String sensor, String typed) {
-        String name = text("the name", typed, MAX_NAME);
+        String name = validText("the name", typed, MAX_NAME);
         if (name.contains("*")) {
             throw new IllegalArgumentException("the name '" + name + "' contains *, which is a wildcard in rules: leave it out");
         }
         // When an unnamed probe is replaced, its id becomes its successor's name, so both probes must be renamed.
-        List<String> ids = catalog.name(sensor).equals(sensor) ? existing(sensor) : idsMeantBy(sensor);
+        List<String> ids = catalog.name(sensor).equals(sensor) ? requireIds(sensor) : selectedIds(sensor);
         if (recorded.contains(name) && !ids.contains(name) && !catalog.name(name).equals(name)) {
             throw new IllegalArgumentException("'" + name + "' is the id of " + catalog.name(name) + ": choose another name");
         }
@@ -100,7 +100,7 @@ public final class CatalogDesk {
     }
 
     public Decision removeName(String sensor) {
-        List<String> ids = idsMeantBy(sensor).stream().filter(catalog.names()::containsKey).toList();
+        List<String> ids = selectedIds(sensor).stream().filter(catalog.names()::containsKey).toList();
         String sideEffects = ids.stream().map(id -> new Renaming(catalog, List.of(id), List.of(), id).sideEffects())
                 .collect(Collectors.joining());
         return decision(ids.isEmpty() ? sensor + " has no name" : theyAre(ids) + " no longer called " + catalog.name(ids.get(0))
@@ -115,7 +115,7 @@ public final class CatalogDesk {
 
     /** Hides sensors. A pattern need not match any sensor yet. A single sensor is hidden by its ids, which survive a rename. */
     public Decision hide(String typed, boolean stopRecording) {
-        SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
+        SensorPattern pattern = new SensorPattern(validText("the pattern", typed, MAX_NAME));
         if (stopRecording && pattern.text().matches("\\*+")) {
             throw new IllegalArgumentException("'" + pattern.text() + "' would stop recording every sensor: give a narrower pattern");
         }
@@ -125,7 +125,7 @@ public final class CatalogDesk {
                     + " To hide a sensor without readings, write '" + pattern.text() + "*'");
         }
         String what = hiddenHow(keys, stopRecording);
-        return decision(label(pattern.text()) + " is " + what + which(pattern),
+        return decision(label(pattern.text()) + " is " + what + matchesSuffix(pattern),
                 keys.stream().map(key -> hiding(key, stopRecording, label(key) + " is " + what)).toList());
     }
 
@@ -165,7 +165,7 @@ public final class CatalogDesk {
     }
 
     /** Returns a response suffix that lists the matching sensors, or "" if the pattern has no wildcard. */
-    private String which(SensorPattern pattern) {
+    private String matchesSuffix(SensorPattern pattern) {
         if (!pattern.isPattern()) {
             return "";
         }
@@ -176,34 +176,34 @@ public final class CatalogDesk {
 
     /** Assigns a place. A null place removes the pattern's own assignment or, if it has none, assigns "no place" to its sensors. */
     public Decision place(String typed, String typedPlace) {
-        SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
+        SensorPattern pattern = new SensorPattern(validText("the pattern", typed, MAX_NAME));
         List<String> keys = keys(pattern);
         String subject = catalog.name(keys.get(0));
         if (typedPlace == null && keys.stream().anyMatch(catalog.places()::has)) {
             return removeText(SensorTexts.PLACE, keys, "The place assigned to " + subject + " is removed");
         }
-        String place = typedPlace == null ? "" : text("the place", typedPlace, MAX_NAME);
+        String place = typedPlace == null ? "" : validText("the place", typedPlace, MAX_NAME);
         String summary = subject + (place.isEmpty() ? " has no place" : " is in " + place);
-        return new Decision(summary + which(pattern), putText(SensorTexts.PLACE, keys, place, summary));
+        return new Decision(summary + matchesSuffix(pattern), putText(SensorTexts.PLACE, keys, place, summary));
     }
 
     /** Sets the "What to do" text for the matching sensors' alarms. A null text removes it, as in {@link #place}. */
     @Internal
     public Decision instruct(String typed, String typedText) {
-        SensorPattern pattern = new SensorPattern(text("the pattern", typed, MAX_NAME));
+        SensorPattern pattern = new SensorPattern(validText("the pattern", typed, MAX_NAME));
         List<String> keys = keys(pattern);
         String subject = catalog.name(keys.get(0));
         if (typedText == null && keys.stream().anyMatch(catalog.instructions()::has)) {
             return removeText(SensorTexts.INSTRUCTION, keys, "The \"What to do\" text for " + subject + " is removed");
         }
-        String instruction = typedText == null ? "" : text("the text", typedText, MAX_INSTRUCTION);
+        String instruction = typedText == null ? "" : validText("the text", typedText, MAX_INSTRUCTION);
         String summary = "Alarms of " + subject + (instruction.isEmpty() ? " include no instructions" : " end with '" + instruction + "'");
-        return new Decision(summary + which(pattern), putText(SensorTexts.INSTRUCTION, keys, instruction, summary));
+        return new Decision(summary + matchesSuffix(pattern), putText(SensorTexts.INSTRUCTION, keys, instruction, summary));
     }
 
     /** Returns the logbook keys for a place or instruction: the pattern, or a single sensor's ids, which survive a rename. */
     private List<String> keys(SensorPattern pattern) {
-        return pattern.isPattern() ? List.of(pattern.text()) : existing(pattern.text());
+        return pattern.isPattern() ? List.of(pattern.text()) : requireIds(pattern.text());
     }
 
     private static List<Edit> putText(String kind, List<String> keys, String text, String summary) {
@@ -217,8 +217,8 @@ public final class CatalogDesk {
     /** Changes a group setting. A null value restores the default. */
     public Decision set(String setting, String value) {
         GroupSetting chosen = GroupSetting.withKey(setting).orElseThrow(() -> new IllegalArgumentException("there is no setting '"
-                + text("the setting", setting, MAX_NAME) + "': set " + GroupSetting.listed(GroupSetting::key, " or ")));
-        Edit edit = chosen.edit(value == null ? chosen.defaultValue() : chosen.parse(text("the " + chosen.key(), value, MAX_NAME)));
+                + validText("the setting", setting, MAX_NAME) + "': set " + GroupSetting.listed(GroupSetting::key, " or ")));
+        Edit edit = chosen.edit(value == null ? chosen.defaultValue() : chosen.parse(validText("the " + chosen.key(), value, MAX_NAME)));
         return new Decision(edit.fields().get(Edit.SUMMARY), List.of(edit));
     }
 
@@ -231,7 +231,7 @@ public final class CatalogDesk {
     }
 
     public Decision show(String typed) {
-        String pattern = text("the pattern", typed, MAX_NAME);
+        String pattern = validText("the pattern", typed, MAX_NAME);
         if (isEarlierProbe(pattern)) {
             throw new IllegalArgumentException(pattern + " is a retired probe of " + catalog.name(pattern) + ": run peer hide " + pattern
                     + " to record it but keep it hidden, or give it a name to use it again");
@@ -276,20 +276,20 @@ public final class CatalogDesk {
      * @param to the end of the period; null means a single moment, or "until now" with {@code exclude}
      */
     public Decision note(String sensor, String typed, Long from, Long to, boolean exclude, long now) {
-        String text = text("the note", typed, MAX_NOTE);
-        Stretch stretch = stretch(from, to, exclude, now);
+        String text = validText("the note", typed, MAX_NOTE);
+        Period period = period(from, to, exclude, now);
         SensorPattern selector = new SensorPattern(UserText.line(sensor));
         if (selector.isPattern() && recorded.stream().noneMatch(id -> catalog.matches(selector, id))) {
             throw unknown(sensor);
         }
-        String key = selector.isPattern() ? text("the pattern", sensor, MAX_NAME) : idsMeantBy(sensor).get(0);
+        String key = selector.isPattern() ? validText("the pattern", sensor, MAX_NAME) : selectedIds(sensor).get(0);
         boolean byName = !selector.isPattern() && catalog.name(key).equals(selector.text());
-        Note note = new Note(key, stretch.start(), stretch.end(), text, exclude, "", now);
+        Note note = new Note(key, period.start(), period.end(), text, exclude, "", now);
         String summary = described(note) + (exclude ? "; these readings are left out of charts and averages" : "");
         return new Decision("Noted " + summary, List.of(note.put("Note " + summary, byName)));
     }
 
-    private Stretch stretch(Long from, Long to, boolean exclude, long now) {
+    private Period period(Long from, Long to, boolean exclude, long now) {
         boolean hasEnded = to != null && to <= now;
         if (from == null && (exclude || hasEnded)) {
             throw new IllegalArgumentException("the period needs a start time: add --from");
@@ -298,10 +298,10 @@ public final class CatalogDesk {
         long defaultEnd = exclude ? now : start;
         long end = to == null ? defaultEnd : to;
         if (end < start || (exclude && end == start)) {
-            throw new IllegalArgumentException("the period starts at " + shown(start) + " and ends at " + shown(end)
+            throw new IllegalArgumentException("the period starts at " + isoTime(start) + " and ends at " + isoTime(end)
                     + ": give a --to that is after --from");
         }
-        return new Stretch(start, end);
+        return new Period(start, end);
     }
 
     /** Removes the note with the given text and times; exactly one must match. A blank text or null time matches any note. */
@@ -312,44 +312,44 @@ public final class CatalogDesk {
         if (own.isEmpty()) {
             throw new IllegalArgumentException(sensor + " has no notes");
         }
-        List<Note> meant = own.stream()
+        List<Note> matching = own.stream()
                 .filter(note -> typed.isBlank() || note.text().equals(UserText.line(typed)))
                 .filter(note -> from == null || note.from() == from)
                 .filter(note -> to == null || note.to() == to).toList();
-        if (meant.isEmpty()) {
+        if (matching.isEmpty()) {
             throw new IllegalArgumentException(sensor + " has no such note: " + howToChoose(own));
         }
-        if (meant.size() > 1) {
-            throw new IllegalArgumentException(meant.size() + " notes match: " + howToChoose(meant));
+        if (matching.size() > 1) {
+            throw new IllegalArgumentException(matching.size() + " notes match: " + howToChoose(matching));
         }
-        String what = "the note " + described(meant.get(0));
+        String what = "the note " + described(matching.get(0));
         return new Decision("Removed " + what,
-                List.of(Edit.remove(Note.KIND, meant.get(0).key(), Map.of(Edit.SUMMARY, "Removed " + what))));
+                List.of(Edit.remove(Note.KIND, matching.get(0).key(), Map.of(Edit.SUMMARY, "Removed " + what))));
     }
 
     private String howToChoose(List<Note> notes) {
         return "choose a note by its text and its time (--from): "
-                + listed(notes.stream().map(note -> "'" + note.text() + "' at " + shown(note.from())).toList());
+                + listed(notes.stream().map(note -> "'" + note.text() + "' at " + isoTime(note.from())).toList());
     }
 
     private String described(Note note) {
-        return "on " + catalog.name(note.sensor()) + (note.to() == note.from() ? " at " + spoken(note.from())
-                : " from " + spoken(note.from()) + " to " + spoken(note.to())) + ": " + note.text();
+        return "on " + catalog.name(note.sensor()) + (note.to() == note.from() ? " at " + readableTime(note.from())
+                : " from " + readableTime(note.from()) + " to " + readableTime(note.to())) + ": " + note.text();
     }
 
-    private String spoken(long millis) {
+    private String readableTime(long millis) {
         return MOMENT.format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
-    private String shown(long millis) {
+    private String isoTime(long millis) {
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
-    private List<String> idsMeantBy(String sensor) {
-        return recorded.contains(sensor) || catalog.names().containsKey(sensor) ? List.of(sensor) : existing(sensor);
+    private List<String> selectedIds(String sensor) {
+        return recorded.contains(sensor) || catalog.names().containsKey(sensor) ? List.of(sensor) : requireIds(sensor);
     }
 
-    private List<String> existing(String sensor) {
+    private List<String> requireIds(String sensor) {
         List<String> ids = catalog.resolve(UserText.line(sensor), recorded);
         if (ids.isEmpty()) {
             throw unknown(sensor);
@@ -364,7 +364,7 @@ public final class CatalogDesk {
                         .map(near -> ": did you mean '" + near + "'?").orElse(": no readings have been recorded yet"));
     }
 
-    private static String text(String what, String typed, int limit) {
+    private static String validText(String what, String typed, int limit) {
         String text = UserText.line(typed);
         boolean isInvisible = text.matches("[\\p{Cf}\\p{Z}]*");
         if (isInvisible || text.length() > limit) {

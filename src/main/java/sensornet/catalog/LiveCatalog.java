@@ -83,13 +83,13 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
 
     @Override
     public Catalog get() {
-        Built known = built;
-        long now = version.get(); // Read the version first, so that a concurrent change makes the next call rebuild.
-        if (known.version() != now) {
-            known = new Built(now, Catalog.of(logbook));
-            built = known;
+        Built cached = built;
+        long current = version.get(); // Read the version first, so that a concurrent change makes the next call rebuild.
+        if (cached.version() != current) {
+            cached = new Built(current, Catalog.of(logbook));
+            built = cached;
         }
-        return known.catalog();
+        return cached.catalog();
     }
 
     @Override

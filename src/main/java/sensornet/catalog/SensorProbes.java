@@ -20,7 +20,7 @@ import sensornet.query.SensorTable.Last;
 @Internal
 public final class SensorProbes {
     private final Catalog catalog;
-    private final Map<String, ProbeRole> judged;
+    private final Map<String, ProbeRole> alarmRoles;
     private final Instant now = Instant.now();
     /** The latest values of the probes that share their name with another probe, keyed by id. */
     private final Map<String, Last> byId = new HashMap<>();
@@ -30,10 +30,10 @@ public final class SensorProbes {
         this(catalog, all, Map.of());
     }
 
-    /** @param judged the alarm engine's roles, by id. A probe without an entry counts as silent after three missed readings */
-    public SensorProbes(Catalog catalog, List<Last> all, Map<String, ProbeRole> judged) {
+    /** @param alarmRoles the alarm engine's roles, by id. A probe without an entry counts as silent after three missed readings */
+    public SensorProbes(Catalog catalog, List<Last> all, Map<String, ProbeRole> alarmRoles) {
         this.catalog = catalog;
-        this.judged = judged;
+        this.alarmRoles = alarmRoles;
         all.stream().filter(last -> catalog.ids(last.id()).size() > 1 && !catalog.isSuperseded(last.id()))
                 .forEach(last -> byId.put(last.id(), last));
     }
@@ -54,7 +54,7 @@ public final class SensorProbes {
     }
 
     public ProbeRole role(Last probe) {
-        ProbeRole role = judged.get(probe.id());
+        ProbeRole role = alarmRoles.get(probe.id());
         return role != null ? role : pairing(probe).role(probe.quietSince(now) != null, isOutlived(probe));
     }
 

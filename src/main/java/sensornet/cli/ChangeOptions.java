@@ -25,7 +25,7 @@ public final class ChangeOptions {
     /** The data directory of the Debian package's service. */
     @Internal
     public static final Path OF_SERVICE = Path.of("/var/lib/sensornet");
-    private static final int ASK_MS = 10_000;
+    private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_ANSWER = 1_024;
 
     /** A peer that runs on this host. */
@@ -50,10 +50,10 @@ public final class ChangeOptions {
     /** Returns the first peer that responds. TLS proves that the peer is a group member before the token is sent. */
     private static ChangeTarget byKey(ParseResult line, HttpText client, GroupKey key) throws UsageException, IOException {
         IOException failure = null;
-        for (String page : PeerOptions.find(line)) {
+        for (String address : PeerOptions.find(line)) {
             try {
-                client.get(page, "/healthz", ASK_MS, MAX_ANSWER);
-                return new ChangeTarget(client, page, key.changeToken(), key.viewToken(), user() + "@" + OwnNames.host());
+                client.get(address, "/healthz", TIMEOUT_MS, MAX_ANSWER);
+                return new ChangeTarget(client, address, key.changeToken(), key.viewToken(), user() + "@" + OwnNames.host());
             } catch (IOException e) {
                 failure = e;
             }
@@ -96,7 +96,7 @@ public final class ChangeOptions {
             throw new IOException("no running peer has its data in " + directory
                     + ": a change needs the --data-dir of a peer on this host, or the group's --key-file");
         }
-        return line.hasMatchedOption("--peer") ? named(running, PeerOptions.find(line).get(0)) : ofGroup(running, line);
+        return line.hasMatchedOption("--peer") ? byAddress(running, PeerOptions.find(line).get(0)) : byGroup(running, line);
     }
 
     private static List<Local> running(Path directory) throws IOException {
@@ -130,16 +130,16 @@ public final class ChangeOptions {
     }
 
     /** Returns the local peer at the {@code --peer} address. A matching port is enough, since a host name has many spellings. */
-    private static Local named(List<Local> running, String page) throws IOException {
-        String port = page.substring(page.lastIndexOf(':'));
+    private static Local byAddress(List<Local> running, String address) throws IOException {
+        String port = address.substring(address.lastIndexOf(':'));
         List<Local> same = running.stream().filter(p -> p.access().page().endsWith(port)).toList();
-        return same.stream().filter(p -> p.access().page().endsWith(page)).findFirst().or(() -> same.stream().findFirst())
-                .orElseThrow(() -> new IOException("--peer " + page + " is not among the peers in the data directory (they are at "
+        return same.stream().filter(p -> p.access().page().endsWith(address)).findFirst().or(() -> same.stream().findFirst())
+                .orElseThrow(() -> new IOException("--peer " + address + " is not among the peers in the data directory (they are at "
                         + running.stream().map(p -> p.access().page()).toList() + "): give the matching --data-dir, or leave --peer out"));
     }
 
     /** Selects a local peer by group and broadcast port. An omitted option's default applies only if several groups would match. */
-    private static Local ofGroup(List<Local> running, ParseResult line) throws UsageException, IOException {
+    private static Local byGroup(List<Local> running, ParseResult line) throws UsageException, IOException {
         String group = PeerOptions.group(line);
         int port = PeerOptions.broadcastPort(line);
         List<Local> possible = running.stream()

@@ -7,7 +7,7 @@ import sensornet.client.HttpText;
 /** The running peer to which a command sends its changes, and the token that authorizes them. */
 public final class ChangeTarget {
     /** The timeout for a change. A change waits for every member, and removing a hung member takes 20 seconds by default. */
-    private static final int LIMIT_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final HttpText client;
     private final String page;
@@ -48,7 +48,7 @@ public final class ChangeTarget {
 
     /** Calls {@link #post(String, byte[], int)} with a JSON body and the default timeout. */
     public String post(String path, String json) throws UsageException, IOException {
-        return post(path, json.getBytes(StandardCharsets.UTF_8), LIMIT_MS);
+        return post(path, json.getBytes(StandardCharsets.UTF_8), TIMEOUT_MS);
     }
 
     /**

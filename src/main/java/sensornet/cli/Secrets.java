@@ -17,7 +17,7 @@ import sensornet.notify.channel.NotificationService;
 @Internal
 public final class Secrets {
     /** The patterns that locate secrets. The first capture group of each is the secret. */
-    private static final List<Pattern> PLACES = Stream.of(
+    private static final List<Pattern> PATTERNS = Stream.of(
             "://[^:/@\\s]{0,200}+(?:@[^:/@\\s]{1,200}+)?:(?!\\d{1,5}/)(.{1,200}?)(?<! )@", // the password in a URL
             "^--(?:notify|ping)[ =](?!\\S*" + NotificationService.anyCommandPrefix() + ")\\S+ (.+)") // the rest of a split value
             .map(Pattern::compile).toList();
@@ -29,12 +29,12 @@ public final class Secrets {
     public static String hide(String message, List<String> args, Map<String, String> environment) {
         Stream<String> variables = environment.entrySet().stream().filter(e -> e.getKey().startsWith("PEER_")).map(Map.Entry::getValue);
         return Passwords.remove(Stream.concat(Stream.of(String.join(" ", words(args)).split(" (?=--)")), variables)
-                .flatMap(Secrets::in), message);
+                .flatMap(Secrets::findSecrets), message);
     }
 
-    private static Stream<String> in(String text) {
-        Stream<String> placed = PLACES.stream().flatMap(place -> place.matcher(text).results()).map(found -> found.group(1));
-        return Stream.concat(Stream.concat(Passwords.in(text), NotificationService.secretsIn(text)), placed);
+    private static Stream<String> findSecrets(String text) {
+        Stream<String> matched = PATTERNS.stream().flatMap(pattern -> pattern.matcher(text).results()).map(found -> found.group(1));
+        return Stream.concat(Stream.concat(Passwords.in(text), NotificationService.secretsIn(text)), matched);
     }
 
     private static List<String> words(List<String> args) {

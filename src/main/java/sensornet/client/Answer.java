@@ -22,15 +22,15 @@ public record Answer(Map<?, ?> members) {
      *
      * @param reader throws a RuntimeException for content that no peer would send
      */
-    public static <T> T read(HttpText.Said said, Function<Answer, T> reader) throws IOException {
-        if (said.failure() != null) {
-            throw said.failure();
+    public static <T> T read(HttpText.Said response, Function<Answer, T> reader) throws IOException {
+        if (response.failure() != null) {
+            throw response.failure();
         }
         try {
-            Object json = JsonReader.read(said.text());
+            Object json = JsonReader.read(response.text());
             return reader.apply(new Answer(json instanceof List<?> all ? Map.of("", all) : (Map<?, ?>) json));
         } catch (RuntimeException e) { // The parser, the cast and the reader throw different exception types.
-            throw new IOException("the answer from " + HttpText.url(said.peer()) + " did not come from a peer", e);
+            throw new IOException("the answer from " + HttpText.url(response.peer()) + " did not come from a peer", e);
         }
     }
 

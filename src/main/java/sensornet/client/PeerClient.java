@@ -16,10 +16,10 @@ import sensornet.sensor.SourceProgress;
 /**
  * An HTTP client that tries several peers in order until one answers. All members share the group's state, so one answer is enough.
  *
- * @param limitMs the timeout for each peer
+ * @param timeoutMs the timeout for each peer
  */
 @Internal
-public record PeerClient(HttpText http, List<String> pages, int limitMs) {
+public record PeerClient(HttpText http, List<String> addresses, int timeoutMs) {
     private static final int MAX_BYTES = 32 << 20;
     private static final int MAX_STATUS_BYTES = 1 << 20;
 
@@ -41,8 +41,8 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
         }
     }
 
-    public PeerClient(HttpText http, String page, int limitMs) {
-        this(http, List.of(page), limitMs);
+    public PeerClient(HttpText http, String address, int timeoutMs) {
+        this(http, List.of(address), timeoutMs);
     }
 
     /** Returns the unparsed response, as needed for {@code --format json}. */
@@ -52,9 +52,9 @@ public record PeerClient(HttpText http, List<String> pages, int limitMs) {
 
     private HttpText.Said get(String path, int maxBytes) throws IOException {
         IOException failure = new TooOld();
-        for (String page : pages) {
+        for (String address : addresses) {
             try {
-                return new HttpText.Said(page, http.get(page, path, limitMs, maxBytes), null);
+                return new HttpText.Said(address, http.get(address, path, timeoutMs, maxBytes), null);
             } catch (IOException e) {
                 if (e instanceof HttpText.StatusException refusal && refusal.status() == 400 && !refusal.reason().isEmpty()) {
                     throw new Refused(refusal);

@@ -22,10 +22,10 @@ public record SensorStatus(List<String> ids, String name, boolean hidden, long s
         List<SensorStatus> probes) {
 
     static SensorStatus read(Answer sensor) {
-        Map<String, Number> further = new LinkedHashMap<>();
+        Map<String, Number> extraFields = new LinkedHashMap<>();
         sensor.object("further").members().forEach((column, value) -> {
             if (value instanceof Number number) {
-                further.put((String) column, number);
+                extraFields.put((String) column, number);
             }
         });
         String name = sensor.text(sensor.text("name").isEmpty() ? "id" : "name");
@@ -34,7 +34,7 @@ public record SensorStatus(List<String> ids, String name, boolean hidden, long s
                 .filter(probe -> !probe.state().equals("gone")).toList();
         return new SensorStatus(sensor.texts("ids"), name, sensor.is("hidden"), sensor.whole("sequence"), sensor.number("age_seconds"),
                 sensor.text("quiet_since"), sensor.number("temperature_c"), sensor.number("humidity_pct"), sensor.number("pressure_hpa"),
-                further, origin(sensor), state, probes);
+                extraFields, origin(sensor), state, probes);
     }
 
     private static String origin(Answer sensor) {

@@ -42,7 +42,7 @@ public final class CheckedFile implements Closeable, PageSums.Source {
      * @throws DamagedFile if the file is being rebuilt, or has disappeared after the peer wrote to it
      */
     public static CheckedFile open(Path file) throws IOException {
-        WrittenFiles files = WrittenFiles.around(file);
+        WrittenFiles files = WrittenFiles.forFile(file);
         return files == null ? new CheckedFile(LiveFiles.open(file)) : files.open(file.toFile().getName());
     }
 

@@ -5,16 +5,16 @@ import java.util.function.Supplier;
 
 /** Reads a file in whole pages, and hands out only bytes of pages that match their checksums. Not thread-safe. */
 final class CheckedPages implements PageSums.Source {
-    static final int MOST_AT_ONCE = 256 * 1024;
+    static final int MAX_READ_BYTES = 256 * 1024;
     /** The largest buffer that is kept between reads. It is small because hashing a report's data opens over a hundred files at once. */
-    private static final int MOST_HELD = 80 * 1024;
+    private static final int MAX_CACHED_BYTES = 80 * 1024;
 
     private final PageSums.Source file;
     private final PageSums sums;
     private final Supplier<DamagedFile> onDamage;
     private byte[] bytes = {};
     /** The pages cached in {@link #bytes}, or null. Callers that read short blocks request the same pages several times. */
-    private PageSums.Pages held;
+    private PageSums.Pages cached;
 
     CheckedPages(PageSums.Source file, PageSums sums, Supplier<DamagedFile> onDamage) {
         this.file = file;
@@ -22,23 +22,24 @@ final class CheckedPages implements PageSums.Source {
         this.onDamage = onDamage;
     }
 
-    /** Reads all the requested bytes, stopping early only at the end of the file or after {@link #MOST_AT_ONCE} bytes. */
+    /** Reads all the requested bytes, stopping early only at the end of the file or after {@link #MAX_READ_BYTES} bytes. */
     @Override
     public int read(long at, byte[] into, int offset, int length) throws IOException {
-        int wanted = Math.min(length, MOST_AT_ONCE);
+        int wanted = Math.min(length, MAX_READ_BYTES);
         if (wanted == 0) {
             return 0;
         }
-        boolean isHeld = held != null && at >= held.from() && at + wanted <= held.from() + held.length() && held.cuts() == sums.cuts();
-        if (!isHeld && !load(at, wanted)) {
+        boolean isCached = cached != null && at >= cached.from() && at + wanted <= cached.from() + cached.length()
+                && cached.truncations() == sums.truncations();
+        if (!isCached && !load(at, wanted)) {
             return -1;
         }
-        int start = (int) (at - held.from());
-        int count = Math.min(wanted, held.length() - start);
+        int start = (int) (at - cached.from());
+        int count = Math.min(wanted, cached.length() - start);
         System.arraycopy(bytes, start, into, offset, count);
-        if (bytes.length > MOST_HELD) {
+        if (bytes.length > MAX_CACHED_BYTES) {
             bytes = new byte[0];
-            held = null;
+            cached = null;
         }
         return count;
     }
@@ -48,13 +49,13 @@ final class CheckedPages implements PageSums.Source {
      * truncated the file during the read, since a mismatch then does not indicate damage.
      */
     private boolean load(long at, int wanted) throws IOException {
-        held = null;
+        cached = null;
         for (PageSums.Pages pages = sums.around(at, wanted); pages != null; pages = sums.around(at, wanted)) {
             if (fill(pages) && pages.match(bytes)) {
-                held = pages;
+                cached = pages;
                 return true;
             }
-            if (pages.cuts() == sums.cuts()) {
+            if (pages.truncations() == sums.truncations()) {
                 throw onDamage.get();
             }
         }

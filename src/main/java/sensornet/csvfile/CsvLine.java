@@ -5,7 +5,7 @@ import sensornet.payload.Scan;
 
 /** Inspects a CSV line directly in a byte buffer. The line is {@code buf[from..to)}, without its newline. */
 public final class CsvLine {
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     private CsvLine() {
     }
@@ -14,7 +14,7 @@ public final class CsvLine {
     public static long sequence(byte[] buf, int from, int to) {
         long n = 0;
         int i = from;
-        for (; i < to && i - from < MOST_DIGITS && buf[i] >= '0' && buf[i] <= '9'; i++) {
+        for (; i < to && i - from < MAX_DIGITS && buf[i] >= '0' && buf[i] <= '9'; i++) {
             n = n * 10 + buf[i] - '0';
         }
         return i > from && i < to && buf[i] == ',' ? n : -1;

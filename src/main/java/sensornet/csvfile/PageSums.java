@@ -19,7 +19,7 @@ public final class PageSums {
     /** The number of bytes that one CRC covers, which is also the minimum page length. */
     static final int PIECE = 8 * 1024;
     /** Merging the pages of a file with fewer pages than this would not save memory. */
-    private static final int FEW = 16;
+    private static final int MIN_PAGES_TO_MERGE = 16;
 
     /** Reads bytes at a position, like {@link java.nio.channels.FileChannel}. Returns the byte count, or -1 at the end of the file. */
     @FunctionalInterface
@@ -39,16 +39,16 @@ public final class PageSums {
     /**
      * A snapshot of the checksums of consecutive pages. Only the file's last page may be partial.
      *
-     * @param cuts how often the file had been truncated when the snapshot was taken
+     * @param truncations how often the file had been truncated when the snapshot was taken
      */
-    record Pages(long from, int length, int pageLength, int[] sums, long cuts) {
+    record Pages(long from, int length, int pageLength, int[] sums, long truncations) {
         boolean match(byte[] bytes) {
             CRC32C crc = new CRC32C();
             int[] found = new int[sums.length];
             for (int at = 0; at < length; at += PIECE) {
                 crc.reset();
                 crc.update(bytes, at, Math.min(PIECE, length - at));
-                found[at / pageLength] += share(crc, from + at);
+                found[at / pageLength] += weightedCrc(crc, from + at);
             }
             return Arrays.equals(found, sums);
         }
@@ -59,7 +59,7 @@ public final class PageSums {
     private int pageLength = PIECE;
     private int[] sums = new int[1];
     private long length;
-    private long cuts;
+    private long truncations;
 
     /** @param wantedPageLength consulted when the checksum array is full, to decide whether to merge pages or grow the array */
     PageSums(IntSupplier wantedPageLength) {
@@ -70,7 +70,7 @@ public final class PageSums {
      * Returns a piece's contribution to its page's checksum, which is 0 for an empty piece. The CRC is weighted by position to detect
      * swapped pieces. The weight is odd, so the multiplication loses no bits.
      */
-    private static int share(CRC32C piece, long at) {
+    private static int weightedCrc(CRC32C piece, long at) {
         return (int) (piece.getValue() * (at / PIECE * 2 + 1));
     }
 
@@ -78,8 +78,8 @@ public final class PageSums {
         return length;
     }
 
-    synchronized long cuts() {
-        return cuts;
+    synchronized long truncations() {
+        return truncations;
     }
 
     /** Adds appended bytes to the checksums. Call this after writing them, so that no reader expects bytes that the file lacks. */
@@ -93,16 +93,16 @@ public final class PageSums {
             }
             int page = (int) (length / pageLength);
             int part = (int) Math.min(count - done, PIECE - length % PIECE);
-            int others = length % pageLength == 0 ? 0 : sums[page] - share(lastPiece, length);
+            int others = length % pageLength == 0 ? 0 : sums[page] - weightedCrc(lastPiece, length);
             lastPiece.update(bytes, offset + done, part);
-            sums[page] = others + share(lastPiece, length);
+            sums[page] = others + weightedCrc(lastPiece, length);
             length += part;
             done += part;
         }
     }
 
     private void makeRoom() {
-        if (sums.length < FEW || pageLength >= wantedPageLength.getAsInt()) {
+        if (sums.length < MIN_PAGES_TO_MERGE || pageLength >= wantedPageLength.getAsInt()) {
             sums = Arrays.copyOf(sums, sums.length + 1 + sums.length / 4);
             return;
         }
@@ -119,7 +119,7 @@ public final class PageSums {
      *
      * @param checked reads the remaining part of the last page. It must verify the bytes, or damage would get a valid checksum
      */
-    public void cut(long newLength, Source checked) throws IOException {
+    public void truncate(long newLength, Source checked) throws IOException {
         byte[] rest;
         synchronized (this) {
             if (newLength >= length) {
@@ -129,7 +129,7 @@ public final class PageSums {
         }
         checked.fill(newLength - rest.length, rest, rest.length);
         synchronized (this) {
-            cuts++;
+            truncations++;
             length = newLength - rest.length;
             add(rest, 0, rest.length);
         }
@@ -167,7 +167,7 @@ public final class PageSums {
     /** Returns whether all pages that overlap the byte range {@code [from, to)} match their checksums. */
     public boolean match(Source file, long from, long to) throws IOException {
         for (long at = from; at < to; ) {
-            Pages pages = around(at, (int) Math.min(to - at, CheckedPages.MOST_AT_ONCE));
+            Pages pages = around(at, (int) Math.min(to - at, CheckedPages.MAX_READ_BYTES));
             byte[] bytes = new byte[pages.length()];
             if (file.fill(pages.from(), bytes, bytes.length) < bytes.length || !pages.match(bytes)) {
                 return false;
@@ -186,6 +186,6 @@ public final class PageSums {
         int end = (int) ((Math.min(length, at + bytes) + pageLength - 1) / pageLength);
         long from = (long) first * pageLength;
         return new Pages(from, (int) (Math.min(length, (long) end * pageLength) - from), pageLength,
-                Arrays.copyOfRange(sums, first, end), cuts);
+                Arrays.copyOfRange(sums, first, end), truncations);
     }
 }

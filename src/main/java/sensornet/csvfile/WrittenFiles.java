@@ -27,10 +27,10 @@ public final class WrittenFiles {
     public static final String SAVED = "checked-pages";
     /** The instance of each peer that runs in this process, by absolute data directory. */
     private static final Map<Path, WrittenFiles> BY_DIRECTORY = new ConcurrentHashMap<>();
-    private static final int LONGEST_PAGE = 4 << 20;
-    private static final long FIRST_PAUSE = Duration.ofSeconds(1).toNanos();
-    private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
-    private static final long FORGOTTEN_AFTER = Duration.ofDays(1).toNanos();
+    private static final int MAX_PAGE_BYTES = 4 << 20;
+    private static final long FIRST_DELAY = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_DELAY = Duration.ofHours(1).toNanos();
+    private static final long BACKOFF_RESET = Duration.ofDays(1).toNanos();
 
     /** The disk operation that renames or deletes a file for {@link WrittenFiles#move}. */
     @FunctionalInterface
@@ -42,9 +42,9 @@ public final class WrittenFiles {
      * Damage that was detected in a file. Times are in nanoseconds.
      *
      * @param file the damaged file's checksums. The damage counts as repaired once the file name maps to another instance
-     * @param pause how long after detection the rebuild is due
+     * @param delay how long after detection the rebuild is due
      */
-    private record Damage(PageSums file, long foundAt, long pause) {
+    private record Damage(PageSums file, long foundAt, long delay) {
     }
 
     private final Path directory;
@@ -63,7 +63,7 @@ public final class WrittenFiles {
     }
 
     /** Returns the instance for the file's directory, or null if no peer in this process uses that directory. */
-    static WrittenFiles around(Path file) {
+    static WrittenFiles forFile(Path file) {
         return BY_DIRECTORY.get(file.toAbsolutePath().resolveSibling(""));
     }
 
@@ -82,14 +82,14 @@ public final class WrittenFiles {
     }
 
     /** Returns the checksums of the named file. An unknown file is first registered as empty. */
-    public PageSums findOrBegin(String name) {
+    public PageSums findOrCreate(String name) {
         return files.computeIfAbsent(name, unknown -> new PageSums(this::wantedPageLength));
     }
 
     /** Short pages keep a chart from reading much more than it needs. They grow when their checksums would take too much memory. */
     private int wantedPageLength() {
         long bytes = files.values().stream().mapToLong(PageSums::length).sum();
-        return (int) Math.min(LONGEST_PAGE, bytes / (memory / Integer.BYTES));
+        return (int) Math.min(MAX_PAGE_BYTES, bytes / (memory / Integer.BYTES));
     }
 
     public List<String> names() {
@@ -128,7 +128,7 @@ public final class WrittenFiles {
     }
 
     /** Returns the names of the files that a peer in this process tracks in the directory, even if they are missing from disk. */
-    public static List<String> in(Path directory) {
+    public static List<String> namesIn(Path directory) {
         WrittenFiles files = BY_DIRECTORY.get(directory.toAbsolutePath());
         return files == null ? List.of() : files.names();
     }
@@ -155,19 +155,19 @@ public final class WrittenFiles {
             if (files.get(name) != sums || (last != null && last.file == sums)) {
                 return last; // The file has already been replaced, or this damage is already recorded.
             }
-            boolean isAgain = last != null && now - last.foundAt < FORGOTTEN_AFTER;
-            return new Damage(sums, now, isAgain ? Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * last.pause)) : 0);
+            boolean isRepeat = last != null && now - last.foundAt < BACKOFF_RESET;
+            return new Damage(sums, now, isRepeat ? Math.min(MAX_DELAY, Math.max(FIRST_DELAY, 2 * last.delay)) : 0);
         });
     }
 
     /** Makes a damaged file's rebuild due now. Called when the store itself hits the damage and stops appending to the file. */
-    public void hurry(String name) {
-        damages.computeIfPresent(name, (same, last) -> new Damage(last.file, nanos.getAsLong() - last.pause, last.pause));
+    public void skipRebuildDelay(String name) {
+        damages.computeIfPresent(name, (same, last) -> new Damage(last.file, nanos.getAsLong() - last.delay, last.delay));
     }
 
     private boolean isToBeRebuilt(String name) {
         Damage damage = damages.get(name);
-        return damage != null && damage.file == files.get(name) && nanos.getAsLong() - damage.foundAt >= damage.pause;
+        return damage != null && damage.file == files.get(name) && nanos.getAsLong() - damage.foundAt >= damage.delay;
     }
 
     /** Returns the names of the damaged files whose rebuild is due. Never blocks. */

@@ -24,9 +24,9 @@ import sensornet.journal.Positions;
  */
 final class Dispatcher {
     /** How many of each sensor's newest readings are delivered when the feed skips ahead. */
-    static final int NEWEST = 16;
+    static final int RECENT_READINGS = 16;
     /** The most readings per sensor to redeliver after an undo because they were mistaken for imported rows. The last ones are kept. */
-    private static final int MOST_FREED = 10_000;
+    private static final int MAX_REDELIVERED = 10_000;
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(Dispatcher.class));
 
     private static final class Track {
@@ -34,14 +34,14 @@ final class Dispatcher {
         /** The highest sequence number seen. It filters out journal rows that were already delivered from the CSV file. */
         private long sequence;
         /** The timestamp of the sensor's current value in milliseconds, or {@code NO_TIME} if the sensor has only imported rows. */
-        private long present = CommittedReading.NO_TIME;
+        private long currentValueTime = CommittedReading.NO_TIME;
 
         /**
          * Returns whether the sensor's displayed value may be one of the undone rows. During a merge, imported rows can arrive before their
          * import is known, and are then mistaken for measured readings.
          */
         boolean mayShow(List<UndoneImports.Rows> undone) {
-            return present == CommittedReading.NO_TIME || undone.stream().anyMatch(rows -> rows.spans(present));
+            return currentValueTime == CommittedReading.NO_TIME || undone.stream().anyMatch(rows -> rows.spans(currentValueTime));
         }
     }
 
@@ -50,7 +50,7 @@ final class Dispatcher {
     private final List<Follower> followers = new CopyOnWriteArrayList<>();
     private final Map<String, Track> tracks = new HashMap<>();
     /** Maps each sensor whose current value may have been skipped to the sequence number after which the skipped rows begin. */
-    private final Map<String, Long> unsure = new LinkedHashMap<>();
+    private final Map<String, Long> skippedAfter = new LinkedHashMap<>();
     private volatile ImportedRows imported = ImportedRows.NONE;
     private volatile UndoneImports.Source undos = () -> UndoneImports.NONE;
     /** The undone imports that have already been applied to the followers. */
@@ -96,31 +96,31 @@ final class Dispatcher {
      */
     void revise(Positions positions, long upTo) {
         UndoneImports now = undos.now();
-        Map<String, List<UndoneImports.Rows>> news = new HashMap<>();
+        Map<String, List<UndoneImports.Rows>> newlyUndone = new HashMap<>();
         now.bySensor().forEach((sensor, all) -> all.stream().filter(rows -> !undone.of(sensor).contains(rows))
-                .forEach(rows -> news.computeIfAbsent(sensor, id -> new ArrayList<>()).add(rows)));
+                .forEach(rows -> newlyUndone.computeIfAbsent(sensor, id -> new ArrayList<>()).add(rows)));
         // Notify the followers before the release, which stops rows from counting as imported. Otherwise a follower that began to read the
         // files before the undo would mistake the undone rows for measured readings.
-        news.forEach((sensor, rows) -> each(follower -> follower.undone(sensor, track(sensor).mayShow(rows))));
+        newlyUndone.forEach((sensor, rows) -> forEachFollower(follower -> follower.undone(sensor, track(sensor).mayShow(rows))));
         undos.release(now);
-        news.forEach((sensor, rows) -> {
+        newlyUndone.forEach((sensor, rows) -> {
             try {
-                handOverAgain(sensor, rows, positions, upTo);
+                redeliver(sensor, rows, positions, upTo);
             } catch (IOException e) {
-                unreadable(sensor, e);
+                warnUnreadable(sensor, e);
             }
         });
         undone = now;
     }
 
-    private void handOverAgain(String sensor, List<UndoneImports.Rows> gone, Positions positions, long upTo) throws IOException {
+    private void redeliver(String sensor, List<UndoneImports.Rows> gone, Positions positions, long upTo) throws IOException {
         Track track = track(sensor);
         NavigableMap<Long, CommittedReading> again = new TreeMap<>();
         for (UndoneImports.Rows rows : gone) {
             long older = positions.common(rows.position());
             past.between(sensor, rows.from(), rows.to() + 1, reading -> {
                 if (reading.sequence() > older && !imported.contains(sensor, reading.millis())
-                        && again.put(reading.sequence(), reading) == null && again.size() > MOST_FREED) {
+                        && again.put(reading.sequence(), reading) == null && again.size() > MAX_REDELIVERED) {
                     again.pollFirstEntry();
                 }
             });
@@ -128,12 +128,12 @@ final class Dispatcher {
         long now = wallClock.getAsLong();
         if (track.mayShow(gone)) {
             track.clock = new SensorClock();
-            track.present = CommittedReading.NO_TIME;
-            past.recent(sensor, NEWEST, now).forEach(reading -> again.put(reading.sequence(), reading));
+            track.currentValueTime = CommittedReading.NO_TIME;
+            past.recent(sensor, RECENT_READINGS, now).forEach(reading -> again.put(reading.sequence(), reading));
         }
         for (CommittedReading reading : again.headMap(Math.max(upTo, track.sequence), true).values()) {
             track.sequence = Math.max(track.sequence, reading.sequence());
-            tellFromFile(reading, now);
+            deliverFromFile(reading, now);
         }
     }
 
@@ -143,23 +143,23 @@ final class Dispatcher {
             try {
                 start(sensor);
             } catch (IOException e) {
-                unreadable(sensor, e);
+                warnUnreadable(sensor, e);
             }
         }
     }
 
     private void start(String sensor) throws IOException {
         long now = wallClock.getAsLong();
-        for (CommittedReading reading : past.recent(sensor, NEWEST, now)) {
+        for (CommittedReading reading : past.recent(sensor, RECENT_READINGS, now)) {
             if (isNew(reading)) {
-                tellFromFile(reading, now);
+                deliverFromFile(reading, now);
             }
         }
     }
 
-    private void tellFromFile(CommittedReading reading, long now) {
-        Arrival arrival = judge(reading, now);
-        tell(reading, arrival.isPresent() ? new Arrival(Kind.LATE, arrival.heard()) : arrival);
+    private void deliverFromFile(CommittedReading reading, long now) {
+        Arrival arrival = classify(reading, now);
+        deliver(reading, arrival.isPresent() ? new Arrival(Kind.LATE, arrival.heard()) : arrival);
     }
 
     /** Delivers new journal readings. Skips rows of undone imports, which stay in the journal and can arrive in a catch-up or merge. */
@@ -167,7 +167,7 @@ final class Dispatcher {
         long now = wallClock.getAsLong();
         for (CommittedReading reading : batch) {
             if (isNew(reading) && !undone.contains(reading.sensor(), reading::millis, reading.origin(), reading.counter())) {
-                tell(reading, judge(reading, now));
+                deliver(reading, classify(reading, now));
             }
         }
     }
@@ -178,24 +178,24 @@ final class Dispatcher {
             Track track = tracks.get(sensor);
             long known = Math.max(after, track == null ? 0 : track.sequence);
             try {
-                List<CommittedReading> newest = past.after(sensor, known, NEWEST);
+                List<CommittedReading> newest = past.after(sensor, known, RECENT_READINGS);
                 long now = wallClock.getAsLong();
                 Arrival last = null;
                 for (CommittedReading reading : newest) {
                     if (isNew(reading)) {
-                        last = judge(reading, now);
-                        tell(reading, last);
+                        last = classify(reading, now);
+                        deliver(reading, last);
                     }
                 }
                 if (last != null && last.kind() == Kind.LIVE) {
-                    unsure.remove(sensor);
+                    skippedAfter.remove(sensor);
                 } else if (last == null && !undone.of(sensor).isEmpty()) {
                     start(sensor); // Search further back, since the end of the file may hold only undone rows.
-                } else if (newest.size() == NEWEST || !undone.of(sensor).isEmpty()) {
-                    unsure.putIfAbsent(sensor, known);
+                } else if (newest.size() == RECENT_READINGS || !undone.of(sensor).isEmpty()) {
+                    skippedAfter.putIfAbsent(sensor, known);
                 }
             } catch (IOException e) {
-                unreadable(sensor, e);
+                warnUnreadable(sensor, e);
             }
         }
     }
@@ -209,32 +209,33 @@ final class Dispatcher {
         return tracks.size();
     }
 
-    boolean isUnsure() {
-        return !unsure.isEmpty();
+    boolean mayHaveSkippedValues() {
+        return !skippedAfter.isEmpty();
     }
 
     /** Finds and delivers current values that {@link #skip} missed. Stops at {@code deadline}, a {@link System#nanoTime} value. */
-    void makeSure(long deadline) {
-        for (Iterator<Map.Entry<String, Long>> all = unsure.entrySet().iterator(); all.hasNext() && System.nanoTime() - deadline < 0;) {
+    void recoverSkippedValues(long deadline) {
+        for (Iterator<Map.Entry<String, Long>> all = skippedAfter.entrySet().iterator();
+                all.hasNext() && System.nanoTime() - deadline < 0;) {
             Map.Entry<String, Long> next = all.next();
             try {
                 if (!past.prepare(next.getKey())) {
                     return;
                 }
-                handOverSkipped(next.getKey(), next.getValue());
+                deliverSkipped(next.getKey(), next.getValue());
             } catch (IOException e) {
-                unreadable(next.getKey(), e);
+                warnUnreadable(next.getKey(), e);
             }
             all.remove();
         }
     }
 
-    private void handOverSkipped(String sensor, long after) throws IOException {
+    private void deliverSkipped(String sensor, long after) throws IOException {
         Track track = tracks.get(sensor);
         long now = wallClock.getAsLong();
-        for (CommittedReading reading : track == null ? List.<CommittedReading>of() : past.recent(sensor, NEWEST, now)) {
+        for (CommittedReading reading : track == null ? List.<CommittedReading>of() : past.recent(sensor, RECENT_READINGS, now)) {
             if (reading.sequence() > after && reading.sequence() < track.sequence && !track.clock.hasReached(reading.millis())) {
-                tell(reading, judge(reading, now));
+                deliver(reading, classify(reading, now));
             }
         }
     }
@@ -242,17 +243,17 @@ final class Dispatcher {
     /** Rewinds after a merge. Keeps the sensor clocks: the removed readings will come again, and their newest stays the current value. */
     void rewoundTo(long sequence) {
         tracks.values().forEach(track -> track.sequence = Math.min(track.sequence, sequence));
-        unsure.replaceAll((sensor, after) -> Math.min(after, sequence));
-        each(follower -> follower.rewoundTo(sequence));
+        skippedAfter.replaceAll((sensor, after) -> Math.min(after, sequence));
+        forEachFollower(follower -> follower.rewoundTo(sequence));
     }
 
     void expiredUpTo(long sequence) {
         tracks.values().removeIf(track -> track.sequence <= sequence);
-        each(follower -> follower.expiredUpTo(sequence));
+        forEachFollower(follower -> follower.expiredUpTo(sequence));
     }
 
     void caughtUp() {
-        each(Follower::caughtUp);
+        forEachFollower(Follower::caughtUp);
     }
 
     private Track track(String sensor) {
@@ -266,23 +267,23 @@ final class Dispatcher {
         return isNew;
     }
 
-    private Arrival judge(CommittedReading reading, long now) {
+    private Arrival classify(CommittedReading reading, long now) {
         long time = reading.millis();
         if (imported.contains(reading.sensor(), time)) {
             return new Arrival(Kind.IMPORTED, Math.min(time, now));
         }
         Track track = tracks.get(reading.sensor());
         Arrival arrival = track.clock.judge(time, now);
-        track.present = arrival.isPresent() ? time : track.present;
+        track.currentValueTime = arrival.isPresent() ? time : track.currentValueTime;
         return arrival;
     }
 
-    private void tell(CommittedReading reading, Arrival arrival) {
-        each(follower -> follower.reading(reading, arrival));
+    private void deliver(CommittedReading reading, Arrival arrival) {
+        forEachFollower(follower -> follower.reading(reading, arrival));
     }
 
     /** Calls every follower. Exceptions are logged, so that a bug in one follower does not affect the others. */
-    private void each(Consumer<Follower> call) {
+    private void forEachFollower(Consumer<Follower> call) {
         for (Follower follower : followers) {
             try {
                 call.accept(follower);
@@ -292,7 +293,7 @@ final class Dispatcher {
         }
     }
 
-    private static void unreadable(String sensor, IOException e) {
+    private static void warnUnreadable(String sensor, IOException e) {
         LOG.warn("unreadable", "Cannot read the file of sensor " + sensor + " (" + e + "): its value is shown from its next reading on");
     }
 }

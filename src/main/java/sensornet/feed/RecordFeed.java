@@ -18,12 +18,12 @@ import sensornet.journal.Positions;
  * Delivers committed readings to the followers. The feed's thread sleeps until the store {@linkplain #wake wakes} it, and then reads the
  * journal through its own file channel, so recording never waits for a follower.
  *
- * <p>A peer can record readings much faster than followers can process them, so the feed delivers at most {@link #PER_SECOND} a second
+ * <p>A peer can record readings much faster than followers can process them, so the feed delivers at most {@link #MAX_PER_SECOND} a second
  * individually. Above that rate, and at startup, it skips ahead and takes only each sensor's newest readings from the ends of the CSV
  * files. A fast sensor therefore cannot crowd out slow ones, and the cost depends on the number of sensors, not of readings.
  */
 public final class RecordFeed implements AutoCloseable {
-    static final int PER_SECOND = 25_000;
+    static final int MAX_PER_SECOND = 25_000;
     /** How many readings, plus two per sensor, may arrive in a burst after a quiet period before the feed starts to skip. */
     static final int BURST = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RecordFeed.class);
@@ -34,9 +34,9 @@ public final class RecordFeed implements AutoCloseable {
      * After a skip, the feed pauses for this multiple of the time that the pass took, within the two limits below. The upper limit is short
      * enough that no sensor appears quiet because of the pause.
      */
-    private static final int SKIP_REST = 50;
-    private static final long LEAST_SKIP_REST_MS = 1_000;
-    private static final long MOST_SKIP_REST_MS = 3_000;
+    private static final int SKIP_REST_FACTOR = 50;
+    private static final long MIN_SKIP_REST_MS = 1_000;
+    private static final long MAX_SKIP_REST_MS = 3_000;
     /** The time slice for recovering skipped current values. The feed's thread runs at most one slice per {@link #PAUSE_MS}. */
     private static final long SLICE_MS = 20;
     private static final long PAUSE_MS = 250;
@@ -48,12 +48,12 @@ public final class RecordFeed implements AutoCloseable {
     private final LongSupplier delivered;
     private final PastReadings past;
     private final Dispatcher dispatcher;
-    private final RateLimitedLog trouble = new RateLimitedLog(LOG);
+    private final RateLimitedLog failureLog = new RateLimitedLog(LOG);
     private final Signal commits = new Signal();
     private final Signal passes = new Signal();
     private final Signal closing = new Signal();
     /** Held during a pass; guards the dispatcher and the fields below. */
-    private final Object passing = new Object();
+    private final Object passLock = new Object();
     private Replay replay;
     /** The log position from which to resume after a failure, or null until startup has finished. */
     private String position;
@@ -64,7 +64,7 @@ public final class RecordFeed implements AutoCloseable {
 
     private volatile Thread thread;
     /** The sequence number up to which the followers have been notified, or -1 before the first pass. */
-    private volatile long told = -1;
+    private volatile long notifiedUpTo = -1;
     private volatile boolean skipping;
 
     /**
@@ -127,7 +127,7 @@ public final class RecordFeed implements AutoCloseable {
 
     /** Returns the sequence number up to which the followers have been notified, or -1 before the first pass. */
     public long told() {
-        return told;
+        return notifiedUpTo;
     }
 
     /** Opens a replay from sequence number {@code first}, for a consumer that needs every reading and reads at its own pace. */
@@ -162,8 +162,8 @@ public final class RecordFeed implements AutoCloseable {
         long wanted = delivered();
         long began = System.nanoTime();
         try {
-            for (long seen = passes.count(); (told < wanted || dispatcher.needsRevision()) && !skipping; seen = passes.count()) {
-                long left = (told < 0 ? START_WAIT_MS : PASS_WAIT_MS) - millisSince(began);
+            for (long seen = passes.count(); (notifiedUpTo < wanted || dispatcher.needsRevision()) && !skipping; seen = passes.count()) {
+                long left = (notifiedUpTo < 0 ? START_WAIT_MS : PASS_WAIT_MS) - millisSince(began);
                 if (left <= 0 || !passes.await(seen, left)) {
                     return;
                 }
@@ -189,22 +189,22 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     private long idleMillis() {
-        synchronized (passing) {
-            if (replay == null || told < delivered() || skipping) {
+        synchronized (passLock) {
+            if (replay == null || notifiedUpTo < delivered() || skipping) {
                 return 0;
             }
-            return dispatcher.isUnsure() ? PAUSE_MS : Long.MAX_VALUE;
+            return dispatcher.mayHaveSkippedValues() ? PAUSE_MS : Long.MAX_VALUE;
         }
     }
 
     /** Delivers new events to the followers. Returns how many milliseconds to pause before the next pass. */
     private long pass() {
-        synchronized (passing) {
+        synchronized (passLock) {
             long began = System.nanoTime();
             try {
                 boolean moved = advance();
                 if (skipping) {
-                    return Math.max(LEAST_SKIP_REST_MS, Math.min(MOST_SKIP_REST_MS, SKIP_REST * millisSince(began)));
+                    return Math.max(MIN_SKIP_REST_MS, Math.min(MAX_SKIP_REST_MS, SKIP_REST_FACTOR * millisSince(began)));
                 }
                 return moved ? REST_MS : PAUSE_MS;
             } catch (NoSuchFileException e) {
@@ -212,9 +212,9 @@ public final class RecordFeed implements AutoCloseable {
                 release();
                 return PAUSE_MS;
             } catch (IOException | RuntimeException e) {
-                trouble.warn("feed", "Cannot follow the record in " + directory + " (" + e + "): current values and alarms lag behind");
+                failureLog.warn("feed", "Cannot follow the record in " + directory + " (" + e + "): current values and alarms lag behind");
                 release();
-                return MOST_SKIP_REST_MS;
+                return MAX_SKIP_REST_MS;
             } finally {
                 passes.raise();
             }
@@ -224,11 +224,11 @@ public final class RecordFeed implements AutoCloseable {
     /** Delivers pending rewinds, expiries, undos and readings. Returns false if readings were pending but none could be read. */
     private boolean advance() throws IOException {
         open();
-        long cuts = replay.cuts();
+        long truncations = replay.cuts();
         long common = replay.settle();
         if (common >= 0) {
             dispatcher.rewoundTo(common);
-        } else if (replay.cuts() != cuts && dispatcher.isAhead(replay.next() - 1)) {
+        } else if (replay.cuts() != truncations && dispatcher.isAhead(replay.next() - 1)) {
             dispatcher.rewoundTo(replay.next() - 1); // The truncation may have removed rows that were already delivered from the CSV files.
         }
         if (replay.first() - 1 > expired) {
@@ -246,7 +246,7 @@ public final class RecordFeed implements AutoCloseable {
             dispatcher.revise(new Positions(views.get().marks()), next - 1);
             commits.raise();
         }
-        skipping = !allows(end - next + 1);
+        skipping = !tryAcquire(end - next + 1);
         if (skipping) {
             dispatcher.skip(next - 1);
             replay.skipTo(end + 1);
@@ -255,7 +255,7 @@ public final class RecordFeed implements AutoCloseable {
         }
         position = replay.position();
         dispatcher.caughtUp();
-        told = replay.next() - 1;
+        notifiedUpTo = replay.next() - 1;
         return next > end || replay.next() > next;
     }
 
@@ -277,17 +277,17 @@ public final class RecordFeed implements AutoCloseable {
             dispatcher.readings(batch);
             empty = batch.isEmpty() ? empty + 1 : 0;
         }
-        if (dispatcher.isUnsure() && (thread == null || millisSince(slicedAt) >= PAUSE_MS)) {
-            dispatcher.makeSure(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS));
+        if (dispatcher.mayHaveSkippedValues() && (thread == null || millisSince(slicedAt) >= PAUSE_MS)) {
+            dispatcher.recoverSkippedValues(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS));
             slicedAt = System.nanoTime();
         }
     }
 
     /** Applies the rate limit with a token bucket. Takes one token per reading, or returns false if there are too few. */
-    private boolean allows(long readings) {
+    private boolean tryAcquire(long readings) {
         long millis = millisSince(allowedAt);
         allowedAt += TimeUnit.MILLISECONDS.toNanos(millis);
-        allowance = Math.min(BURST + 2L * dispatcher.sensors(), allowance + millis * PER_SECOND / 1_000);
+        allowance = Math.min(BURST + 2L * dispatcher.sensors(), allowance + millis * MAX_PER_SECOND / 1_000);
         if (readings > allowance) {
             return false;
         }
@@ -300,7 +300,7 @@ public final class RecordFeed implements AutoCloseable {
     }
 
     private void release() {
-        synchronized (passing) {
+        synchronized (passLock) {
             try {
                 if (replay != null) {
                     replay.close();

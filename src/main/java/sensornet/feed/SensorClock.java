@@ -18,24 +18,24 @@ public final class SensorClock {
     /** A reading is on time if it arrives within this tolerance of its timestamp, corrected for the sensor's known clock error. */
     public static final long PUNCTUAL_MS = 10_000;
     /** Two readings must arrive at least this far apart to measure the speed of the sensor's clock. Closer ones form a burst. */
-    private static final long WATCH_MS = 2_000;
+    private static final long MIN_OBSERVATION_MS = 2_000;
     /** The tolerance for comparing timestamps, since many have a resolution of one second. */
     private static final long JITTER_MS = 1_000;
     /** An offset of this size suggests a wrong clock: a wrong time zone is an hour off, but delivery rarely takes that long. */
-    private static final long FAR_MS = 50 * 60_000;
+    private static final long LARGE_OFFSET_MS = 50 * 60_000;
     /** This many consecutive slow steps mean that the sensor's clock has stopped. A single one could be a pause in reading an old file. */
     private static final int SLOW_STEPS = 2;
     private static final long NONE = Long.MIN_VALUE;
 
     /** How far the sensor's clock is behind this host's. */
-    private long behind;
+    private long behindMs;
     /** Readings with a timestamp before this time, on the sensor's clock, are classified as old. */
     private long newest = NONE;
     /** The timestamp and wall-clock arrival time of an outlier: a reading that did not fit the known clock offset. */
-    private long oddTime = NONE;
-    private long oddArrival;
+    private long outlierTime = NONE;
+    private long outlierArrival;
     /** How many milliseconds older the outlier was than the newest reading of the same upload. */
-    private long oddAge;
+    private long outlierAge;
     private boolean wasPunctual;
     /** The greatest delay in the current burst of readings, in milliseconds, and the arrival time of the burst's last reading. */
     private long greatestDelay;
@@ -56,38 +56,38 @@ public final class SensorClock {
             return new Arrival(Kind.LIVE, now);
         }
         if (hasStopped(time, now)) {
-            newest = Math.min(time, now - behind);
+            newest = Math.min(time, now - behindMs);
             return new Arrival(Kind.LIVE, now);
         }
         if (!isPunctual(time, now) && Math.abs(now - time) <= PUNCTUAL_MS) {
             adopt(time, 0); // The sensor's clock was wrong and has been corrected.
         }
         // An upload's first row is old because it was buffered, so measure the clock error from the previous upload's newest row.
-        long error = oddAge > JITTER_MS ? oddArrival - oddTime - oddAge : now - time;
+        long error = outlierAge > JITTER_MS ? outlierArrival - outlierTime - outlierAge : now - time;
         if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
             adopt(time, error);
         }
-        long heard = Math.min(now, time + behind);
-        greatestDelay = Math.max(now - heard, now - lastArrival < WATCH_MS ? greatestDelay : 0);
+        long heard = Math.min(now, time + behindMs);
+        greatestDelay = Math.max(now - heard, now - lastArrival < MIN_OBSERVATION_MS ? greatestDelay : 0);
         lastArrival = now;
         if (time < newest) {
             return new Arrival(Kind.OLD, heard);
         }
         if (isPunctual(time, now)) {
-            newest = heard - behind;
-            oddTime = NONE;
+            newest = heard - behindMs;
+            outlierTime = NONE;
             wasPunctual = true;
         } else if (heard < now) {
             newest = time;
             return new Arrival(late(now - heard), heard);
-        } else if (time + behind - now < FAR_MS) {
-            newest = now - behind; // The sensor's clock is slightly ahead, and the remaining rows of this upload may be older.
+        } else if (time + behindMs - now < LARGE_OFFSET_MS) {
+            newest = now - behindMs; // The sensor's clock is slightly ahead, and the remaining rows of this upload may be older.
         }
         return new Arrival(Kind.LIVE, heard);
     }
 
     private Kind late(long delay) {
-        if (delay < FAR_MS) {
+        if (delay < LARGE_OFFSET_MS) {
             return Kind.LATE;
         }
         if (greatestDelay - delay > PUNCTUAL_MS) {
@@ -100,7 +100,7 @@ public final class SensorClock {
     private boolean hasStopped(long time, long now) {
         long waited = now - stepArrival;
         boolean isForward = stepTime != NONE && time >= stepTime && waited >= 0;
-        if (!isForward || waited >= WATCH_MS / SLOW_STEPS || time - stepTime > JITTER_MS) {
+        if (!isForward || waited >= MIN_OBSERVATION_MS / SLOW_STEPS || time - stepTime > JITTER_MS) {
             slowSteps = isForward && time - stepTime <= waited / 2 ? Math.min(SLOW_STEPS, slowSteps + 1) : 0;
             stepTime = time;
             stepArrival = now;
@@ -114,25 +114,25 @@ public final class SensorClock {
     }
 
     private boolean isPunctual(long time, long now) {
-        return Math.abs(now - behind - time) <= PUNCTUAL_MS;
+        return Math.abs(now - behindMs - time) <= PUNCTUAL_MS;
     }
 
     private void adopt(long time, long error) {
-        behind = error;
+        behindMs = error;
         newest = Math.min(newest, time);
     }
 
     /** Returns whether the sensor's clock has advanced about as much as this host's since the last outlier. Updates the outlier. */
     private boolean keepsPace(long time, long now) {
-        long waited = now - oddArrival;
-        if (oddTime != NONE && waited >= 0 && waited < WATCH_MS) {
-            oddAge = Math.max(oddAge, time - oddTime - waited);
+        long waited = now - outlierArrival;
+        if (outlierTime != NONE && waited >= 0 && waited < MIN_OBSERVATION_MS) {
+            outlierAge = Math.max(outlierAge, time - outlierTime - waited);
             return false;
         }
-        boolean keeps = oddTime != NONE && waited > 0 && Math.abs(time - oddTime - waited) <= JITTER_MS + waited / 10;
-        oddAge = 0;
-        oddTime = time;
-        oddArrival = now;
+        boolean keeps = outlierTime != NONE && waited > 0 && Math.abs(time - outlierTime - waited) <= JITTER_MS + waited / 10;
+        outlierAge = 0;
+        outlierTime = time;
+        outlierArrival = now;
         return keeps;
     }
 }

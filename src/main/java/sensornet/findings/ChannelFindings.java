@@ -25,14 +25,14 @@ public final class ChannelFindings {
         List<Finding> found = new ArrayList<>();
         boolean reachesNobody = channels.stream().allMatch(channel -> isPing(channel) || isDown(channel));
         String consequence = reachesNobody ? ": alarms cannot reach you" : "";
-        List<ChannelHealth> cutOff = channels.stream().filter(ChannelFindings::isUnreached)
+        List<ChannelHealth> unreachable = channels.stream().filter(ChannelFindings::isUnreached)
                 .sorted(Comparator.comparing(ChannelFindings::isPing)).toList();
-        if (!cutOff.isEmpty()) {
-            found.add(ofCutOff(cutOff, consequence));
+        if (!unreachable.isEmpty()) {
+            found.add(ofUnreachable(unreachable, consequence));
         }
-        channels.stream().filter(channel -> !cutOff.contains(channel) && !isSpareModem(channel, channels))
-                .forEach(channel -> found.addAll(ofOne(channel, reachesNobody && !isPing(channel))));
-        found.addAll(ofLack("the group", hasRules, !channels.stream().allMatch(ChannelFindings::isPing),
+        channels.stream().filter(channel -> !unreachable.contains(channel) && !isSpareModem(channel, channels))
+                .forEach(channel -> found.addAll(ofChannel(channel, reachesNobody && !isPing(channel))));
+        found.addAll(ofMissingChannels("the group", hasRules, !channels.stream().allMatch(ChannelFindings::isPing),
                 channels.stream().anyMatch(channel -> isPing(channel) || channel.darkMs() > 0)));
         return found;
     }
@@ -50,15 +50,15 @@ public final class ChannelFindings {
     /**
      * Returns one finding for all servers that no host can reach. The text names only the first, so it is stable if later ones fail too.
      *
-     * @param cutOff the unreachable channels, with ping channels last
+     * @param unreachable the unreachable channels, with ping channels last
      */
-    private static Finding ofCutOff(List<ChannelHealth> cutOff, String consequence) {
-        ChannelHealth first = cutOff.get(0);
+    private static Finding ofUnreachable(List<ChannelHealth> unreachable, String consequence) {
+        ChannelHealth first = unreachable.get(0);
         if (isPing(first) && first.isBeingChecked()) {
             return beingChecked(first);
         }
         String text = "no host can reach " + server(first) + (isPing(first) ? "" : consequence);
-        return Finding.trouble("channel_failing", first.name(), text, checkTheWay(cutOff)).withCommand(TEST_COMMAND);
+        return Finding.trouble("channel_failing", first.name(), text, connectionAdvice(unreachable)).withCommand(TEST_COMMAND);
     }
 
     /**
@@ -70,14 +70,14 @@ public final class ChannelFindings {
                 "wait while the hosts check their channels, or try it with " + TEST_COMMAND).withCommand(TEST_COMMAND);
     }
 
-    private static String checkTheWay(List<ChannelHealth> channels) {
+    private static String connectionAdvice(List<ChannelHealth> channels) {
         String problems = channels.stream().map(channel -> "channel " + channel.name() + ": " + channel.problem())
                 .collect(Collectors.joining("; "));
         return "check the server, the router and the Internet connection (" + problems + "), and then try it with " + TEST_COMMAND;
     }
 
     /** Returns one channel's findings. A host's failure is listed only if the finding for the whole channel does not cover it. */
-    private static List<Finding> ofOne(ChannelHealth channel, boolean reachesNobody) {
+    private static List<Finding> ofChannel(ChannelHealth channel, boolean reachesNobody) {
         List<Finding> found = new ArrayList<>(channel.finding().stream().toList());
         if (isDown(channel) && !channel.hosts().isEmpty()) {
             Finding whole = found.get(0);
@@ -110,7 +110,7 @@ public final class ChannelFindings {
     private static boolean onlyLacksAnswers(ChannelHealth channel) {
         List<String> problems = Stream.concat(Stream.of(channel.problem()), channel.faults().values().stream())
                 .filter(problem -> !problem.isEmpty()).toList();
-        return !problems.isEmpty() && problems.stream().allMatch(Problems::isUnreached);
+        return !problems.isEmpty() && problems.stream().allMatch(Problems::isUnreachable);
     }
 
     private static boolean isDown(ChannelHealth channel) {
@@ -118,7 +118,7 @@ public final class ChannelFindings {
     }
 
     private static boolean isUnreached(ChannelHealth channel) {
-        return !channel.hosts().isEmpty() && isDown(channel) && channel.faults().values().stream().allMatch(Problems::isUnreached);
+        return !channel.hosts().isEmpty() && isDown(channel) && channel.faults().values().stream().allMatch(Problems::isUnreachable);
     }
 
     /** Returns a description such as "the ntfy server", since users would not recognize a channel name such as {@code ntfy-618df2}. */
@@ -152,20 +152,20 @@ public final class ChannelFindings {
         String text = "channel " + name + " is on " + String.join(", ", channel.hosts()) + ", but not on " + String.join(", ", without);
         String remedy = "run peer setup --join on the other hosts, with the join line of the host where you added or removed the channel";
         return Finding.advice(channel.hosts().size() == 1 ? Finding.CHANNEL_ON_ONE_HOST : Finding.CHANNELS_DIFFER, name, text, remedy)
-                .meaning("not every host can send messages to " + ChannelSpec.spoken(name));
+                .meaning("not every host can send messages to " + ChannelSpec.label(name));
     }
 
     /**
      * Returns the findings for having no channel, and for having no notification when all hosts are down. Without rules, a missing channel
      * is only advice, because a group that only records needs none.
      */
-    public static List<Finding> ofLack(String who, boolean hasRules, boolean hasChannel, boolean tellsOfDarkness) {
+    public static List<Finding> ofMissingChannels(String who, boolean hasRules, boolean hasChannel, boolean reportsTotalOutage) {
         List<Finding> found = new ArrayList<>();
         if (!hasChannel) {
             found.add(new Finding("no_channel", hasRules ? Finding.Severity.TROUBLE : Finding.Severity.ADVICE, "",
                     who + " has no channel, so nobody is notified of an alarm", "add one with peer setup"));
         }
-        if (!tellsOfDarkness) {
+        if (!reportsTotalOutage) {
             found.add(Finding.advice("no_dark", "", "you are not notified when all hosts are down, as in a power failure",
                     "add an ntfy channel with peer setup, and enable the power failure message (dark=45m in its URL)"));
         }

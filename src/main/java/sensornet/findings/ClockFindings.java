@@ -30,10 +30,10 @@ public final class ClockFindings {
             all.add(new HostTime("this machine", here));
         }
         all.sort(Comparator.comparing(HostTime::time));
-        HostTime usual = all.get(all.size() / 2); // Of two middle clocks, trust the later: a clock without a battery falls behind.
-        return all.stream().filter(each -> differ(each.time(), usual.time())).map(each -> Finding.advice("clock_differs", each.host(),
-                "The clock of " + each.host() + " is " + DurationText.words(Duration.between(each.time(), usual.time()).abs().toMillis())
-                        + (each.time().isBefore(usual.time()) ? " behind" : " ahead of") + " that of " + usual.host(),
+        HostTime median = all.get(all.size() / 2); // Of two middle clocks, trust the later: a clock without a battery falls behind.
+        return all.stream().filter(each -> differ(each.time(), median.time())).map(each -> Finding.advice("clock_differs", each.host(),
+                "The clock of " + each.host() + " is " + DurationText.words(Duration.between(each.time(), median.time()).abs().toMillis())
+                        + (each.time().isBefore(median.time()) ? " behind" : " ahead of") + " that of " + median.host(),
                 "check both clocks with timedatectl")).toList();
     }
 

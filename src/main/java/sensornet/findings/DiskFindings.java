@@ -14,7 +14,7 @@ import sensornet.internal.health.Finding;
 @Internal
 public final class DiskFindings {
     /** How long damage is reported: long enough to appear in a daily summary, but not forever, since it has been repaired. */
-    static final Duration TOLD_FOR = Duration.ofHours(25);
+    static final Duration REPORTED_FOR = Duration.ofHours(25);
 
     private final String host;
     private final BooleanSupplier isSlow;
@@ -38,7 +38,7 @@ public final class DiskFindings {
 
     public synchronized List<Finding> list() {
         List<Finding> found = new ArrayList<>();
-        damages.values().removeIf(at -> nanos.getAsLong() - at >= TOLD_FOR.toNanos());
+        damages.values().removeIf(at -> nanos.getAsLong() - at >= REPORTED_FOR.toNanos());
         if (!damages.isEmpty()) {
             found.add(Finding.trouble("disk_damaged", host, "host " + host + " " + String.join("; it ", damages.keySet()),
                     "replace its SD card or disk, unless a power failure explains this")

@@ -15,7 +15,7 @@ import sensornet.internal.health.Finding;
 /** Checks the computer's clock, power supply and backups. Used by a running peer, and by {@code doctor} even if no peer is running. */
 @Internal
 public final class MachineFindings {
-    private static final Duration BACKUP_AGE = Duration.ofDays(3);
+    private static final Duration MAX_BACKUP_AGE = Duration.ofDays(3);
 
     private MachineFindings() {
     }
@@ -29,7 +29,7 @@ public final class MachineFindings {
 
     /** Checks once for undervoltage. A running peer instead keeps one {@link VoltageWatch} across checks. */
     public static Optional<Finding> power(String host, Path sysfs) {
-        return new VoltageWatch(host, sysfs).look();
+        return new VoltageWatch(host, sysfs).poll();
     }
 
     /**
@@ -45,14 +45,14 @@ public final class MachineFindings {
         long succeeded = root.resolve("var/lib/sensornet-backup/succeeded").toFile().lastModified(); // This is 0 if the file is missing.
         Instant last = Instant.ofEpochMilli(succeeded);
         // Use the absolute age. Otherwise a success dated years ahead by a wrong clock would hide every failure until that date.
-        if (succeeded != 0 && Duration.between(last, now).abs().compareTo(BACKUP_AGE) < 0) {
+        if (succeeded != 0 && Duration.between(last, now).abs().compareTo(MAX_BACKUP_AGE) < 0) {
             return Optional.empty();
         }
-        return Optional.of(Finding.trouble("backup_old", host, host + ": " + backupTrouble(last, now),
+        return Optional.of(Finding.trouble("backup_old", host, host + ": " + backupProblem(last, now),
                 "on that host, run sudo systemctl start sensornet-backup; sudo journalctl -u sensornet-backup says why it fails"));
     }
 
-    private static String backupTrouble(Instant lastSuccess, Instant now) {
+    private static String backupProblem(Instant lastSuccess, Instant now) {
         if (lastSuccess.equals(Instant.EPOCH)) {
             return "the backup has never succeeded";
         }

@@ -14,9 +14,9 @@ public final class Meeting {
     /** The start of the remedy if no other host was detected. Setup replaces this text, since it does not suit a host that just joined. */
     public static final String ADD_ONE = "add one with peer setup --join";
     /** How long a symptom counts as recent. It spans several of a host's attempts to discover others. */
-    private static final long LATELY_MS = 30_000;
+    private static final long RECENT_MS = 30_000;
 
-    private enum Sign {
+    private enum Symptom {
         KEY("tls_foreign", "tls_rejected", "tls_mismatch", "tls_no_certificate"),
         CERTIFICATE("tls_expired", "tls_wrong_name"),
         UNREACHED("dial_unreached"),
@@ -24,7 +24,7 @@ public final class Meeting {
 
         private final List<String> counters;
 
-        Sign(String... counters) {
+        Symptom(String... counters) {
             this.counters = List.of(counters);
         }
     }
@@ -32,7 +32,7 @@ public final class Meeting {
     private record Seen(long count, long at) {
     }
 
-    private final Map<Sign, Seen> seen = new ConcurrentHashMap<>();
+    private final Map<Symptom, Seen> seen = new ConcurrentHashMap<>();
     private volatile Map<String, Long> lastCounters = Map.of();
 
     /** Records which error counters have risen. {@code now} is the steady time in milliseconds, as for {@link #remedy}. */
@@ -41,16 +41,16 @@ public final class Meeting {
             return;
         }
         lastCounters = Map.copyOf(counters);
-        for (Sign sign : Sign.values()) {
-            long count = sign.counters.stream().mapToLong(name -> counters.getOrDefault(name, 0L)).sum();
-            if (count > seen.getOrDefault(sign, new Seen(0, 0)).count) {
-                seen.put(sign, new Seen(count, now));
+        for (Symptom symptom : Symptom.values()) {
+            long count = symptom.counters.stream().mapToLong(name -> counters.getOrDefault(name, 0L)).sum();
+            if (count > seen.getOrDefault(symptom, new Seen(0, 0)).count) {
+                seen.put(symptom, new Seen(count, now));
             }
         }
     }
 
-    private boolean has(Sign sign, long now) {
-        return seen.containsKey(sign) && now - seen.get(sign).at < LATELY_MS;
+    private boolean has(Symptom symptom, long now) {
+        return seen.containsKey(symptom) && now - seen.get(symptom).at < RECENT_MS;
     }
 
     /**
@@ -61,17 +61,18 @@ public final class Meeting {
      * @param firewall the advice text that says which firewall ports to open
      */
     public String remedy(String address, String firewall, long now) {
-        if (has(Sign.CERTIFICATE, now)) {
+        if (has(Symptom.CERTIFICATE, now)) {
             return "another host answers, but a certificate is refused: the log of this host says whose, and why";
         }
-        if (has(Sign.KEY, now)) {
+        if (has(Symptom.KEY, now)) {
             return "another host answers, but the two do not have the same key: run peer setup --join on the newer one, or copy the"
                     + " --key-file";
         }
-        if (has(Sign.UNREACHED, now)) {
+        if (has(Symptom.UNREACHED, now)) {
             return "another host was heard, but takes no connection. If it is on, " + firewall;
         }
-        String others = has(Sign.GROUP, now) ? "a host of another --group is heard. If it is yours, run peer setup --join on the newer one"
+        String others = has(Symptom.GROUP, now)
+                ? "a host of another --group is heard. If it is yours, run peer setup --join on the newer one"
                 : ADD_ONE;
         return others + (address.startsWith("127.") ? ". If others run, give --bind the interface that reaches them, and "
                 : ". No host of this group is heard. One in another subnet needs --seed " + address

@@ -29,9 +29,9 @@ public final class MemberFindings {
     /**
      * Returns the findings about the current membership view. They are the same on all members that have caught up.
      *
-     * @param toMeet advice on connecting this host to others, shown if it is alone
+     * @param joinAdvice advice on connecting this host to others, shown if it is alone
      */
-    public static List<Finding> ofView(Snapshot state, Roster roster, boolean hasRules, String toMeet) {
+    public static List<Finding> ofView(Snapshot state, Roster roster, boolean hasRules, String joinAdvice) {
         String self = state.self().id();
         if (!state.isInView()) {
             return List.of(notRecording(self, state.notReady()));
@@ -48,9 +48,10 @@ public final class MemberFindings {
                     "if this persists, see the logs of the hosts").meaning(self + " may not show all problems yet"));
         }
         if (members.size() == 1) {
-            found.add(Finding.advice(ALONE, self, self + " is alone in its group, so nothing monitors your sensors if it fails", toMeet));
+            found.add(Finding.advice(ALONE, self, self + " is alone in its group, so nothing monitors your sensors if it fails",
+                    joinAdvice));
         }
-        members.stream().filter(member -> !reports(member)).map(Member::id).forEach(id -> found.add(
+        members.stream().filter(member -> !reportsFindings(member)).map(Member::id).forEach(id -> found.add(
                 hasRules && roster.older().contains(id) && roster.keepers().indexOf(id) == 0
                         ? Finding.trouble("old_release", id, "host " + id + " evaluates the alarm rules with release 0.3.0, which ignores"
                                 + " rules with newer syntax, such as weekdays, and misses late excursions", "upgrade " + id)
@@ -60,7 +61,7 @@ public final class MemberFindings {
     }
 
     /** Returns whether the member's release reports findings. If not, any stored report from that member predates a downgrade. */
-    public static boolean reports(Member member) {
+    public static boolean reportsFindings(Member member) {
         return member.identity().reads(WireVersion.FINDINGS);
     }
 
@@ -117,7 +118,7 @@ public final class MemberFindings {
     }
 
     /** Returns the finding for a host that cannot evaluate all of its rules. */
-    public static Finding cannotJudge(String host, String why, String remedy) {
+    public static Finding cannotEvaluate(String host, String why, String remedy) {
         return Finding.trouble("cannot_judge", host, why, remedy).meaning(host + " may miss an alarm");
     }
 

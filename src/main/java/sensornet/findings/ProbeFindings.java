@@ -32,32 +32,32 @@ public final class ProbeFindings {
 
     /** Matches the column of a probe that was added to a device later. Group 1 is the probe's serial number. */
     private static final Pattern NEW_PROBE = Pattern.compile("probe_(\\p{XDigit}[\\p{XDigit}_]{5,22})_temp(?:erature)?(?:_c)?");
-    private static final String MAIN = "temperature_c";
+    private static final String MAIN_COLUMN = "temperature_c";
 
     private ProbeFindings() {
     }
 
-    /** @param isWatched tests whether any rule selects a sensor id */
-    public static List<Finding> of(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, Predicate<String> isWatched,
+    /** @param isMonitored tests whether any rule selects a sensor id */
+    public static List<Finding> of(Logbook logbook, List<SensorTable.Last> sensors, Catalog names, Predicate<String> isMonitored,
             Instant now) {
         ProbeIds probes = new ProbeIds(logbook.all(ProbeClaim.KIND));
         // Require a usual interval: a sensor with only one reading has none, and so would never count as quiet.
-        Set<String> speaking = sensors.stream().filter(sensor -> sensor.pace().usualMillis() >= 0 && sensor.quietSince(now) == null)
+        Set<String> reporting = sensors.stream().filter(sensor -> sensor.pace().usualMillis() >= 0 && sensor.quietSince(now) == null)
                 .map(SensorTable.Last::id).collect(Collectors.toSet());
-        List<ProbeClaim> holding = probes.claims().stream()
+        List<ProbeClaim> currentClaims = probes.claims().stream()
                 .filter(claim -> probes.ofProbe(claim.serial()).filter(claim::equals).isPresent() && !names.isHidden(claim.id())).toList();
-        List<ProbeClaim> missed = holding.stream()
-                .filter(claim -> names.ids(claim.id()).stream().noneMatch(speaking::contains) && isWatched.test(claim.id())).toList();
+        List<ProbeClaim> silentClaims = currentClaims.stream()
+                .filter(claim -> names.ids(claim.id()).stream().noneMatch(reporting::contains) && isMonitored.test(claim.id())).toList();
         List<Finding> found = new ArrayList<>();
-        for (ProbeClaim claim : holding) {
+        for (ProbeClaim claim : currentClaims) {
             if (logbook.get(Calibration.KIND, claim.id()).filter(event -> event.id().toString().equals(claim.inherited())).isPresent()) {
                 found.add(Finding.trouble("probe_calibration", names.name(claim.id()), "the new probe is " + claim.serial(),
                         "calibrate it, or run peer calibrate " + claim.id() + " --undo")
                         .meaning(names.name(claim.id()) + " has a new probe, but still uses the old probe's calibration"));
             }
-            String older = missed.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
+            String older = silentClaims.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
-            if (!older.isEmpty() && speaking.contains(claim.id()) && !isWatched.test(claim.id())) {
+            if (!older.isEmpty() && reporting.contains(claim.id()) && !isMonitored.test(claim.id())) {
                 // The text includes the id so that the user can find the probe's tile, since the dashboard shows a different remedy.
                 found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unmonitored. No rule monitors the new"
                         + " probe " + claim.id() + " on " + claim.host() + ", which may have replaced the old probe",
@@ -73,21 +73,23 @@ public final class ProbeFindings {
      * Returns a finding if a device has a new, unmonitored probe while a monitored probe is missing. This applies to devices that send
      * several probes in one message, such as Tasmota.
      *
-     * @param ruled supplies the quantities of the rules that select the sensor
+     * @param ruleQuantities supplies the quantities of the rules that select the sensor
      * @param reports tests whether the sensor's newest reading has a value in a column
      */
-    public static List<Finding> ofDevice(SensorTable.Last sensor, String name, Supplier<List<String>> ruled, Predicate<String> reports) {
+    public static List<Finding> ofDevice(SensorTable.Last sensor, String name, Supplier<List<String>> ruleQuantities,
+            Predicate<String> reports) {
         List<Finding> found = new ArrayList<>();
         for (String column : sensor.further()) {
             Matcher probe = NEW_PROBE.matcher(column);
             if (!probe.matches() || !reports.test(column)) {
                 continue;
             }
-            List<String> watched = ruled.get().stream().flatMap(quantity -> WatchedColumns.of(quantity, sensor.columns()).stream())
+            List<String> monitored = ruleQuantities.get().stream()
+                    .flatMap(quantity -> WatchedColumns.of(quantity, sensor.columns()).stream())
                     .filter(each -> ColumnMeaning.of(each).isTemperature()).distinct().toList();
-            String options = watched.stream().filter(reports.negate())
-                    .map(gone -> "--sensor-option " + sensor.id() + ":map=" + takeover(column, gone)).collect(Collectors.joining(" or "));
-            if (!options.isEmpty() && !watched.contains(column)) {
+            String options = monitored.stream().filter(reports.negate())
+                    .map(gone -> "--sensor-option " + sensor.id() + ":map=" + mapOption(column, gone)).collect(Collectors.joining(" or "));
+            if (!options.isEmpty() && !monitored.contains(column)) {
                 found.add(Finding.trouble("probe_unwatched", name, "no rule monitors the new probe " + probe.group(1) + " of " + name
                         + ", which may be the replacement for a missing probe", "if so, run sudo peer setup " + options
                         + " on each host that receives it; otherwise give " + column + " a rule")
@@ -101,10 +103,10 @@ public final class ProbeFindings {
      * Returns the {@code map} option value that records the new probe in the missing probe's column. If the device sends °F, the column's
      * {@code _c} suffix is not part of the field name that it sends, and the mapped values must still be converted.
      */
-    private static String takeover(String column, String gone) {
+    private static String mapOption(String column, String gone) {
         String field = column.replaceFirst("(?<=_temperature)_c$", "");
         boolean isAsSent = field.equals(column);
-        return field + ':' + (isAsSent || !gone.equals(MAIN) ? gone : "temperature");
+        return field + ':' + (isAsSent || !gone.equals(MAIN_COLUMN) ? gone : "temperature");
     }
 
     private static Finding mistake(ProbeClaim claim, String name) {

@@ -24,7 +24,7 @@ import sensornet.query.SensorTable;
 public final class SensorFindings {
     private static final double WEAK_PERCENT = 20;
     private static final int REMIND_DAYS = 30;
-    private static final Duration GONE = Duration.ofDays(2);
+    private static final Duration GONE_AFTER = Duration.ofDays(2);
 
     private SensorFindings() {
     }
@@ -47,7 +47,7 @@ public final class SensorFindings {
     public static List<Finding> ofBatteries(List<SensorTable.Last> sensors, Catalog names, Instant now) {
         List<Finding> found = new ArrayList<>();
         for (SensorTable.Last sensor : sensors) {
-            if (sensor.pace().heard() < now.minus(GONE).toEpochMilli()) {
+            if (sensor.pace().heard() < now.minus(GONE_AFTER).toEpochMilli()) {
                 continue;
             }
             String name = names.name(sensor.id());

@@ -20,7 +20,7 @@ import sensornet.internal.health.Finding;
 @Internal
 public final class VoltageWatch {
     /** The polling interval, which is half the time for which sysfs shows a voltage dip. */
-    public static final long LOOK_MS = 1_000;
+    public static final long POLL_MS = 1_000;
     /** The firmware's flag bits for current undervoltage (0x1) and earlier undervoltage (0x10000). */
     private static final long UNDERVOLTAGE = 0x1 | 0x10000;
 
@@ -48,12 +48,12 @@ public final class VoltageWatch {
         return board.toFile().isDirectory() ? attribute(board.resolve("soc:firmware/get_throttled")) : "";
     }
 
-    /** Returns whether sysfs has the undervoltage flag. If so, call {@link #look} every {@link #LOOK_MS}. */
+    /** Returns whether sysfs has the undervoltage flag. If so, call {@link #poll} every {@link #POLL_MS}. */
     public boolean hasFlag() {
         return flag.isPresent();
     }
 
-    public Optional<Finding> look() {
+    public Optional<Finding> poll() {
         wasLow = wasLow || flag.filter(file -> attribute(file).equals("1")).isPresent();
         return !wasLow ? Optional.empty() : Optional.of(Finding.trouble("undervoltage", host,
                 "this Raspberry Pi has had undervoltage, which can crash it and damage its SD card",

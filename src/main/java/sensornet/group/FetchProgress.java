@@ -7,26 +7,26 @@ import org.slf4j.LoggerFactory;
 final class FetchProgress {
     private static final Logger LOG = LoggerFactory.getLogger(FetchProgress.class);
     /** No progress is reported for this long after a fetch begins, because the speed estimate is still unreliable. */
-    private static final long SILENT_MS = 3_000;
+    private static final long REPORT_AFTER_MS = 3_000;
     private static final long LOG_EVERY_MS = 10_000;
 
     private long beganAt;
-    private long hadAtFirst;
+    private long startSequence;
     private long logAt;
     private String text;
 
     /** @param last the last sequence number in this peer's journal */
     void begin(long last, long now) {
         beganAt = now;
-        hadAtFirst = last;
+        startSequence = last;
         logAt = now;
         text = null;
     }
 
     void onPiece(String source, long last, long sourceLast, long now) {
-        long got = last - hadAtFirst;
+        long got = last - startSequence;
         long left = sourceLast - last;
-        if (now - beganAt < SILENT_MS || got <= 0 || left <= 0) {
+        if (now - beganAt < REPORT_AFTER_MS || got <= 0 || left <= 0) {
             return;
         }
         long seconds = (long) Math.ceil((double) left / got * (now - beganAt) / 1_000);

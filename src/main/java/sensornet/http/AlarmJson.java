@@ -29,8 +29,8 @@ final class AlarmJson {
     private AlarmJson() {
     }
 
-    /** @param mostQuiet how many quiet sensors to list */
-    static String board(AlarmBoard board, List<ChannelHealth> channels, Map<String, List<Told>> told, Catalog catalog, long mostQuiet,
+    /** @param maxQuiet how many quiet sensors to list */
+    static String board(AlarmBoard board, List<ChannelHealth> channels, Map<String, List<Told>> notified, Catalog catalog, long maxQuiet,
             TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().name("rules").beginArray();
         for (int i = 0; i < board.rules().size(); i++) {
@@ -38,14 +38,14 @@ final class AlarmJson {
         }
         json.endArray().name("alarms").beginArray();
         board.alarms().forEach(open -> open(json, open, board.isMaintenance(open),
-                told.getOrDefault(open.alarm().id(), List.of()), catalog));
+                notified.getOrDefault(open.alarm().id(), List.of()), catalog));
         json.endArray().name("snoozes").beginArray();
         board.snoozes().forEach(snooze -> json.beginObject().member("sensor", snooze.subject()).member("until", time(snooze.until()))
                 .member("by", snooze.author()).member("name", snooze.name()).member("comment", snooze.comment())
                 .member("until_recovered", snooze.untilRecovered()).member("was_beyond_limit", snooze.wasBeyondLimit())
                 .member("sensor_only", snooze.isSensorOnly()).endObject());
         json.endArray().member("quiet_count", board.quiet().size()).name("quiet").beginArray();
-        board.quiet().stream().limit(mostQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
+        board.quiet().stream().limit(maxQuiet).forEach(quiet -> json.beginObject().member("sensor", quiet.id())
                 .member("name", quiet.name()).member("since", time(quiet.since()))
                 .member("has_other_probe", quiet.hasOtherProbe()).endObject());
         json.endArray().member("within_limits", board.withinLimits()).member("coverage", board.withinLimits() + " within limits"
@@ -121,7 +121,7 @@ final class AlarmJson {
         }
     }
 
-    private static void open(JsonWriter json, AlarmBoard.Open open, boolean isMaintenance, List<Told> told, Catalog catalog) {
+    private static void open(JsonWriter json, AlarmBoard.Open open, boolean isMaintenance, List<Told> notified, Catalog catalog) {
         String sensor = open.alarm().source().sensor();
         begin(json, open.alarm()).member("name", orNull(open.name())).member("maintenance", isMaintenance)
                 .member("instruction", sensor.isEmpty() ? null : catalog.instruction(sensor).orElse(null))
@@ -134,7 +134,7 @@ final class AlarmJson {
         }
         json.name("told").beginArray();
         // Round down to seconds: these times are converted from a monotonic clock, so the milliseconds would vary between responses.
-        told.forEach(one -> json.beginObject().member("channel", one.channel()).member("state", one.state().word())
+        notified.forEach(one -> json.beginObject().member("channel", one.channel()).member("state", one.state().word())
                 .member("at", one.at() == 0 ? null : time(one.at() / 1_000 * 1_000)).endObject());
         json.endArray().endObject();
     }
@@ -202,9 +202,9 @@ final class AlarmJson {
                 .member("text", Sentences.describe(rule, rule.subject().text(), scale))
                 .member("quantity", orNull(rule.quantity())).member("from", time(from)).member("sensor_count", result.sensors())
                 .member("readings", result.readings()).member("count", result.count()).name("alarms").beginArray();
-        result.rings().forEach(ring -> json.beginObject().member("sensor", ring.sensor()).member("since", time(ring.since()))
-                .member("raised", time(ring.rang())).member("until", ring.until() == RuleTrial.OPEN ? null : time(ring.until()))
-                .member("worst", ring.worst()).endObject());
+        result.rings().forEach(alarm -> json.beginObject().member("sensor", alarm.sensor()).member("since", time(alarm.since()))
+                .member("raised", time(alarm.rang())).member("until", alarm.until() == RuleTrial.OPEN ? null : time(alarm.until()))
+                .member("worst", alarm.worst()).endObject());
         return names(json.endArray(), names).endObject().toString();
     }
 

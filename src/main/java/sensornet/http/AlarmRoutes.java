@@ -16,9 +16,9 @@ import sensornet.json.JsonWriter;
 
 /** Handles the HTTP routes {@code /alarms} and {@code /retire}, and the paths below them. */
 public final class AlarmRoutes {
-    private static final int MOST_SENSORS = 100;
-    private static final int HISTORY = 100;
-    private static final int MOST_HISTORY = 10_000;
+    private static final int MAX_SENSORS = 100;
+    private static final int DEFAULT_HISTORY = 100;
+    private static final int MAX_HISTORY = 10_000;
 
     private final AlarmService alarms;
     private final Supplier<Catalog> catalog;
@@ -52,7 +52,7 @@ public final class AlarmRoutes {
         front.serveChange("/alarms/ack", request -> {
             String subject = request.text("sensor");
             String comment = request.text("comment", "");
-            double shown = shown(request.text("value", "NaN"));
+            double shown = parseShownValue(request.text("value", "NaN"));
             return routes.change(request, (desk, now) -> desk.acknowledge(subject, comment, shown, now));
         });
         front.serveChange("/alarms/snooze", request -> {
@@ -84,7 +84,7 @@ public final class AlarmRoutes {
         });
     }
 
-    private static double shown(String value) throws ChangeRefused {
+    private static double parseShownValue(String value) throws ChangeRefused {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {
@@ -93,7 +93,7 @@ public final class AlarmRoutes {
     }
 
     private String put(ChangeRequest request, String old, String rule) throws IOException {
-        TemperatureScale seen = seenScale(request);
+        TemperatureScale seen = requestScale(request);
         return change(request, (desk, now) -> desk.put(old, rule, seen, now));
     }
 
@@ -101,12 +101,12 @@ public final class AlarmRoutes {
         String old = request.text("rule");
         String rule = request.text("to");
         String sensor = request.text("sensor");
-        TemperatureScale seen = seenScale(request);
+        TemperatureScale seen = requestScale(request);
         return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, seen, now));
     }
 
     /** Returns the temperature scale in the request's {@code unit} member, or null if there is none. */
-    private static TemperatureScale seenScale(ChangeRequest request) throws ChangeRefused {
+    private static TemperatureScale requestScale(ChangeRequest request) throws ChangeRefused {
         String unit = request.text("unit", "");
         return unit.isEmpty() ? null
                 : TemperatureScale.parse(unit).orElseThrow(() -> new ChangeRefused(400, "the JSON member unit must be C or F"));
@@ -122,24 +122,24 @@ public final class AlarmRoutes {
 
     private void board(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "quiet", "unit");
-        long quiet = query.number("quiet", MOST_SENSORS, 0);
-        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.told(), catalog.get(), quiet,
+        long quiet = query.number("quiet", MAX_SENSORS, 0);
+        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.notified(), catalog.get(), quiet,
                 scale(query, alarms.scale())));
     }
 
     private void limits(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "sensor");
-        if (query.all("sensor").size() > MOST_SENSORS) {
-            throw query.refuse("sensor", "given at most " + MOST_SENSORS + " times");
+        if (query.all("sensor").size() > MAX_SENSORS) {
+            throw query.refuse("sensor", "given at most " + MAX_SENSORS + " times");
         }
         Answers.json(exchange, AlarmJson.limits(alarms.limits(query.all("sensor"))));
     }
 
     private void history(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "limit", "sensor");
-        int most = (int) Math.min(MOST_HISTORY, query.number("limit", HISTORY, 1));
+        int limit = (int) Math.min(MAX_HISTORY, query.number("limit", DEFAULT_HISTORY, 1));
         String sensor = query.text("sensor", null);
-        read(exchange, () -> AlarmJson.history(alarms.history(sensor, most), alarms.board().names(), alarms.scale()));
+        read(exchange, () -> AlarmJson.history(alarms.history(sensor, limit), alarms.board().names(), alarms.scale()));
     }
 
     private void trial(HttpExchange exchange) throws IOException {

@@ -30,9 +30,9 @@ import sensornet.query.SensorTable;
 
 /** Serves {@code GET /calibrations} and {@code POST /calibrate}. */
 final class CalibrationRoutes {
-    private static final int LONGEST_NAME = 100;
+    private static final int MAX_NAME_LENGTH = 100;
     /** A larger offset, in °C, gets a warning: the user probably typed the reference thermometer's reading instead. */
-    private static final int LARGEST_USUAL_OFFSET = 5;
+    private static final int MAX_USUAL_OFFSET = 5;
 
     private final LiveCatalog catalog;
     private final Logbook logbook;
@@ -60,7 +60,7 @@ final class CalibrationRoutes {
     private String calibrate(ChangeRequest request) throws ChangeRefused, IOException {
         CalibrationChange change = change(request);
         LogbookChanges.awaitCatchUp(logbook);
-        String id = id(UserText.line(request.text("sensor")));
+        String id = resolveProbe(UserText.line(request.text("sensor")));
         // The id says which probe is calibrated if the sensor has several.
         String sensor = catalog.name(id) + (catalog.get().ids(id).size() > 1 ? " (" + id + ")" : "");
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
@@ -69,7 +69,7 @@ final class CalibrationRoutes {
             return sensor + ": " + before.text(scale()) + warnings(before);
         }
         boolean hasNewOffset = after.offset().isPresent() && change.offset() != null;
-        after = hasNewOffset ? after.on(column(before, sensor)) : after;
+        after = hasNewOffset ? after.withColumn(columnToCorrect(before, sensor)) : after;
         Roster roster = logbook.roster();
         List<String> older = after.isOnMainColumn() ? roster.older()
                 : roster.members().stream().filter(member -> !roster.deputies().contains(member)).toList();
@@ -84,10 +84,10 @@ final class CalibrationRoutes {
         }
         return summary + ".\nThis offset applies to new temperature readings. It replaces any earlier offset"
                 + (after.isOnMainColumn() ? " and any host's temperature-offset option" : "") + ". Recorded rows stay as they are."
-                + "\nThe offset corrects " + corrected(after) + "." + warnings(after);
+                + "\nThe offset corrects " + describeColumn(after) + "." + warnings(after);
     }
 
-    private String corrected(Calibration calibration) {
+    private String describeColumn(Calibration calibration) {
         String column = calibration.column();
         return column + new SensorOrigins(logbook).field(calibration.id(), column).filter(field -> !field.equals(column))
                 .map(field -> " (device field " + field + ")").orElse("");
@@ -98,7 +98,7 @@ final class CalibrationRoutes {
             return "";
         }
         String lines = "";
-        if (Math.abs(calibration.offset().get().doubleValue()) > LARGEST_USUAL_OFFSET) {
+        if (Math.abs(calibration.offset().get().doubleValue()) > MAX_USUAL_OFFSET) {
             lines += "\nWarning: an offset of more than 5 °C (9 °F) is unusual, and a wrong one can hide every alarm."
                     + " The offset is the reference thermometer's reading minus the probe's, not the reading itself.";
         }
@@ -132,15 +132,15 @@ final class CalibrationRoutes {
      * Returns the column that an offset corrects, which is the column that a temperature rule would monitor. Refuses a probe with none or
      * several, because a certificate must not appear beside an offset that has no effect.
      */
-    private String column(Calibration before, String sensor) throws ChangeRefused, IOException {
-        List<String> given = recordedColumns(before.id());
-        List<String> meant = given.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, given);
-        if (meant.size() != 1) {
-            throw new ChangeRefused(400, "an offset corrects one temperature, but " + sensor + " reports " + (meant.isEmpty()
+    private String columnToCorrect(Calibration before, String sensor) throws ChangeRefused, IOException {
+        List<String> recorded = recordedColumns(before.id());
+        List<String> candidates = recorded.isEmpty() ? List.of(before.column()) : WatchedColumns.of(Derived.TEMPERATURE, recorded);
+        if (candidates.size() != 1) {
+            throw new ChangeRefused(400, "an offset corrects one temperature, but " + sensor + " reports " + (candidates.isEmpty()
                     ? "none: leave out --offset, or wait for a temperature reading"
-                    : String.join(" and ", meant) + ": choose one with its source's option map=FIELD:temperature_c"));
+                    : String.join(" and ", candidates) + ": choose one with its source's option map=FIELD:temperature_c"));
         }
-        return meant.get(0);
+        return candidates.get(0);
     }
 
     private static CalibrationChange change(ChangeRequest request) throws ChangeRefused {
@@ -157,18 +157,18 @@ final class CalibrationRoutes {
      * Resolves a sensor name or id to one probe's id. For a name with several probes, returns the probe that reported last, preferring
      * probes that are not retired. This holds even if the name is also the id of an earlier probe.
      */
-    private String id(String sensor) throws IOException {
-        Map<String, Long> heard = RecordedSensors.lastHeard(sensors, history);
+    private String resolveProbe(String sensor) throws IOException {
+        Map<String, Long> lastHeard = RecordedSensors.lastHeard(sensors, history);
         // Calibrated probes count even if all their rows have expired.
-        Calibration.all(logbook).forEach(each -> heard.putIfAbsent(each.id(), Long.MIN_VALUE));
-        if (heard.containsKey(sensor) && !catalog.name(sensor).equals(sensor)) {
+        Calibration.all(logbook).forEach(each -> lastHeard.putIfAbsent(each.id(), Long.MIN_VALUE));
+        if (lastHeard.containsKey(sensor) && !catalog.name(sensor).equals(sensor)) {
             return sensor;
         }
-        String typed = sensor.substring(0, Math.min(sensor.length(), LONGEST_NAME));
-        return catalog.get().resolve(sensor, heard.keySet()).stream().filter(heard::containsKey)
-                .max(Comparator.comparing((String id) -> !catalog.isRetired(id)).thenComparing(heard::get))
+        String typed = sensor.substring(0, Math.min(sensor.length(), MAX_NAME_LENGTH));
+        return catalog.get().resolve(sensor, lastHeard.keySet()).stream().filter(lastHeard::containsKey)
+                .max(Comparator.comparing((String id) -> !catalog.isRetired(id)).thenComparing(lastHeard::get))
                 .orElseThrow(() -> new ChangeRefused(400, "there is no sensor '" + typed + "'"
-                        + NearestWord.of(typed, heard.keySet().stream().map(catalog::name).toList())
+                        + NearestWord.of(typed, lastHeard.keySet().stream().map(catalog::name).toList())
                                 .map(near -> ": did you mean '" + near + "'?").orElse(": no readings have been recorded yet")));
     }
 
@@ -200,8 +200,8 @@ final class CalibrationRoutes {
             throw query.refuse("sensor", "the id of a probe");
         }
         List<String> recorded = recordedColumns(id);
-        List<String> meant = WatchedColumns.of(Derived.TEMPERATURE, recorded);
-        String corrected = meant.size() == 1 ? meant.get(0) : Derived.TEMPERATURE;
+        List<String> candidates = WatchedColumns.of(Derived.TEMPERATURE, recorded);
+        String corrected = candidates.size() == 1 ? candidates.get(0) : Derived.TEMPERATURE;
         json.member("corrects", corrected).name("monitored_instead").beginArray();
         monitoredInstead(id, corrected, recorded).forEach(json::value);
         json.endArray();

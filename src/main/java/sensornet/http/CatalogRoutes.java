@@ -29,7 +29,7 @@ public final class CatalogRoutes {
     private static final long SUGGEST_NANOS = 200_000_000;
 
     private interface Request {
-        CatalogDesk.Decision put(CatalogDesk desk) throws ChangeRefused;
+        CatalogDesk.Decision applyTo(CatalogDesk desk) throws ChangeRefused;
     }
 
     private final LiveCatalog catalog;
@@ -88,8 +88,8 @@ public final class CatalogRoutes {
         }
     }
 
-    private String change(ChangeRequest request, Request what) throws IOException {
-        CatalogDesk.Decision decision = decide(request, what);
+    private String change(ChangeRequest request, Request action) throws IOException {
+        CatalogDesk.Decision decision = decide(request, action);
         CompletableFuture<Logbook.Outcome> outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
         catalog.changed();
         LogbookChanges.awaitConfirmed(outcome);
@@ -97,21 +97,21 @@ public final class CatalogRoutes {
     }
 
     /** Applies a change and warns of its effect on monitoring, since names and hiding decide which rules and snoozes apply. */
-    private String changeChecked(ChangeRequest request, Request what) throws IOException {
+    private String changeChecked(ChangeRequest request, Request action) throws IOException {
         if (alarms == null) {
-            return change(request, what);
+            return change(request, action);
         }
-        CatalogDesk.Decision decision = decide(request, what);
+        CatalogDesk.Decision decision = decide(request, action);
         AlarmDesk.Accepted change = new AlarmDesk.Accepted(decision.edits(), decision.text());
         return response(CheckedChange.apply(logbook, catalog, alarms::coverage, request.author(), change).awaitResponse());
     }
 
     @SuppressWarnings("deprecation") // Without alarms there is no coverage to compare, so CatalogDesk must warn by itself.
-    private CatalogDesk.Decision decide(ChangeRequest request, Request what) throws IOException {
+    private CatalogDesk.Decision decide(ChangeRequest request, Request action) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         Set<String> recorded = RecordedSensors.lastHeard(sensors, history).keySet();
         try {
-            return what.put(alarms == null ? new CatalogDesk(catalog.get(), recorded, AlarmRecords.rules(logbook), zone(request))
+            return action.applyTo(alarms == null ? new CatalogDesk(catalog.get(), recorded, AlarmRecords.rules(logbook), zone(request))
                     : new CatalogDesk(catalog.get(), recorded, zone(request)));
         } catch (IllegalArgumentException e) {
             throw new ChangeRefused(400, e.getMessage());
@@ -124,13 +124,13 @@ public final class CatalogRoutes {
 
     private void all(HttpExchange exchange) throws IOException {
         boolean brief = new Query(exchange, "brief").flag("brief");
-        Catalog now = catalog.get();
+        Catalog snapshot = catalog.get();
         JsonWriter json = new JsonWriter().beginObject().name("names").beginArray();
-        now.names().forEach((id, name) -> json.beginObject().member("id", id).member("name", name).endObject());
+        snapshot.names().forEach((id, name) -> json.beginObject().member("id", id).member("name", name).endObject());
         json.endArray().name("hidden").beginArray();
-        for (Hiding hiding : now.hidings()) {
+        for (Hiding hiding : snapshot.hidings()) {
             json.beginObject().member("pattern", hiding.pattern().text()).member("stop_recording", hiding.stopsRecording())
-                    .member("by", hiding.author()).member("since", iso(hiding.since())).member("retired", now.isRetirement(hiding))
+                    .member("by", hiding.author()).member("since", iso(hiding.since())).member("retired", snapshot.isRetirement(hiding))
                     .endObject();
         }
         json.endArray();
@@ -138,10 +138,10 @@ public final class CatalogRoutes {
             json.member(setting.key(), setting.valueIn(logbook));
         }
         if (!brief) {
-            notes(json.name("notes"), now.notes());
+            notes(json.name("notes"), snapshot.notes());
             json.name("suggestions").beginArray();
             long deadline = System.nanoTime() + SUGGEST_NANOS;
-            Successions.of(now, now.listed(sensors.sensors(), false), id -> firstHeard(id, deadline), Instant.now()).forEach(s ->
+            Successions.of(snapshot, snapshot.listed(sensors.sensors(), false), id -> firstHeard(id, deadline), Instant.now()).forEach(s ->
                     json.beginObject().member("id", s.id()).member("name", s.name()).member("before", s.before()).endObject());
             json.endArray();
         }

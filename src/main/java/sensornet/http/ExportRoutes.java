@@ -30,7 +30,7 @@ public final class ExportRoutes {
     public static final String EXPORT = "/export";
     public static final String REPORT = "/report";
     /** Each running export or report uses one CPU core, and up to a quarter of the minimum heap size. */
-    private static final int AT_ONCE = 2;
+    private static final int MAX_CONCURRENT = 2;
     private static final long WAIT_MS = 10_000;
     private static final byte[] NOTHING = {};
     private static final String CSV = "text/csv; charset=utf-8";
@@ -46,7 +46,7 @@ public final class ExportRoutes {
     private final LiveCatalog catalog;
     private final LongSupplier delivered;
     private final Supplier<DiskSpace.Held> held;
-    private final Semaphore free = new Semaphore(AT_ONCE, true);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
 
     /**
      * @param directory the peer's data directory
@@ -64,19 +64,19 @@ public final class ExportRoutes {
     }
 
     public void serve(HttpFront front) {
-        front.serve(EXPORT, exchange -> inTurn(exchange, this::export));
-        front.serve(REPORT, exchange -> inTurn(exchange, this::report));
+        front.serve(EXPORT, exchange -> withPermit(exchange, this::export));
+        front.serve(REPORT, exchange -> withPermit(exchange, this::report));
     }
 
-    private void inTurn(HttpExchange exchange, HttpHandler handler) throws IOException {
+    private void withPermit(HttpExchange exchange, HttpHandler handler) throws IOException {
         if (!held.get().current()) {
             Answers.busy(exchange, "the peer is not in a group at the moment, so its history may be incomplete");
             return;
         }
         try {
             // Only a few requests may wait, because each one blocks an HTTP thread.
-            if (!free.tryAcquire(free.getQueueLength() < AT_ONCE ? WAIT_MS : 0, TimeUnit.MILLISECONDS)) {
-                Answers.busy(exchange, "the peer is busy with " + AT_ONCE + " other exports or reports");
+            if (!permits.tryAcquire(permits.getQueueLength() < MAX_CONCURRENT ? WAIT_MS : 0, TimeUnit.MILLISECONDS)) {
+                Answers.busy(exchange, "the peer is busy with " + MAX_CONCURRENT + " other exports or reports");
                 return;
             }
         } catch (InterruptedException e) {
@@ -88,13 +88,13 @@ public final class ExportRoutes {
         } catch (RequestRefused e) {
             throw new Query.Refused(e.getMessage());
         } finally {
-            free.release();
+            permits.release();
         }
     }
 
     private void export(HttpExchange exchange) throws IOException {
         ExportRequest request = ExportRequest.of(options(exchange, ExportRequest.OPTIONS));
-        TableExport export = new TableExport(request, record(exchange));
+        TableExport export = new TableExport(request, recordView(exchange));
         attach(exchange, request.isXlsx() ? "readings.xlsx" : "readings.csv");
         LateAnswer.send(exchange, request.isXlsx() ? XLSX : CSV, export::writeTo);
     }
@@ -103,7 +103,7 @@ public final class ExportRoutes {
         long now = System.currentTimeMillis();
         ReportRequest request = ReportRequest.of(options(exchange, ReportRequest.OPTIONS), now);
         SensorReport report = new SensorReport(request,
-                new ReportSource(group, directory, record(exchange), held.get().before() + 1, logbook, catalog, now));
+                new ReportSource(group, directory, recordView(exchange), held.get().before() + 1, logbook, catalog, now));
         if (request.isCsv()) {
             attach(exchange, "report.csv");
         }
@@ -119,7 +119,7 @@ public final class ExportRoutes {
     }
 
     /** Returns a view of the history whose heartbeat is an empty write, so that the server does not abort the response as stalled. */
-    private RecordView record(HttpExchange exchange) {
+    private RecordView recordView(HttpExchange exchange) {
         return new RecordView(history, delivered.getAsLong(), catalog.get(), () -> exchange.getResponseBody().write(NOTHING));
     }
 

@@ -16,7 +16,7 @@ import sensornet.net.BindAddress;
 /** Serves the dashboard on additional addresses or interfaces. An unavailable one, such as a VPN that is down, is retried. */
 final class ExtraPages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExtraPages.class);
-    private static final long LOOK_EVERY_MS = 5_000;
+    private static final long POLL_INTERVAL_MS = 5_000;
 
     /** Binds an HTTP server to an address, and starts it. */
     @FunctionalInterface
@@ -37,33 +37,33 @@ final class ExtraPages implements AutoCloseable {
         this.opener = opener;
     }
 
-    void start(List<String> places) {
-        if (!places.isEmpty()) {
+    void start(List<String> targets) {
+        if (!targets.isEmpty()) {
             Threads.start("http-places", () -> {
                 do {
-                    places.forEach(this::look);
-                } while (Threads.sleep(LOOK_EVERY_MS) && !isClosed);
+                    targets.forEach(this::tryServe);
+                } while (Threads.sleep(POLL_INTERVAL_MS) && !isClosed);
             });
         }
     }
 
-    private void look(String place) {
+    private void tryServe(String target) {
         try {
-            serve(place, BindAddress.find(place).address());
-            missing.remove(place);
+            serve(target, BindAddress.find(target).address());
+            missing.remove(target);
         } catch (IOException | OutOfMemoryError e) { // The JVM throws OutOfMemoryError if it cannot create a thread.
-            if (missing.add(place)) {
-                LOG.warn("The page is not on {} for now, and keeps trying: {}", place, e.getMessage());
+            if (missing.add(target)) {
+                LOG.warn("The page is not on {} for now, and keeps trying: {}", target, e.getMessage());
             }
         }
     }
 
-    private synchronized void serve(String place, InetAddress at) throws IOException {
+    private synchronized void serve(String target, InetAddress at) throws IOException {
         if (isClosed || at.equals(main) || pages.values().stream().anyMatch(page -> page.host().equals(at))) {
             return;
         }
         HttpFront page = opener.open(at);
-        HttpFront before = pages.put(place, page);
+        HttpFront before = pages.put(target, page);
         if (before != null) {
             before.close();
         }

@@ -10,7 +10,7 @@ import java.io.OutputStream;
  * with the reason. Afterwards the response can only be aborted. Not thread-safe.
  */
 final class LateAnswer extends OutputStream {
-    private static final int MOST_HELD = 256 * 1024;
+    private static final int MAX_BUFFERED_BYTES = 256 * 1024;
 
     /** Writes a body, and leaves the stream open. */
     interface Body {
@@ -20,7 +20,7 @@ final class LateAnswer extends OutputStream {
     private final HttpExchange exchange;
     private final String type;
     /** The buffered start of the body, or null once the headers are sent. */
-    private ByteArrayOutputStream held = new ByteArrayOutputStream();
+    private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
 
     private LateAnswer(HttpExchange exchange, String type) {
         this.exchange = exchange;
@@ -42,16 +42,16 @@ final class LateAnswer extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-        if (held != null && held.size() + length > MOST_HELD) {
+        if (buffer != null && buffer.size() + length > MAX_BUFFERED_BYTES) {
             begin();
         }
-        (held == null ? exchange.getResponseBody() : held).write(bytes, from, length);
+        (buffer == null ? exchange.getResponseBody() : buffer).write(bytes, from, length);
     }
 
     private void begin() throws IOException {
-        if (held != null && Answers.begin(exchange, type)) {
-            held.writeTo(exchange.getResponseBody());
+        if (buffer != null && Answers.begin(exchange, type)) {
+            buffer.writeTo(exchange.getResponseBody());
         }
-        held = null;
+        buffer = null;
     }
 }

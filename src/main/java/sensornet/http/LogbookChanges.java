@@ -11,7 +11,7 @@ import sensornet.logbook.LogbookFullException;
 /** Writes a {@link Change} to the logbook. The waits for catch-up and confirmation together stay below the response timeout. */
 public final class LogbookChanges {
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
-    private static final long LOOK_EVERY_MS = 20;
+    private static final long POLL_INTERVAL_MS = 20;
     private static final long CONFIRM_SECONDS = 25;
 
     private LogbookChanges() {
@@ -20,9 +20,9 @@ public final class LogbookChanges {
     /** Waits up to 3 s for the logbook to catch up. A newly started peer might otherwise refuse to remove a rule it has not seen yet. */
     public static void awaitCatchUp(Logbook logbook) {
         long began = System.nanoTime();
-        boolean goesOn = true;
-        while (goesOn && !logbook.roster().caughtUp() && System.nanoTime() - began < CATCH_UP_NANOS) {
-            goesOn = Threads.sleep(LOOK_EVERY_MS);
+        boolean keepWaiting = true;
+        while (keepWaiting && !logbook.roster().caughtUp() && System.nanoTime() - began < CATCH_UP_NANOS) {
+            keepWaiting = Threads.sleep(POLL_INTERVAL_MS);
         }
     }
 

@@ -72,13 +72,13 @@ public final class LogbookHandler implements HttpHandler {
                         held.add(event);
                     }
                     if (held.size() > 1) {
-                        line(held.remove(), true, out);
+                        writeLine(held.remove(), true, out);
                     }
                     return true;
                 });
             }
             while (!held.isEmpty()) {
-                line(held.remove(), !held.isEmpty(), out);
+                writeLine(held.remove(), !held.isEmpty(), out);
             }
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
@@ -86,7 +86,7 @@ public final class LogbookHandler implements HttpHandler {
         out.write("]\n");
     }
 
-    private static void line(LogbookEvent event, boolean more, Writer out) {
+    private static void writeLine(LogbookEvent event, boolean more, Writer out) {
         JsonWriter json = new JsonWriter().beginObject().member("id", event.id().toString())
                 .member("time", Instant.ofEpochMilli(event.timeMs()).toString()).member("host", event.host())
                 .member("author", event.author()).member("action", event.action().name().toLowerCase(Locale.ROOT))

@@ -50,10 +50,10 @@ final class PageFiles {
             headers.set("Vary", "Accept-Encoding");
         }
         String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
-        if (listed(exchange, "If-None-Match").anyMatch(tag::equals)) {
+        if (headerValues(exchange, "If-None-Match").anyMatch(tag::equals)) {
             headers.remove("Content-Security-Policy"); // The browser has cached this header, which would be more than half of the response.
             exchange.sendResponseHeaders(304, -1);
-        } else if (listed(exchange, "Accept-Encoding").anyMatch(GZIP.asMatchPredicate())) {
+        } else if (headerValues(exchange, "Accept-Encoding").anyMatch(GZIP.asMatchPredicate())) {
             headers.set("Content-Encoding", "gzip");
             Answers.send(exchange, 200, type, compress(content));
         } else {
@@ -71,7 +71,7 @@ final class PageFiles {
         return "W/\"" + content.length + "-" + Long.toHexString(sum.getValue()) + "\"";
     }
 
-    private static Stream<String> listed(HttpExchange exchange, String header) {
+    private static Stream<String> headerValues(HttpExchange exchange, String header) {
         List<String> lines = exchange.getRequestHeaders().get(header);
         return lines == null ? Stream.empty() : Stream.of(String.join(",", lines).split(",")).map(String::strip);
     }

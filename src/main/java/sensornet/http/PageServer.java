@@ -104,13 +104,13 @@ public final class PageServer implements AutoCloseable {
     }
 
     /** Returns the addresses or interfaces listed in {@code --http-bind}. The first one is announced to others. */
-    private List<String> places() {
+    private List<String> bindTargets() {
         return Stream.of(options.bind().split(",", -1)).map(String::strip).toList();
     }
 
-    private List<String> extraPlaces() {
+    private List<String> extraTargets() {
         if (options.bind() != null) {
-            return places();
+            return bindTargets();
         }
         // With a group key, the server listens on the network address. Grafana or a tunnel on this host still expects 127.0.0.1.
         return key() != null && options.port() > 0 && !http.host().isLoopbackAddress() ? List.of("127.0.0.1") : List.of();
@@ -131,7 +131,7 @@ public final class PageServer implements AutoCloseable {
             return HttpFront.usually(bind.address(), options.tls() != null);
         }
         try {
-            return BindAddress.find(places().get(0)).address();
+            return BindAddress.find(bindTargets().get(0)).address();
         } catch (NetException e) {
             if (e instanceof NoAddressYet || bind == BindAddress.NOWHERE || extra != null) {
                 return InetAddress.getLoopbackAddress(); // ExtraPages logs that the address is missing, and keeps trying it.
@@ -143,13 +143,13 @@ public final class PageServer implements AutoCloseable {
     private void serve() {
         String token = key() == null ? ChangeAccess.tokenOf(options.directory()) : key().changeToken();
         writeAccess(token);
-        started(http, token);
+        startFront(http, token);
         LOG.info("Page, /status and /metrics at {}/", HttpText.url(http.browserAddress()));
-        extra = new ExtraPages(http.host(), at -> started(front(at), token));
-        extra.start(extraPlaces());
+        extra = new ExtraPages(http.host(), at -> startFront(front(at), token));
+        extra.start(extraTargets());
     }
 
-    private HttpFront started(HttpFront front, String changeToken) {
+    private HttpFront startFront(HttpFront front, String changeToken) {
         routes.accept(front);
         front.allowChanges(HttpToken.of(changeToken));
         if (groupName != null) {

@@ -43,14 +43,14 @@ final class PeopleRoutes {
 
     void serve(HttpFront front) {
         front.serve("/people", exchange -> Answers.json(exchange, list()));
-        front.serveChange("/people/add", refusing(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
-        front.serveChange("/people/set", refusing(r -> change(r, () -> set(r))));
-        front.serveChange("/people/remove", refusing(r -> change(r, () -> desk.remove(r.text("name")))));
-        front.serveChange("/people/show", refusing(r -> json(desk.show(r.text("name")))));
-        front.serveChange("/people/test", refusing(this::test));
+        front.serveChange("/people/add", guarded(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
+        front.serveChange("/people/set", guarded(r -> change(r, () -> set(r))));
+        front.serveChange("/people/remove", guarded(r -> change(r, () -> desk.remove(r.text("name")))));
+        front.serveChange("/people/show", guarded(r -> json(desk.show(r.text("name")))));
+        front.serveChange("/people/test", guarded(this::test));
     }
 
-    private Change refusing(Change change) {
+    private Change guarded(Change change) {
         return request -> {
             LogbookChanges.awaitCatchUp(logbook);
             try {
@@ -91,11 +91,11 @@ final class PeopleRoutes {
         return desk.setDelay(request.text("name"), PersonText.delay(request.text("after")));
     }
 
-    private String change(ChangeRequest request, Request what) throws ChangeRefused {
+    private String change(ChangeRequest request, Request action) throws ChangeRefused {
         PeopleDesk.Decision decision;
         CompletableFuture<Logbook.Outcome> outcome;
         synchronized (this) { // Without the lock, a duplicate request could add the same person twice.
-            decision = what.decide();
+            decision = action.decide();
             outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
         }
         LogbookChanges.awaitConfirmed(outcome);
@@ -108,7 +108,7 @@ final class PeopleRoutes {
             json.member("topic", topic.name()).member("server", topic.server()).name("advice").beginArray();
             topic.advice().forEach(json::value);
             json.endArray();
-            ShareRoutes.withCode(json, topic.appLink());
+            ShareRoutes.withQrCode(json, topic.appLink());
         });
         return json.endObject().toString();
     }

@@ -26,8 +26,8 @@ import sensornet.status.StatusJson;
  */
 final class SeriesHandler implements HttpHandler {
     private static final List<String> QUANTITIES = List.of("temperature_c", "humidity_pct", "pressure_hpa");
-    private static final int NEWEST = 600;
-    private static final int POINTS = 1_000;
+    private static final int MAX_NEWEST_ROWS = 600;
+    private static final int MAX_POINTS = 1_000;
 
     /** A chart point: either one row, or each quantity's minimum and maximum over several rows, at the time of the first row. */
     private record Point(long time, double[] min, double[] max) {
@@ -53,7 +53,7 @@ final class SeriesHandler implements HttpHandler {
         @Override
         public void row(CsvRow row) {
             if (rows % rowsPerPoint == 0) {
-                if (points.size() == POINTS) {
+                if (points.size() == MAX_POINTS) {
                     halve();
                 }
                 points.add(Point.of(row));
@@ -66,7 +66,7 @@ final class SeriesHandler implements HttpHandler {
         }
 
         private void halve() {
-            for (int i = 0; i < POINTS / 2; i++) {
+            for (int i = 0; i < MAX_POINTS / 2; i++) {
                 Point first = points.remove();
                 Point second = points.remove();
                 for (int q = 0; q < QUANTITIES.size(); q++) {
@@ -111,15 +111,15 @@ final class SeriesHandler implements HttpHandler {
         List<Point> rows = new ArrayList<>();
         json.name("sequence").beginArray();
         try (SensorFile csv = new SensorFile(file)) {
-            csv.newestRows(NEWEST, since).stream().filter(row -> !mask.hides(row.sequence(), row.millis())).forEach(row -> {
+            csv.newestRows(MAX_NEWEST_ROWS, since).stream().filter(row -> !mask.hides(row.sequence(), row.millis())).forEach(row -> {
                 json.value(row.sequence());
                 double[] values = row.values().stream().limit(QUANTITIES.size()).mapToDouble(StatusJson::number).toArray();
                 rows.add(new Point(row.millis(), values, values));
             });
         }
-        times(json.endArray(), rows);
+        writeTimes(json.endArray(), rows);
         for (int q = 0; q < QUANTITIES.size(); q++) {
-            values(json.name(QUANTITIES.get(q)), rows.stream().map(Point::min).toList(), q);
+            writeValues(json.name(QUANTITIES.get(q)), rows.stream().map(Point::min).toList(), q);
         }
         return json;
     }
@@ -133,21 +133,21 @@ final class SeriesHandler implements HttpHandler {
                 csv.forEach(overview);
             }
         }
-        times(json.member("rows", overview.rows).member("rows_per_point", overview.rowsPerPoint).member("read", 1.0), overview.points);
+        writeTimes(json.member("rows", overview.rows).member("rows_per_point", overview.rowsPerPoint).member("read", 1.0), overview.points);
         for (int q = 0; q < QUANTITIES.size(); q++) {
-            values(json.name(QUANTITIES.get(q) + "_min"), overview.points.stream().map(Point::min).toList(), q);
-            values(json.name(QUANTITIES.get(q) + "_max"), overview.points.stream().map(Point::max).toList(), q);
+            writeValues(json.name(QUANTITIES.get(q) + "_min"), overview.points.stream().map(Point::min).toList(), q);
+            writeValues(json.name(QUANTITIES.get(q) + "_max"), overview.points.stream().map(Point::max).toList(), q);
         }
         return json;
     }
 
-    private static void times(JsonWriter json, Iterable<Point> points) {
+    private static void writeTimes(JsonWriter json, Iterable<Point> points) {
         json.name("time").beginArray();
         points.forEach(point -> json.value(point.time()));
         json.endArray();
     }
 
-    private static void values(JsonWriter json, List<double[]> points, int quantity) {
+    private static void writeValues(JsonWriter json, List<double[]> points, int quantity) {
         json.beginArray();
         points.forEach(values -> json.value(values[quantity]));
         json.endArray();

@@ -33,11 +33,11 @@ final class ShareRoutes {
         if (!page.matches("https?://[\\w.:\\[\\]-]+") || link.length() > MAX_LINK) {
             throw query.refuse("page", "a short address such as http://sensors.local:8080");
         }
-        Answers.json(exchange, withCode(new JsonWriter().beginObject(), link).endObject().toString());
+        Answers.json(exchange, withQrCode(new JsonWriter().beginObject(), link).endObject().toString());
     }
 
     /** Adds the link and the rows of its QR code to the open JSON object. */
-    static JsonWriter withCode(JsonWriter json, String link) {
+    static JsonWriter withQrCode(JsonWriter json, String link) {
         QrCode code = QrCode.encodeText(link, QrCode.Ecc.LOW);
         json.member("link", link).name("rows").beginArray();
         for (int y = 0; y < code.size; y++) {

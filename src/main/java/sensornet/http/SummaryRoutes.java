@@ -46,10 +46,10 @@ final class SummaryRoutes {
         Answers.json(exchange, DrillStatus.json(summaries.drills(), System.currentTimeMillis()));
     }
 
-    private String change(ChangeRequest request, Request what) throws ChangeRefused {
+    private String change(ChangeRequest request, Request action) throws ChangeRefused {
         LogbookChanges.awaitCatchUp(logbook);
         try {
-            CatalogDesk.Decision decision = what.decide();
+            CatalogDesk.Decision decision = action.decide();
             LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), decision.edits()));
             return new JsonWriter().beginObject().member("text", decision.text()).endObject().toString();
         } catch (IllegalArgumentException e) {

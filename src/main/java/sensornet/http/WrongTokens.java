@@ -12,16 +12,16 @@ import sensornet.base.BoundedMap;
  * response time reveals nothing, and the right token is still accepted. Thread-safe.
  */
 final class WrongTokens {
-    static final long COST_NANOS = 250_000_000;
+    static final long PENALTY_NANOS = 250_000_000;
     /** The number of wrong tokens that cause no delay, since a browser with an outdated token requests several files at once. */
-    static final int FREE = 8;
+    static final int FREE_ATTEMPTS = 8;
     private static final int MAX_ADDRESSES = 1_024;
     /** Each waiting request holds an HTTP thread. */
     private static final int MAX_WAITING = 2;
 
     private final LongSupplier nanos;
-    /** The time on the {@code nanos} clock at which each address's penalty ends. Every wrong token adds {@link #COST_NANOS}. */
-    private final Map<InetAddress, Long> paidAt = BoundedMap.of(MAX_ADDRESSES);
+    /** The time on the {@code nanos} clock at which each address's penalty ends. Every wrong token adds {@link #PENALTY_NANOS}. */
+    private final Map<InetAddress, Long> penaltyEnds = BoundedMap.of(MAX_ADDRESSES);
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
     WrongTokens(LongSupplier nanos) {
@@ -49,13 +49,13 @@ final class WrongTokens {
     }
 
     synchronized long waitNanos(InetAddress from) {
-        Long paid = paidAt.get(from);
-        return paid == null ? 0 : Math.max(0, paid - nanos.getAsLong() - FREE * COST_NANOS);
+        Long penaltyEnd = penaltyEnds.get(from);
+        return penaltyEnd == null ? 0 : Math.max(0, penaltyEnd - nanos.getAsLong() - FREE_ATTEMPTS * PENALTY_NANOS);
     }
 
     synchronized void onWrong(InetAddress from) {
         long now = nanos.getAsLong();
-        long owed = Math.max(0, paidAt.getOrDefault(from, now) - now);
-        paidAt.put(from, now + owed + COST_NANOS);
+        long remaining = Math.max(0, penaltyEnds.getOrDefault(from, now) - now);
+        penaltyEnds.put(from, now + remaining + PENALTY_NANOS);
     }
 }

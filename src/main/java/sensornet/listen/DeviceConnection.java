@@ -50,17 +50,17 @@ final class DeviceConnection {
             socket.setTcpNoDelay(true);
             OutputStream out = socket.getOutputStream();
             RequestReader reader = new RequestReader(in, out);
-            allow(requestTime, 0);
+            setDeadline(requestTime, 0);
             while (reader.awaitRequest()) {
-                allow(requestTime, RequestReader.MAX_BODY);
+                setDeadline(requestTime, RequestReader.MAX_BODY);
                 if (!serve(reader, out)) {
                     // Drain the input first: closing with unread input sends a TCP reset, which can make the client lose the response.
                     socket.shutdownOutput();
-                    allow(LINGER, 0);
+                    setDeadline(LINGER, 0);
                     in.transferTo(OutputStream.nullOutputStream());
                     return;
                 }
-                allow(IDLE, 0);
+                setDeadline(IDLE, 0);
             }
         } catch (IOException e) {
             LOG.trace("the connection of a device ends: {}", e.toString());
@@ -90,9 +90,9 @@ final class DeviceConnection {
             waitingSince = System.nanoTime();
             isWaitingForClient = true;
         }
-        boolean goesOn = head != null && head.keepsAlive() && !reader.hasUnreadBody();
-        out.write(answer.bytes(head == null || !head.method().equals("HEAD"), goesOn));
-        return goesOn;
+        boolean keepAlive = head != null && head.keepsAlive() && !reader.hasUnreadBody();
+        out.write(answer.bytes(head == null || !head.method().equals("HEAD"), keepAlive));
+        return keepAlive;
     }
 
     private byte[] body(RequestReader reader, RequestHead head, Rejection ifLarge) throws IOException {
@@ -125,7 +125,7 @@ final class DeviceConnection {
         return socket.getInetAddress().getHostAddress();
     }
 
-    private void allow(Duration time, int extendingBytes) {
+    private void setDeadline(Duration time, int extendingBytes) {
         deadline = System.nanoTime() + time.toNanos();
         credit = extendingBytes;
     }
@@ -146,13 +146,13 @@ final class DeviceConnection {
         }
 
         @Override
-        public int read(byte[] into, int at, int most) throws IOException {
+        public int read(byte[] into, int at, int length) throws IOException {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0) {
                 throw new SocketTimeoutException();
             }
             socket.setSoTimeout((int) Math.min(left, IDLE.toMillis()));
-            int n = in.read(into, at, most);
+            int n = in.read(into, at, length);
             int earned = Math.min(credit, Math.max(0, n));
             credit -= earned;
             // Cap the extension, so that a client cannot send quickly at first and then stall for a long time.

@@ -30,7 +30,7 @@ final class DeviceRoutes {
     private record Refused(String line, long nanos) {
     }
 
-    private static final Duration TROUBLE_LASTS = Duration.ofHours(1);
+    private static final Duration PROBLEM_DURATION = Duration.ofHours(1);
     private static final Logger LOG = LoggerFactory.getLogger(DeviceRoutes.class);
     private static final String IN = "/in/";
     private static final Set<String> INFLUX_WRITES = Set.of("/write", "/api/v2/write");
@@ -46,18 +46,18 @@ final class DeviceRoutes {
     private final ListenSettings settings;
     private final UploadParser parser;
     private final UploadQueue queue;
-    private final Duration patience;
+    private final Duration timeout;
     private final Counters counters;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 3, Duration.ofMinutes(10));
     private volatile boolean hasRecorded;
     private volatile Refused refused;
 
-    /** @param patience how long a request waits for the group to record its readings */
-    DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration patience, Counters counters) {
+    /** @param timeout how long a request waits for the group to record its readings */
+    DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration timeout, Counters counters) {
         this.settings = settings;
         this.parser = parser;
         this.queue = queue;
-        this.patience = patience;
+        this.timeout = timeout;
         this.counters = counters;
     }
 
@@ -182,7 +182,7 @@ final class DeviceRoutes {
         try {
             Upload upload = parse.get();
             // The timeout starts after parsing, so that a slow host can still handle a large batch.
-            queue.record(upload, settings, System.nanoTime() + patience.toNanos());
+            queue.record(upload, settings, System.nanoTime() + timeout.toNanos());
             if (upload.size() > 0) {
                 hasRecorded = true;
             }
@@ -199,9 +199,9 @@ final class DeviceRoutes {
      *
      * @param now the current {@link System#nanoTime}
      */
-    String trouble(long now) {
+    String problem(long now) {
         Refused last = refused;
-        return hasRecorded || last == null || now - last.nanos() > TROUBLE_LASTS.toNanos() ? null : last.line();
+        return hasRecorded || last == null || now - last.nanos() > PROBLEM_DURATION.toNanos() ? null : last.line();
     }
 
     /**

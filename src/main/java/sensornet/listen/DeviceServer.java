@@ -23,7 +23,7 @@ import sensornet.base.Threads;
 final class DeviceServer implements AutoCloseable {
     /** The server's limits. {@code requestTime} is the time allowed for receiving a small request, counted from its first byte. */
     record Bounds(int connections, Duration requestTime) {
-        static final Bounds USUAL = new Bounds(256, Duration.ofSeconds(10));
+        static final Bounds DEFAULT = new Bounds(256, Duration.ofSeconds(10));
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(DeviceServer.class);
@@ -36,7 +36,7 @@ final class DeviceServer implements AutoCloseable {
     private final Bounds bounds;
     private final Semaphore memory;
     private final Set<DeviceConnection> connections = ConcurrentHashMap.newKeySet();
-    private final RateLimitedLog trouble = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
+    private final RateLimitedLog warnings = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private final ExecutorService threads;
     private final int port;
     private InetAddress address;
@@ -110,18 +110,18 @@ final class DeviceServer implements AutoCloseable {
     }
 
     private void accept(DeviceRoutes routes) {
-        for (boolean goesOn = true; goesOn;) {
+        for (boolean running = true; running;) {
             ServerSocket current = null;
             try {
                 current = listening();
-                goesOn = current != null;
-                if (goesOn) {
+                running = current != null;
+                if (running) {
                     admit(current.accept(), routes);
                 }
             } catch (IOException e) {
                 if (current == null || !current.isClosed()) {
-                    trouble.warn("accept", "Sensor " + sensor + " takes no connections, and tries again: " + e.getMessage());
-                    goesOn = Threads.sleep(RETRY_MS);
+                    warnings.warn("accept", "Sensor " + sensor + " takes no connections, and tries again: " + e.getMessage());
+                    running = Threads.sleep(RETRY_MS);
                 }
             }
         }

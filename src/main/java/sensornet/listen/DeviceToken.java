@@ -13,7 +13,7 @@ final class DeviceToken {
     /** The parameters that can carry a token, in lower case: Sensornet's, Wunderground's and Ecowitt's. */
     private static final Set<String> PARAMETERS = Set.of("token", "password", "passkey");
     /** A token's prefix is masked from this length on, because a message may quote a line that was truncated inside the token. */
-    private static final int TELLING_PREFIX = 6;
+    private static final int MIN_MASKED_PREFIX = 6;
 
     private final List<String> secrets;
 
@@ -72,9 +72,9 @@ final class DeviceToken {
             while (same < secret.length() && message.regionMatches(true, at + same, secret, same, 1)) {
                 same++;
             }
-            boolean tells = same >= Math.min(TELLING_PREFIX, secret.length());
-            out.append(tells ? "***" : message.substring(at, at + 1));
-            at += tells ? same : 1;
+            boolean isSecret = same >= Math.min(MIN_MASKED_PREFIX, secret.length());
+            out.append(isSecret ? "***" : message.substring(at, at + 1));
+            at += isSecret ? same : 1;
         }
         return out.toString();
     }

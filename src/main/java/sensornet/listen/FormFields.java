@@ -14,7 +14,7 @@ final class FormFields {
     static final int MAX_LENGTH = 16 * 1024;
 
     /** '?' also separates fields, because a Shelly device appends {@code ?hum=46} even to a URL that already has a query. */
-    private static final Pattern BETWEEN = Pattern.compile("[&?]");
+    private static final Pattern SEPARATOR = Pattern.compile("[&?]");
     private static final Pattern PAIRS = Pattern.compile("&?[^\\s=&,;|:{\\[]++=(?:[^=&\\n]*+|[^&\\n]*+&[^\\n]*+)");
     /** Matches one value with a unit, such as {@code T=22.75C} from an Arduino sketch. Such a body is a text line, not a form. */
     private static final Pattern WITH_UNIT = Pattern.compile("(?!(?i:token|password|passkey)=)\\p{L}\\w*+=-?[\\d.]++ ?[\\p{L}%\\u00b0]++");
@@ -38,7 +38,7 @@ final class FormFields {
         if (text.isEmpty()) {
             return fields;
         }
-        for (String pair : BETWEEN.split(text.strip())) {
+        for (String pair : SEPARATOR.split(text.strip())) {
             int equals = pair.indexOf('=');
             String name = decoded((equals < 0 ? pair : pair.substring(0, equals)).replace('+', ' ')).strip();
             String value = equals < 0 ? "" : decoded(pair.substring(equals + 1).replace('+', ' ')).strip();

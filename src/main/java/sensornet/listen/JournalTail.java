@@ -22,9 +22,9 @@ final class JournalTail implements RecordTail {
     }
 
     @Override
-    public boolean readNew(int most, long own, Consumer<CommittedReading> sink) {
+    public boolean readNew(int maxRows, long own, Consumer<CommittedReading> sink) {
         try {
-            if (replay != null && follow(most, own, sink)) {
+            if (replay != null && follow(maxRows, own, sink)) {
                 return true;
             }
             release();
@@ -36,14 +36,14 @@ final class JournalTail implements RecordTail {
         return false;
     }
 
-    private boolean follow(int most, long own, Consumer<CommittedReading> sink) throws IOException {
+    private boolean follow(int maxRows, long own, Consumer<CommittedReading> sink) throws IOException {
         long cuts = replay.cuts();
         long end = feed.delivered();
         long due = end - replay.next() + 1;
         if (replay.settle() >= 0 || replay.cuts() != cuts || due < 0 || replay.next() < replay.first()) {
             return false;
         }
-        if (due > most) {
+        if (due > maxRows) {
             return due == own && replay.skipTo(end + 1);
         }
         // Tolerate one empty batch, which occurs where the journal continues in another file.

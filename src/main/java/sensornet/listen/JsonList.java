@@ -26,7 +26,7 @@ final class JsonList {
             } else if (inString || c == '"') {
                 inString ^= c == '"';
                 lines.append(c);
-            } else if (depth == 0 && !mayStandBetweenObjects(c)) {
+            } else if (depth == 0 && !isAllowedBetweenObjects(c)) {
                 throw broken();
             } else if (depth == 0 && c == ',') {
                 lines.append('\n');
@@ -41,7 +41,7 @@ final class JsonList {
         return lines.toString();
     }
 
-    private static boolean mayStandBetweenObjects(char c) {
+    private static boolean isAllowedBetweenObjects(char c) {
         return c <= ' ' || c == ',' || c == '{';
     }
 

@@ -11,11 +11,11 @@ import sensornet.feed.PastReadings;
  * of a lookup in a sensor's file is cached, and kept up to date from the journal. Not thread-safe.
  */
 final class LatestTimes {
-    private static final int MOST_SENSORS = 20_000;
+    private static final int MAX_SENSORS = 20_000;
     /** How far a file lookup extends past the request's latest time. Without a bound, an old reading would cause a full file scan. */
-    private static final long REACH_MS = TimeUnit.HOURS.toMillis(1);
+    private static final long LOOKAHEAD_MS = TimeUnit.HOURS.toMillis(1);
     /** One lookup in a sensor's file costs about as much as reading this many journal rows. */
-    private static final int ROWS_FOR_A_LOOK = 200;
+    private static final int ROWS_PER_LOOKUP = 200;
 
     /** A time range, exclusive at both ends, in which the sensor has no recorded or submitted reading. */
     private static final class EmptySpan {
@@ -44,14 +44,14 @@ final class LatestTimes {
 
     /** Updates the cache from new journal rows. Call it before {@link #claim}, once all submitted readings have been recorded. */
     void catchUp() throws IOException {
-        boolean isWhole = tail.readNew(ROWS_FOR_A_LOOK * (spans.size() + 1), own, row -> {
+        boolean isWhole = tail.readNew(ROWS_PER_LOOKUP * (spans.size() + 1), own, row -> {
             EmptySpan span = spans.get(row.sensor());
             if (span != null) {
                 span.exclude(row.millis());
             }
         });
         own = 0;
-        if (!isWhole || spans.size() > MOST_SENSORS) {
+        if (!isWhole || spans.size() > MAX_SENSORS) {
             spans.clear();
         }
     }
@@ -64,7 +64,7 @@ final class LatestTimes {
     boolean claim(String sensor, long time, long latest) throws IOException {
         EmptySpan span = spans.get(sensor);
         if (span == null || time >= span.before) {
-            EmptySpan found = new EmptySpan(time - 1, latest + REACH_MS);
+            EmptySpan found = new EmptySpan(time - 1, latest + LOOKAHEAD_MS);
             past.between(sensor, time, found.before, row -> found.exclude(row.millis()));
             spans.put(sensor, found);
             span = found;

@@ -28,7 +28,7 @@ import sensornet.submit.Submitter;
 public final class Listeners implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
     /** How long a request waits for its readings to be recorded. Many small devices give up after five seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private record Started(String sensor, int port, UploadParser parser, DeviceRoutes routes) {
     }
@@ -50,7 +50,7 @@ public final class Listeners implements AutoCloseable {
         Semaphore memory = new Semaphore(2 * RequestReader.MAX_BODY, true);
         try {
             for (ListenSettings each : ListenSettings.of(sensors, address.isLoopbackAddress())) {
-                all.servers.put(each, new DeviceServer(each.sensor(), address, each.port(), DeviceServer.Bounds.USUAL, memory));
+                all.servers.put(each, new DeviceServer(each.sensor(), address, each.port(), DeviceServer.Bounds.DEFAULT, memory));
             }
             return all;
         } catch (IOException | IllegalArgumentException e) {
@@ -84,7 +84,7 @@ public final class Listeners implements AutoCloseable {
                 sharing.listen();
             }
             UploadParser parser = new UploadParser(settings, clock, FormerIds.in(directory), check::note);
-            DeviceRoutes routes = new DeviceRoutes(settings, parser, queue, PATIENCE, counters);
+            DeviceRoutes routes = new DeviceRoutes(settings, parser, queue, TIMEOUT, counters);
             started.add(new Started(settings.sensor(), each.getValue().port(), parser, routes));
             each.getValue().start(routes);
         }
@@ -103,7 +103,7 @@ public final class Listeners implements AutoCloseable {
     /** Returns the ports that have recently rejected an upload and have never recorded a reading. */
     public List<SilentSensor> silent() {
         long now = System.nanoTime();
-        return started.stream().map(each -> new SilentSensor(each.sensor(), "listen:" + each.port(), each.routes().trouble(now)))
+        return started.stream().map(each -> new SilentSensor(each.sensor(), "listen:" + each.port(), each.routes().problem(now)))
                 .filter(each -> each.reason() != null).toList();
     }
 

@@ -20,8 +20,8 @@ final class PlainLines {
     /** The fast path's temperature range, in °C. A value outside it may be a device's code for "no value". */
     private static final double COLDEST = -99;
     private static final double HOTTEST = 280;
-    private static final double[] LEAST = {COLDEST, least(Ranges.PROGRAM.humidity()), least(Ranges.PROGRAM.pressure())};
-    private static final double[] MOST = {HOTTEST, most(Ranges.PROGRAM.humidity()), most(Ranges.PROGRAM.pressure())};
+    private static final double[] MIN = {COLDEST, min(Ranges.PROGRAM.humidity()), min(Ranges.PROGRAM.pressure())};
+    private static final double[] MAX = {HOTTEST, max(Ranges.PROGRAM.humidity()), max(Ranges.PROGRAM.pressure())};
     /** A number of up to this many characters loses no digits as a double, unless it has an exponent. */
     private static final int EXACT_LENGTH = 15;
 
@@ -34,11 +34,11 @@ final class PlainLines {
         System.arraycopy(DATA, 0, line, 0, DATA.length);
     }
 
-    private static double least(Range range) {
+    private static double min(Range range) {
         return range.least().doubleValue();
     }
 
-    private static double most(Range range) {
+    private static double max(Range range) {
         return range.most().doubleValue();
     }
 
@@ -88,23 +88,23 @@ final class PlainLines {
                 || !Times.exists(line, payload.from(Payload.TIME), payload.to(Payload.TIME))) {
             return false;
         }
-        for (int i = 0; i < LEAST.length; i++) {
+        for (int i = 0; i < MIN.length; i++) {
             int from = payload.from(Payload.TEMPERATURE + i);
             int to = payload.to(Payload.TEMPERATURE + i);
-            if (to > from && !isWithin(from, to, LEAST[i], MOST[i])) {
+            if (to > from && !isWithin(from, to, MIN[i], MAX[i])) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isWithin(int from, int to, double least, double most) {
+    private boolean isWithin(int from, int to, double min, double max) {
         for (int i = from; i < to; i++) {
             if (line[i] > '9') {
                 return false; // Leave numbers with an exponent to the full parser.
             }
         }
         double value = Numbers.value(line, from, to);
-        return to - from <= EXACT_LENGTH ? value >= least && value <= most : value > least && value < most;
+        return to - from <= EXACT_LENGTH ? value >= min && value <= max : value > min && value < max;
     }
 }

@@ -62,12 +62,13 @@ final class RecalibratedRepeats {
     private Set<Offset> shifts(String id) {
         Set<Offset> shifts = new HashSet<>();
         for (ListenSettings port : ports) {
-            BigDecimal ofHost = Objects.requireNonNullElse(port.options().offset(id, port.sensor(), Quantity.TEMPERATURE), BigDecimal.ZERO);
+            BigDecimal hostOffset = Objects.requireNonNullElse(port.options().offset(id, port.sensor(), Quantity.TEMPERATURE),
+                    BigDecimal.ZERO);
             Offset inForce = port.options().calibrated().await().get(id);
             for (Offset earlier : port.options().calibrated().everOf(id)) {
-                BigDecimal without = earlier.column().equals(Calibration.MAIN_COLUMN) ? ofHost : BigDecimal.ZERO;
-                BigDecimal present = Objects.requireNonNullElse(inForce == null ? null : inForce.of(earlier.column()), without);
-                Stream.of(earlier.amount(), without).map(each -> each.subtract(present).stripTrailingZeros())
+                BigDecimal without = earlier.column().equals(Calibration.MAIN_COLUMN) ? hostOffset : BigDecimal.ZERO;
+                BigDecimal current = Objects.requireNonNullElse(inForce == null ? null : inForce.of(earlier.column()), without);
+                Stream.of(earlier.amount(), without).map(each -> each.subtract(current).stripTrailingZeros())
                         .filter(shift -> shift.signum() != 0).forEach(shift -> shifts.add(new Offset(earlier.column(), shift)));
             }
         }

@@ -10,9 +10,9 @@ interface RecordTail {
      * Passes the rows that were recorded since the last call to the sink.
      *
      * @param own a lower bound on how many of these rows the caller submitted. If there are no other rows, they may all be skipped
-     * @return false if rows may be missing: on the first call, after a merge, or if there are more than {@code most}
+     * @return false if rows may be missing: on the first call, after a merge, or if there are more than {@code maxRows}
      */
-    boolean readNew(int most, long own, Consumer<CommittedReading> sink) throws IOException;
+    boolean readNew(int maxRows, long own, Consumer<CommittedReading> sink) throws IOException;
 
     /** Closes any open files. The next {@link #readNew} behaves like the first call. */
     void release();

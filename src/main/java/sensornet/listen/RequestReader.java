@@ -137,12 +137,12 @@ final class RequestReader {
     byte[] body(RequestHead head, IntConsumer reserve) throws IOException {
         long length = length(head);
         String encoding = head.header("content-encoding").toLowerCase(Locale.ROOT);
-        boolean isPacked = encoding.equals("gzip") || encoding.equals("x-gzip");
-        if (!isPacked && !encoding.isEmpty() && !encoding.equals("identity")) {
+        boolean isGzip = encoding.equals("gzip") || encoding.equals("x-gzip");
+        if (!isGzip && !encoding.isEmpty() && !encoding.equals("identity")) {
             throw new Rejection(415, "Content-Encoding " + Texts.shown(encoding) + " is not known: use gzip or none");
         }
         if (length > SMALL_BODY) {
-            reserve.accept(isPacked ? MAX_BODY : (int) length);
+            reserve.accept(isGzip ? MAX_BODY : (int) length);
         }
         if (length != 0 && !head.isHttp10() && head.header("expect").equalsIgnoreCase("100-continue")) {
             out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -150,7 +150,7 @@ final class RequestReader {
         InputStream framed = new FramedBody(length);
         IntConsumer growing = length > SMALL_BODY ? bytes -> { } : reserve;
         byte[] body;
-        if (isPacked && length != 0) {
+        if (isGzip && length != 0) {
             body = unpacked(framed, growing);
         } else if (length < 0) {
             body = all(framed, growing);
@@ -263,14 +263,14 @@ final class RequestReader {
         }
 
         @Override
-        public int read(byte[] into, int at, int most) throws IOException {
+        public int read(byte[] into, int at, int length) throws IOException {
             if (left == 0 && hasMoreChunks) {
                 nextChunk();
             }
             if (left == 0) {
                 return -1;
             }
-            int n = in.read(into, at, (int) Math.min(most, left));
+            int n = in.read(into, at, (int) Math.min(length, left));
             if (n < 0) {
                 throw cutOff();
             }

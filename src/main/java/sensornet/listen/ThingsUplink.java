@@ -26,10 +26,10 @@ record ThingsUplink(String sensor, String json, String normalized) {
     /**
      * Parses a webhook message, or returns null if the text is not one.
      *
-     * @param named the id in the URL path, or null. It only prefixes the device id, since one webhook serves all of an application's
+     * @param pathId the id in the URL path, or null. It only prefixes the device id, since one webhook serves all of an application's
      *     devices
      */
-    static ThingsUplink parse(String named, String text) {
+    static ThingsUplink parse(String pathId, String text) {
         if (text.length() > MAX_LENGTH || !text.contains("\"end_device_ids\"")) {
             return null;
         }
@@ -37,7 +37,7 @@ record ThingsUplink(String sensor, String json, String normalized) {
         if (!(objectOrEmpty(message.get("end_device_ids")).get("device_id") instanceof String device)) {
             return null;
         }
-        String sensor = named == null || named.equals(device) ? device : named + '-' + device;
+        String sensor = pathId == null || pathId.equals(device) ? device : pathId + '-' + device;
         if (!SensorIds.isValid(sensor)) {
             throw new Rejection(400, "the id in the path and the device_id together must be " + SensorIds.RULE);
         }
@@ -63,7 +63,7 @@ record ThingsUplink(String sensor, String json, String normalized) {
             if (item instanceof Map<?, ?> values) {
                 Map<Object, Object> members = new LinkedHashMap<>(values);
                 members.put("received_at", received); // The parser prefers the device's own timestamp, if there is one.
-                lines.add(written(members));
+                lines.add(toJson(members));
             }
         }
         return lines.length() == 0 ? null : lines.toString();
@@ -77,15 +77,15 @@ record ThingsUplink(String sensor, String json, String normalized) {
         }
     }
 
-    private static String written(Object value) {
+    private static String toJson(Object value) {
         if (value instanceof Map<?, ?> object) {
             StringJoiner members = new StringJoiner(",", "{", "}");
-            object.forEach((name, member) -> members.add(written(name) + ':' + written(member)));
+            object.forEach((name, member) -> members.add(toJson(name) + ':' + toJson(member)));
             return members.toString();
         }
         if (value instanceof List<?> list) {
             StringJoiner items = new StringJoiner(",", "[", "]");
-            list.forEach(item -> items.add(written(item)));
+            list.forEach(item -> items.add(toJson(item)));
             return items.toString();
         }
         if (value instanceof String text) {

@@ -42,7 +42,7 @@ final class UploadQueue implements AutoCloseable {
     /** A batch is submitted at this size, which bounds the memory for validating and comparing its readings. */
     private static final int BATCH_BYTES = 512 * 1024;
     /** A round waits much longer than its requests do, so that the uploads that are kept survive a long stall of the group. */
-    private static final Duration ROUND_PATIENCE = Duration.ofHours(1);
+    private static final Duration ROUND_TIMEOUT = Duration.ofHours(1);
     private static final long IDLE_SECONDS = 2;
 
     /** A queued upload, and the result for which its request thread waits. */
@@ -95,8 +95,8 @@ final class UploadQueue implements AutoCloseable {
                 return;
             }
             byte[] joined = Arrays.copyOf(payloads, length - 1);
-            Submitted result = mayRepeat ? submitter.submitNew(ReadingBatch.parse(joined), ROUND_PATIENCE)
-                    : submitter.submitChecked(joined, ROUND_PATIENCE);
+            Submitted result = mayRepeat ? submitter.submitNew(ReadingBatch.parse(joined), ROUND_TIMEOUT)
+                    : submitter.submitChecked(joined, ROUND_TIMEOUT);
             require(result.isConfirmed());
             times.recorded(Math.max(0, result.taken() - withoutTime));
             for (Refusal refusal : result.refused()) {
@@ -120,7 +120,7 @@ final class UploadQueue implements AutoCloseable {
     private final Semaphore room = new Semaphore(MAX_BYTES);
     /** Lets only one upload at a time wait for queue space, because a waiting upload occupies memory too. */
     private final Semaphore waitingForRoom = new Semaphore(1);
-    private final RateLimitedLog trouble = new RateLimitedLog(LOG);
+    private final RateLimitedLog warnings = new RateLimitedLog(LOG);
     private final Thread thread;
 
     /**
@@ -214,7 +214,7 @@ final class UploadQueue implements AutoCloseable {
             submit(round);
         } catch (IOException | RuntimeException | OutOfMemoryError e) { // This thread must survive, or all uploads stop.
             times.forget();
-            trouble.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e);
+            warnings.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e);
             round.forEach(ticket -> ticket.failure = new Rejection(503, "this host cannot record the readings now: send them again"));
         }
         for (Ticket ticket : round) {
@@ -227,7 +227,7 @@ final class UploadQueue implements AutoCloseable {
         boolean isShared = round.stream().anyMatch(ticket -> ticket.isShared);
         if (isShared || round.stream().anyMatch(ticket -> ticket.upload.latest() != Upload.NO_OWN_TIME)) {
             // Wait before checking for duplicates: readings that another host has confirmed may not be in the CSV files yet.
-            require(submitter.awaitRecord(ROUND_PATIENCE));
+            require(submitter.awaitRecord(ROUND_TIMEOUT));
             times.catchUp();
         }
         if (isShared) {
@@ -293,7 +293,7 @@ final class UploadQueue implements AutoCloseable {
 
     private static void require(boolean isConfirmed) throws IOException {
         if (!isConfirmed) {
-            throw new IOException("the group has confirmed nothing for " + ROUND_PATIENCE.toMinutes() + " minutes");
+            throw new IOException("the group has confirmed nothing for " + ROUND_TIMEOUT.toMinutes() + " minutes");
         }
     }
 

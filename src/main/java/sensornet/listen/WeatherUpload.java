@@ -83,21 +83,21 @@ final class WeatherUpload {
     private final Map<String, String> fields = new LinkedHashMap<>();
     private final String station;
 
-    /** @param named the sensor id in the URL path, or null if there is none */
-    WeatherUpload(String named, String own, Map<String, String> given) {
+    /** @param pathId the sensor id in the URL path, or null if there is none */
+    WeatherUpload(String pathId, String defaultId, Map<String, String> given) {
         given.forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value));
-        station = named != null ? named : stationOf(fields, own);
+        station = pathId != null ? pathId : stationOf(fields, defaultId);
     }
 
-    /** Derives the station's sensor id from its fields. Returns {@code own} if the station does not identify itself. */
-    private static String stationOf(Map<String, String> fields, String own) {
+    /** Derives the station's sensor id from its fields. Returns {@code defaultId} if the station does not identify itself. */
+    private static String stationOf(Map<String, String> fields, String defaultId) {
         String id = fields.getOrDefault("id", "");
         if (!id.isEmpty()) {
             return SensorIds.safe(id);
         }
         // The passkey identifies the station but may also be the secret token, so the id contains only a short checksum of it.
         String passkey = fields.getOrDefault("passkey", "");
-        return passkey.isEmpty() ? own : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
+        return passkey.isEmpty() ? defaultId : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
     }
 
     static boolean is(Map<String, String> fields) {

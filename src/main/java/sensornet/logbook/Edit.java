@@ -69,15 +69,15 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
     }
 
     private static void checkName(String name) {
-        boolean fine = !name.isEmpty() && name.length() <= MAX_NAME;
-        for (int i = 0; fine && i < name.length(); i++) { // A regex would be slow: every event is checked at startup.
+        boolean valid = !name.isEmpty() && name.length() <= MAX_NAME;
+        for (int i = 0; valid && i < name.length(); i++) { // A regex would be slow: every event is checked at startup.
             char c = name.charAt(i);
             boolean isLetter = c >= 'a' && c <= 'z';
             boolean isDigit = c >= '0' && c <= '9';
             boolean isSeparator = c == '_' || c == '.' || c == '-';
-            fine = i == 0 ? isLetter : isLetter || isDigit || isSeparator;
+            valid = i == 0 ? isLetter : isLetter || isDigit || isSeparator;
         }
-        if (!fine) {
+        if (!valid) {
             throw new IllegalArgumentException("the name of a logbook kind or field must have 1-32 characters from a-z 0-9 _ . -");
         }
     }

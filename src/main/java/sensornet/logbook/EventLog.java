@@ -65,12 +65,12 @@ public final class EventLog {
         return true;
     }
 
-    /** Notes that the repaired file holds only the events of {@code left}. A lost event gets a new position when it is added again. */
-    void keepOnly(EventLog left) {
-        unwritten.forEach(text -> left.recover(EventText.decode(text)));
+    /** Notes that the repaired file holds only the events of {@code surviving}. A lost event gets a new position when it is added again. */
+    void keepOnly(EventLog surviving) {
+        unwritten.forEach(text -> surviving.recover(EventText.decode(text)));
         held = new IdSet();
-        left.held.ranges(0, Integer.MAX_VALUE).forEach(held::add);
-        digest = left.digest;
+        surviving.held.ranges(0, Integer.MAX_VALUE).forEach(held::add);
+        digest = surviving.digest;
     }
 
     IdSet held() {
@@ -118,14 +118,14 @@ public final class EventLog {
     }
 
     /**
-     * Returns the start of the first block with an event that {@code theirs} lacks, or the log's end if there is none. Considers only the
-     * origins {@code from} to {@code to}, unsigned and inclusive.
+     * Returns the start of the first block with an event that {@code partnerIds} lacks, or the log's end if there is none. Considers only
+     * the origins {@code from} to {@code to}, unsigned and inclusive.
      */
-    long firstMissing(IdSet theirs, long from, long to) {
+    long firstMissing(IdSet partnerIds, long from, long to) {
         for (int block = 0; block <= fullBlocks.size(); block++) {
             for (IdRange range : block < fullBlocks.size() ? fullBlocks.get(block) : lastBlock.ranges(0, BLOCK)) {
                 boolean isAsked = Long.compareUnsigned(from, range.origin()) <= 0 && Long.compareUnsigned(range.origin(), to) <= 0;
-                if (isAsked && !theirs.containsAll(range)) {
+                if (isAsked && !partnerIds.containsAll(range)) {
                     return (long) block * BLOCK;
                 }
             }

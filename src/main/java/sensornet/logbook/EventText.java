@@ -68,9 +68,9 @@ public final class EventText {
         return new EventId(Long.parseUnsignedLong(text.substring(0, dash), 16), number(text.substring(dash + 1), 1));
     }
 
-    private static long number(String text, long least) {
+    private static long number(String text, long min) {
         long number = Long.parseLong(text);
-        check(number >= least && number <= MAX_NUMBER, "a number out of range");
+        check(number >= min && number <= MAX_NUMBER, "a number out of range");
         return number;
     }
 
@@ -105,8 +105,8 @@ public final class EventText {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    private static void check(boolean fine, String reason) {
-        if (!fine) {
+    private static void check(boolean valid, String reason) {
+        if (!valid) {
             throw new IllegalArgumentException("not a logbook event: " + reason);
         }
     }

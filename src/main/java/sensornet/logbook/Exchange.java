@@ -16,16 +16,16 @@ import sensornet.wire.Message;
  */
 final class Exchange {
     /** After this long without progress, this peer stops waiting to catch up, so that a stalled partner cannot block alarms. */
-    static final long PATIENCE_MS = 10_000;
+    static final long STALL_TIMEOUT_MS = 10_000;
     private static final long FIRST_RETRY_MS = 1_000;
-    private static final long LAST_RETRY_MS = 8_000;
+    private static final long MAX_RETRY_MS = 8_000;
     private static final int PAGE = 1_024;
     private static final int MAX_RECEIPTS = 64;
     /** The highest origin, unsigned. */
     private static final long LAST_ORIGIN = -1;
 
-    /** A pending acknowledgement: the partner's events before position {@code theirs} are in this peer's log before {@code ours}. */
-    private record Receipt(long theirs, long ours) {
+    /** A pending acknowledgement: the partner's events before position {@code remoteEnd} are in this peer's log before {@code localEnd}. */
+    private record Receipt(long remoteEnd, long localEnd) {
     }
 
     private final GroupView group;
@@ -71,11 +71,11 @@ final class Exchange {
         this.partner = partner;
         this.view = group.view().id();
         progressAt = group.now();
-        putOffRetry();
+        resetRetry();
     }
 
     /** Returns a new exchange with the same partner, which starts over by comparing the logs. */
-    Exchange anew() {
+    Exchange restarted() {
         return new Exchange(group, replication, log, partner);
     }
 
@@ -91,8 +91,8 @@ final class Exchange {
 
     /** Returns whether pending events in either direction have stalled. The cause may be either end, or a peer that it relays for. */
     boolean isStuck() {
-        return (!complete && group.now() - progressAt >= PATIENCE_MS)
-                || (acknowledged < log.end() && group.now() - answeredAt >= PATIENCE_MS);
+        return (!complete && group.now() - progressAt >= STALL_TIMEOUT_MS)
+                || (acknowledged < log.end() && group.now() - answeredAt >= STALL_TIMEOUT_MS);
     }
 
     /** Returns the position before which the partner, and the peers it relays for, have this peer's events on disk. */
@@ -180,8 +180,8 @@ final class Exchange {
      */
     void report(long safe) {
         long before = reported;
-        while (!receipts.isEmpty() && receipts.peek().ours() <= safe) {
-            reported = receipts.remove().theirs();
+        while (!receipts.isEmpty() && receipts.peek().localEnd() <= safe) {
+            reported = receipts.remove().remoteEnd();
         }
         if (reported > before) {
             group.send(partner, new Message.LogbookStored(view, reported, false));
@@ -249,7 +249,7 @@ final class Exchange {
     private void onStored(Message.LogbookStored m) {
         if (m.upTo() > acknowledged && m.upTo() <= log.end()) {
             acknowledged = m.upTo();
-            putOffRetry();
+            resetRetry();
         }
         if (m.asks()) {
             repeat(false);
@@ -267,18 +267,18 @@ final class Exchange {
     /** Retries with backoff unless both logs are in sync. Returns true on the tick at which this peer gives up waiting to catch up. */
     boolean onTick() {
         if (complete && acknowledged == log.end()) {
-            putOffRetry();
+            resetRetry();
         } else if (group.now() >= Math.max(retryAt, progressAt + FIRST_RETRY_MS)) {
-            retryMs = Math.min(LAST_RETRY_MS, 2 * retryMs);
+            retryMs = Math.min(MAX_RETRY_MS, 2 * retryMs);
             retryAt = group.now() + retryMs;
             repeat(true);
         }
-        boolean givesUp = !isCaughtUp() && group.now() - progressAt >= PATIENCE_MS;
+        boolean givesUp = !isCaughtUp() && group.now() - progressAt >= STALL_TIMEOUT_MS;
         givenUp |= givesUp;
         return givesUp;
     }
 
-    private void putOffRetry() {
+    private void resetRetry() {
         answeredAt = group.now();
         retryMs = FIRST_RETRY_MS;
         retryAt = group.now() + retryMs;

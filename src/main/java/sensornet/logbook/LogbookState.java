@@ -98,7 +98,7 @@ public final class LogbookState {
     }
 
     /** Returns the number of unreplaced puts for the key. */
-    int concurrent(String kind, String key) {
+    int putCount(String kind, String key) {
         return puts(kind, key).size();
     }
 
@@ -119,7 +119,7 @@ public final class LogbookState {
     }
 
     /** Returns the share that is too full for this event from another peer, or empty if the event can be accepted. */
-    Optional<LogbookShare> lacksRoom(LogbookEvent event) {
+    Optional<LogbookShare> fullShareFor(LogbookEvent event) {
         EventId id = event.id();
         if (bytes(LogbookShare.STARTS) >= LogbookShare.STARTS.limit() && !ids.contains(id)
                 && !ids.contains(new EventId(id.origin(), Math.max(1, id.counter() - 1)))) {

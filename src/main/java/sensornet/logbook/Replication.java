@@ -76,9 +76,9 @@ public final class Replication implements ViewListener {
 
     /** Returns the ids of partners whose exchange is stuck, plus this peer's id if it has partners but has caught up with none. */
     public List<String> lagging() {
-        boolean lacks = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
+        boolean isBehind = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
         return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),
-                lacks ? Stream.of(roster.self()) : Stream.empty()).toList();
+                isBehind ? Stream.of(roster.self()) : Stream.empty()).toList();
     }
 
     private Stream<Exchange> allExchanges() {
@@ -97,10 +97,10 @@ public final class Replication implements ViewListener {
         checkRoom(edits);
         List<LogbookEvent> events = new ArrayList<>();
         for (Edit edit : edits) {
-            while (edit.action() != Edit.Action.LOG && log.state().concurrent(edit.kind(), edit.key()) > LogbookEvent.MAX_REPLACES) {
-                make(timeMs, author, Edit.remove(edit.kind(), edit.key())); // The key has more puts than one event can replace.
+            while (edit.action() != Edit.Action.LOG && log.state().putCount(edit.kind(), edit.key()) > LogbookEvent.MAX_REPLACES) {
+                appendEvent(timeMs, author, Edit.remove(edit.kind(), edit.key())); // The key has more puts than one event can replace.
             }
-            events.add(make(timeMs, author, edit));
+            events.add(appendEvent(timeMs, author, edit));
         }
         waiting.add(new Waiting(log.end(), group.now() + CONFIRM_WITHIN_MS, done));
         advance();
@@ -114,7 +114,7 @@ public final class Replication implements ViewListener {
         log.state().checkRoom(edits);
     }
 
-    private LogbookEvent make(long timeMs, String author, Edit edit) {
+    private LogbookEvent appendEvent(long timeMs, String author, Edit edit) {
         LogbookEvent event = next(timeMs, author, edit);
         add(event, EventText.encode(event));
         return event;
@@ -130,9 +130,9 @@ public final class Replication implements ViewListener {
     }
 
     private void add(LogbookEvent event, String text) {
-        boolean isNews = !log.state().ids().contains(event.id());
+        boolean isNew = !log.state().ids().contains(event.id());
         if (log.add(event, text)) {
-            if (isNews) {
+            if (isNew) {
                 listeners.forEach(listener -> effects.announce(() -> listener.onEvent(event)));
             }
             effects.write(text);
@@ -154,7 +154,7 @@ public final class Replication implements ViewListener {
             group.count("logbook_malformed");
             return false;
         }
-        Optional<LogbookShare> full = log.state().lacksRoom(event);
+        Optional<LogbookShare> full = log.state().fullShareFor(event);
         if (full.isPresent()) {
             group.count("logbook_full");
             if (!warnedOfFull) {
@@ -197,24 +197,24 @@ public final class Replication implements ViewListener {
     }
 
     /**
-     * Called after a repair has reduced the file to the events in {@code left}. Rewrites the current puts from memory. To recover the other
-     * events, this peer compares its log with its partners' again, as at the beginning of a view.
+     * Called after a repair has reduced the file to the events in {@code surviving}. Rewrites the current puts from memory. To recover the
+     * other events, this peer compares its log with its partners' again, as at the beginning of a view.
      */
-    public void onRepaired(EventLog left, long timeMs) {
-        log.keepOnly(left);
+    public void onRepaired(EventLog surviving, long timeMs) {
+        log.keepOnly(surviving);
         List<LogbookEvent> inForce = log.state().puts();
         for (LogbookEvent put : inForce) {
-            if (left.recover(put)) {
+            if (surviving.recover(put)) {
                 add(put, EventText.encode(put));
             }
         }
         // No partner can resend a lost event that replaced a put, so the old put would take effect again after a restart.
         if (exchanges.isEmpty()) {
             Set<LogbookEvent> stay = Set.copyOf(inForce);
-            left.state().puts().stream().filter(put -> !stay.contains(put)).forEach(put -> removeAgain(put, timeMs));
+            surviving.state().puts().stream().filter(put -> !stay.contains(put)).forEach(put -> removeAgain(put, timeMs));
         }
         for (Map<Identity, Exchange> some : List.of(exchanges, bypasses)) {
-            some.replaceAll((partner, old) -> old.anew());
+            some.replaceAll((partner, old) -> old.restarted());
             some.values().forEach(exchange -> exchange.repeat(true));
         }
         advance();
@@ -239,7 +239,7 @@ public final class Replication implements ViewListener {
             if (exchange.onTick()) {
                 group.count("logbook_not_caught_up");
                 LOG.warn("The logbook of {} has not come for {} s: this peer goes on with the rules and acknowledgements that it has",
-                        partner.id(), Exchange.PATIENCE_MS / 1_000);
+                        partner.id(), Exchange.STALL_TIMEOUT_MS / 1_000);
             }
         });
         if (exchanges.values().stream().anyMatch(Exchange::isStuck)) {

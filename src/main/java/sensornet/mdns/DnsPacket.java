@@ -23,7 +23,7 @@ sealed interface DnsPacket {
     int OPCODE = 0x7800;
     int MAX_NAME = 255;
     /** The prefix of the TXT record that identifies the sender's group. */
-    String MARK = "sensornet=";
+    String MARK_PREFIX = "sensornet=";
 
     /** A query for the name's address. */
     record Question(int id, int type) implements DnsPacket {
@@ -88,7 +88,7 @@ sealed interface DnsPacket {
                 address = data.getInt();
             } else if (counts && type == TYPE_TXT) {
                 String text = StandardCharsets.ISO_8859_1.decode(data).toString();
-                mark = text.startsWith(MARK, 1) ? text.substring(1 + MARK.length()) : mark;
+                mark = text.startsWith(MARK_PREFIX, 1) ? text.substring(1 + MARK_PREFIX.length()) : mark;
             }
         }
         return address == null ? Optional.empty() : Optional.of(new Claimant(address, mark));
@@ -159,7 +159,7 @@ sealed interface DnsPacket {
     }
 
     private static void putMark(ByteBuffer out, char recordClass, Claimant self) {
-        byte[] text = (MARK + self.mark()).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] text = (MARK_PREFIX + self.mark()).getBytes(StandardCharsets.ISO_8859_1);
         out.putChar((char) TYPE_TXT).putChar(recordClass).putInt(TTL).putChar((char) (1 + text.length)).put((byte) text.length).put(text);
     }
 

@@ -53,7 +53,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     private final Selector selector = Selector.open();
     /** This peer's rank after a view change that the mDNS thread has not processed yet, or null if there is no such change. */
     private final AtomicReference<Integer> newRank = new AtomicReference<>();
-    private final ResponseScheduler turn = new ResponseScheduler();
+    private final ResponseScheduler scheduler = new ResponseScheduler();
     private final Map<OneShot, Boolean> oneShots = BoundedMap.of(MAX_ONE_SHOTS);
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, 1, Duration.ofHours(1));
     private int rank = -1;
@@ -178,25 +178,25 @@ public final class GroupName implements ViewListener, AutoCloseable {
         Claimant self = new Claimant(ByteBuffer.wrap(own.getAddress()).getInt(), marks.get(0));
         claim.probe(wanted.number(), now());
         while (!closed && own.equals(address.get())) {
-            takeView();
+            applyViewChange();
             InetSocketAddress from = (InetSocketAddress) channel.receive(packet.clear());
             if (from != null) {
-                hear(from, DnsPacket.read(packet.flip(), wanted.name()), self);
+                onPacket(from, DnsPacket.read(packet.flip(), wanted.name()), self);
             }
-            speak(channel, self);
+            sendDue(channel, self);
             if (from == null) {
-                long due = Math.min(turn.due(), rank < 0 ? ResponseScheduler.NEVER : claim.due());
+                long due = Math.min(scheduler.due(), rank < 0 ? ResponseScheduler.NEVER : claim.due());
                 selector.select(due == ResponseScheduler.NEVER ? CHECK_MS : Math.max(1, due - now()));
                 selector.selectedKeys().clear();
             }
         }
     }
 
-    private void takeView() {
+    private void applyViewChange() {
         Integer changed = newRank.getAndSet(null);
         if (changed != null) {
             rank = changed;
-            turn.onView(rank, now());
+            scheduler.onView(rank, now());
             // The rival belongs to this group after all: it ran an earlier release, or had no key yet.
             if (members.contains(wanted.rival())) {
                 wanted = KeptName.plain(wanted.group());
@@ -206,7 +206,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     }
 
     /** Sends any probe or answer that is due. Probing waits for a view, which is needed to distinguish members from other hosts. */
-    private void speak(DatagramChannel channel, Claimant self) throws IOException {
+    private void sendDue(DatagramChannel channel, Claimant self) throws IOException {
         NameClaim.Step step = rank < 0 ? NameClaim.Step.NOTHING : claim.step(now());
         if (step == NameClaim.Step.PROBE) {
             channel.send(ByteBuffer.wrap(DnsPacket.probe(wanted.name(), self)), MDNS);
@@ -217,28 +217,28 @@ public final class GroupName implements ViewListener, AutoCloseable {
                 conflict().ifPresent(line -> limitedLog.warn("conflict", line));
             }
             limitedLog.info(held.name(), "This peer is one of those that answer for " + held.name());
-            turn.onView(rank, now());
+            scheduler.onView(rank, now());
         }
-        if (turn.takeTurn(now()) && claim.isHeld()) {
+        if (scheduler.takeTurn(now()) && claim.isHeld()) {
             answer(channel, self);
         }
     }
 
-    private void hear(InetSocketAddress from, DnsPacket packet, Claimant self) {
+    private void onPacket(InetSocketAddress from, DnsPacket packet, Claimant self) {
         if (packet instanceof DnsPacket.Question question) {
-            turn.onQuestion(now());
+            scheduler.onQuestion(now());
             if (from.getPort() != MDNS.getPort()) {
                 oneShots.put(new OneShot(from, question), true);
             }
         } else if (packet instanceof DnsPacket.Probe probe && isStranger(probe.from(), self)) {
             claim.onStrangersProbe(self, probe.from(), now());
-            turn.onProbe(now());
+            scheduler.onProbe(now());
         } else if (packet instanceof DnsPacket.Answer answer && from.getPort() == MDNS.getPort()) {
-            hearAnswer(answer.from(), self);
+            onAnswer(answer.from(), self);
         }
     }
 
-    private void hearAnswer(Claimant other, Claimant self) {
+    private void onAnswer(Claimant other, Claimant self) {
         if (isStranger(other, self)) {
             claim.onStrangersAnswer(now());
             if (claim.number() != wanted.number()) {
@@ -246,8 +246,8 @@ public final class GroupName implements ViewListener, AutoCloseable {
                 oneShots.clear();
             }
         } else if (other.address() != self.address()) {
-            turn.onAnswerOfAnother();
-            if (turn.due() == ResponseScheduler.NEVER) {
+            scheduler.onMemberAnswer();
+            if (scheduler.due() == ResponseScheduler.NEVER) {
                 oneShots.clear();
             }
         }

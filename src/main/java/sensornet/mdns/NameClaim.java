@@ -6,7 +6,7 @@ package sensornet.mdns;
  */
 final class NameClaim {
     static final long PROBE_EVERY_MS = 250;
-    static final int MOST_NAMES = 99;
+    static final int MAX_NAMES = 99;
     private static final int PROBES = 3;
     private static final long DEFER_MS = 1_000;
     /** The number of name conflicts after which each new attempt is delayed by {@link #SLOW_TRY_MS}. */
@@ -18,7 +18,7 @@ final class NameClaim {
 
     /** The current name's number: 1 for {@code GROUP}, 2 for {@code GROUP-2}, and so on. */
     private int number = 1;
-    private int lost;
+    private int conflicts;
     private int probes;
     private boolean isHeld;
     private long due = ResponseScheduler.NEVER;
@@ -37,8 +37,8 @@ final class NameClaim {
     }
 
     /** Starts probing for the name with the given number. It pauses first, so that answers still in flight are ignored. */
-    void probe(int name, long from) {
-        number = name;
+    void probe(int nameNumber, long from) {
+        number = nameNumber;
         probes = 0;
         isHeld = false;
         due = from + PROBE_EVERY_MS;
@@ -57,8 +57,8 @@ final class NameClaim {
         if (isHeld) {
             probe(number, now);
         } else if (probes > 0) {
-            lost = Math.min(QUICK_TRIES, lost + 1);
-            probe(number % MOST_NAMES + 1, now + (lost == QUICK_TRIES ? SLOW_TRY_MS : 0));
+            conflicts = Math.min(QUICK_TRIES, conflicts + 1);
+            probe(number % MAX_NAMES + 1, now + (conflicts == QUICK_TRIES ? SLOW_TRY_MS : 0));
         }
     }
 

@@ -34,7 +34,7 @@ final class ResponseScheduler {
         due = Math.min(due, Math.max(nextAllowed, now));
     }
 
-    void onAnswerOfAnother() {
+    void onMemberAnswer() {
         if (rank != 0) {
             due = NEVER;
         }

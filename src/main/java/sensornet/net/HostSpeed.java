@@ -12,8 +12,8 @@ import sensornet.tls.TlsRehearsal;
 public final class HostSpeed {
     private static final Logger LOG = LoggerFactory.getLogger(HostSpeed.class);
     /** The reference duration of a first TLS handshake. A desktop computer needs less. */
-    private static final long USUAL_MS = 500;
-    private static final int MOST_FACTOR = 8;
+    private static final long REFERENCE_MS = 500;
+    private static final int MAX_FACTOR = 8;
 
     private HostSpeed() {
     }
@@ -26,7 +26,7 @@ public final class HostSpeed {
         long began = System.nanoTime();
         boolean isDone = TlsRehearsal.run(tls);
         long tookMs = (System.nanoTime() - began) / 1_000_000;
-        long joinTimeoutMs = given.joinTimeoutMs() * Math.min(MOST_FACTOR, tookMs / USUAL_MS);
+        long joinTimeoutMs = given.joinTimeoutMs() * Math.min(MAX_FACTOR, tookMs / REFERENCE_MS);
         if (!isDone || joinTimeoutMs <= given.joinTimeoutMs()) {
             return given;
         }

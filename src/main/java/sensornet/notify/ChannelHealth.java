@@ -63,7 +63,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         if (kind.equals("ping")) {
             return "the service that detects power failures";
         }
-        return person.isEmpty() ? ChannelSpec.spoken(name) : person;
+        return person.isEmpty() ? ChannelSpec.label(name) : person;
     }
 
     private String meaning() {
@@ -85,7 +85,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         String what = "channel " + name;
         if (hosts.isEmpty()) {
             return Optional.of(Finding.trouble("channel_gone", name, "no running host has " + what,
-                    person.isEmpty() ? "add its --" + option() + " option to more hosts" : newCode(person)));
+                    person.isEmpty() ? "add its --" + option() + " option to more hosts" : missingBaseAdvice(person)));
         }
         if (!problem.isEmpty()) {
             return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy())
@@ -106,7 +106,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
     }
 
     /** Returns the advice for when no running host has the ntfy channel from which the person's topic is derived. */
-    static String newCode(String person) {
+    static String missingBaseAdvice(String person) {
         return "start a host that has the owner's ntfy channel. A new QR code is needed only if the owner's topic was replaced:"
                 + " in that case, press 'New code' on the dashboard, or run peer person set " + person + " --new-code";
     }

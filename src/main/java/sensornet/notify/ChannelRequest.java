@@ -34,34 +34,34 @@ final class ChannelRequest implements Errand.Context {
 
     final Send send;
     private final Sender sender;
-    private final Surroundings around;
+    private final Shared shared;
     private Closeable connection;
     private boolean isAborted;
     /** The {@link System#nanoTime} at which the current operation began, or null while the request waits for button taps. */
     private volatile Long busySince;
 
     /** The dependencies that all of a notifier's requests share. */
-    record Surroundings(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
-            Function<String, SensorLabel> labels, Supplier<List<Notice>> ringing, Supplier<List<String>> lastValues,
+    record Shared(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
+            Function<String, SensorLabel> labels, Supplier<List<Notice>> unacknowledged, Supplier<List<String>> lastValues,
             Supplier<String> title) {
     }
 
-    ChannelRequest(Send send, Sender sender, Surroundings around) {
+    ChannelRequest(Send send, Sender sender, Shared shared) {
         this.send = send;
         this.sender = sender;
-        this.around = around;
+        this.shared = shared;
         busySince = System.nanoTime();
     }
 
     /** @param nanos the current {@link System#nanoTime} */
-    boolean hangs(long nanos) {
+    boolean isHung(long nanos) {
         Long since = busySince;
         boolean hasReport = send.errand() instanceof Errand.Tell tell && !tell.memo().attachment().isEmpty();
         return since != null && (nanos - since) / 1_000_000 > (hasReport ? HUNG_REPORT_MS : HUNG_MS);
     }
 
     /** Suspends hang detection while listening for button taps, because the open stream has its own timeout. */
-    private void restIfListening() {
+    private void idleIfListening() {
         if (send.errand() instanceof Errand.Listen) {
             busySince = null;
         }
@@ -86,39 +86,39 @@ final class ChannelRequest implements Errand.Context {
 
     @Override
     public String group() {
-        return around.group;
+        return shared.group;
     }
 
     @Override
     public String title() {
-        return around.title.get();
+        return shared.title.get();
     }
 
     @Override
     public String link() {
-        return around.link.get();
+        return shared.link.get();
     }
 
     @Override
     public SensorLabel label(String sensor, String host) {
-        return sensor.isEmpty() ? new SensorLabel(host, "") : around.labels.apply(sensor);
+        return sensor.isEmpty() ? new SensorLabel(host, "") : shared.labels.apply(sensor);
     }
 
     @Override
     public Map<String, SensorLabel> ringing() {
-        Map<String, SensorLabel> ringing = new LinkedHashMap<>();
-        around.ringing.get().forEach(notice -> ringing.put(notice.alarm(), label(notice.sensor(), notice.host())));
-        return ringing;
+        Map<String, SensorLabel> labels = new LinkedHashMap<>();
+        shared.unacknowledged.get().forEach(notice -> labels.put(notice.alarm(), label(notice.sensor(), notice.host())));
+        return labels;
     }
 
     @Override
     public List<String> lastValues() {
-        return around.lastValues.get();
+        return shared.lastValues.get();
     }
 
     @Override
     public Optional<SummaryHooks.Attachment> attachment(Memo memo) {
-        SummaryHooks hooks = around.summaries.get();
+        SummaryHooks hooks = shared.summaries.get();
         if (hooks == null || memo.attachment().isEmpty()) {
             return Optional.empty();
         }
@@ -137,14 +137,14 @@ final class ChannelRequest implements Errand.Context {
     @Override
     public void tapped(ButtonTap tap) {
         busySince = System.nanoTime();
-        around.taps.tapped(send.channel(), sender.traits(), tap);
-        restIfListening();
+        shared.taps.tapped(send.channel(), sender.traits(), tap);
+        idleIfListening();
     }
 
     @Override
     public synchronized void closeOnAbort(Closeable open) {
         connection = open;
-        restIfListening();
+        idleIfListening();
         if (isAborted) {
             abort();
         }

@@ -51,14 +51,14 @@ public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
     /** How long shutdown waits for requests in progress. If a send is not recorded by then, the next host repeats it. */
     private static final long STOP_MS = 2_000;
-    private static final long AFTER_FAULT_MS = 5_000;
+    private static final long ERROR_RETRY_MS = 5_000;
     private static final int MAX_HUNG = 16;
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Logbook logbook;
     private final Delivery delivery;
-    private final Predicate<String> hushed;
-    private final ChannelRequest.Surroundings around;
+    private final Predicate<String> muted;
+    private final ChannelRequest.Shared shared;
     private final NotifySettings settings;
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
     /** The finished requests that {@link Delivery} has not seen yet; at most one for each channel and task. */
@@ -67,7 +67,7 @@ public final class Notifier implements AutoCloseable {
     private final Queue<Thread> hung = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final Semaphore work = new Semaphore(0);
-    private final long origin = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     /** The senders by channel id. The map is replaced when the people in the logbook change. */
     private volatile Map<String, Sender> senders = Map.of();
     private volatile DeliveryState state = DeliveryState.empty();
@@ -81,27 +81,27 @@ public final class Notifier implements AutoCloseable {
     /**
      * Creates a notifier. The three callbacks are invoked with no lock held.
      *
-     * @param hushed whether the alarm with the given id is currently acknowledged or snoozed
+     * @param muted whether the alarm with the given id is currently acknowledged or snoozed
      * @param link the URL of this peer's dashboard, or empty if other machines cannot reach it
      * @param recording false while the group has its quorum but still records nothing; no ping is sent then
      */
-    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording) {
-        this(settings, logbook, hushed, link, recording, null);
+    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> muted, Supplier<String> link, BooleanSupplier recording) {
+        this(settings, logbook, muted, link, recording, null);
     }
 
     /** Creates a notifier that also supports buttons, {@code dark=} and memos, unless {@code site} is null. */
-    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> hushed, Supplier<String> link, BooleanSupplier recording,
+    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> muted, Supplier<String> link, BooleanSupplier recording,
             WatchedSite site) {
         this.logbook = logbook;
-        this.hushed = hushed;
-        around = new ChannelRequest.Surroundings(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
-                () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::ringing,
+        this.muted = muted;
+        shared = new ChannelRequest.Shared(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
+                () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::unacknowledged,
                 site == null ? List::of : site::lastValues, () -> GroupSetting.TITLE.valueIn(logbook));
         this.settings = settings;
         senders = sendersWith(Map.of());
         Map<String, ChannelTraits> traits = new HashMap<>();
         senders.forEach((id, sender) -> traits.put(id, sender.traits()));
-        delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, hushed, recording);
+        delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, muted, recording);
     }
 
     /** Sets the hooks that build a summary's attachment and handle its button. */
@@ -163,7 +163,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns the status of every channel and ping in the group. */
     public List<ChannelHealth> channels() {
-        return state.health(hushed, now());
+        return state.health(muted, now());
     }
 
     /** Returns a {@link Phone} for each of the group's channels that has buttons. */
@@ -174,14 +174,14 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns whether any open alarm is neither acknowledged nor snoozed. */
     @Internal
-    public boolean isAnyRinging() {
-        return state.isAnyRinging(hushed);
+    public boolean hasUnacknowledged() {
+        return state.hasUnsilencedAlarm(muted);
     }
 
     /** Returns, for each open alarm's id, which channels have been notified and which are next. */
     @Internal
-    public Map<String, List<Told>> told() {
-        return state.told(hushed, now(), System.currentTimeMillis());
+    public Map<String, List<Told>> notified() {
+        return state.notifications(muted, now(), System.currentTimeMillis());
     }
 
     /** Returns a finding for each channel name under which hosts send to different ntfy topics. */
@@ -234,20 +234,21 @@ public final class Notifier implements AutoCloseable {
     private void sendThrough(BiConsumer<String, BooleanSupplier> gate, String channel, Sender sender, Notice notice) {
         Send send = new Send(ChannelSpec.of(channel, sender.kind(), 0), List.of(notice));
         gate.accept(channel, () -> {
-            SendResult result = new ChannelRequest(send, sender, around).run();
+            SendResult result = new ChannelRequest(send, sender, shared).run();
             log(send, result);
             return result.isSent();
         });
     }
 
-    private List<Notice> ringing() {
+    private List<Notice> unacknowledged() {
         List<Notice> all = logbook.all(Notice.KIND).stream().flatMap(event -> Notice.of(event).stream()).toList();
-        Set<String> over = all.stream().filter(n -> n.state() == Notice.State.CLEARED).map(Notice::alarm).collect(Collectors.toSet());
-        return all.stream().filter(n -> n.state() == Notice.State.RAISED && !over.contains(n.alarm()) && !hushed.test(n.alarm())).toList();
+        Set<String> cleared = all.stream().filter(n -> n.state() == Notice.State.CLEARED).map(Notice::alarm).collect(Collectors.toSet());
+        return all.stream().filter(n -> n.state() == Notice.State.RAISED && !cleared.contains(n.alarm())
+                && !muted.test(n.alarm())).toList();
     }
 
     private long now() {
-        return (System.nanoTime() - origin) / 1_000_000;
+        return (System.nanoTime() - startNanos) / 1_000_000;
     }
 
     private void run() {
@@ -260,7 +261,7 @@ public final class Notifier implements AutoCloseable {
             }
             requests.keySet().forEach(ChannelRequest::abort);
             Threads.join(STOP_MS, requests.values().toArray(Thread[]::new));
-            record();
+            recordResults();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -268,7 +269,7 @@ public final class Notifier implements AutoCloseable {
 
     private long step() {
         try {
-            record();
+            recordResults();
             giveUpHung();
             Delivery.Step step = delivery.step(now(), System.currentTimeMillis());
             if (!step.state().people().equals(state.people())) {
@@ -276,7 +277,7 @@ public final class Notifier implements AutoCloseable {
             }
             state = step.state();
             for (Send send : step.sends()) {
-                ChannelRequest request = new ChannelRequest(send, senders.get(send.channel().id()), around);
+                ChannelRequest request = new ChannelRequest(send, senders.get(send.channel().id()), shared);
                 requests.put(request, Threads.start("notify-" + send.channel().id(), () -> request(request)));
             }
             requests.keySet().stream().filter(request -> delivery.isCalledOff(request.send)).forEach(ChannelRequest::abort);
@@ -285,7 +286,7 @@ public final class Notifier implements AutoCloseable {
         } catch (RuntimeException e) {
             // Keep this thread alive. Otherwise the host would stay responsible for its channels but send nothing.
             limited.warn("fault", "Messages are delayed by an internal error: " + e);
-            return now() + AFTER_FAULT_MS;
+            return now() + ERROR_RETRY_MS;
         }
     }
 
@@ -303,7 +304,7 @@ public final class Notifier implements AutoCloseable {
         return next;
     }
 
-    private void record() {
+    private void recordResults() {
         for (Ended next = ended.poll(); next != null; next = ended.poll()) {
             if (requests.remove(next.request()) != null) { // A request that was abandoned as hung is already reported.
                 delivery.finished(next.request().send, next.result(), now());
@@ -315,7 +316,7 @@ public final class Notifier implements AutoCloseable {
     private void giveUpHung() {
         hung.removeIf(given -> !given.isAlive());
         requests.forEach((request, running) -> {
-            if (request.hangs(System.nanoTime()) && hung.size() < MAX_HUNG) {
+            if (request.isHung(System.nanoTime()) && hung.size() < MAX_HUNG) {
                 SendResult result = SendResult.failed("the request hangs");
                 hung.add(requests.remove(request));
                 request.abort();

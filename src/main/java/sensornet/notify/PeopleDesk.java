@@ -31,7 +31,7 @@ public final class PeopleDesk {
     /** The limit exists because each person needs a stream for button taps, and ntfy allows only 30 streams per IP address. */
     private static final int MAX_PEOPLE = 12;
     /** People get a delay by default, because notifying a second topic at once can exhaust the ntfy.sh quota in one power failure. */
-    private static final Duration USUAL_DELAY = Duration.ofMinutes(30);
+    private static final Duration DEFAULT_DELAY = Duration.ofMinutes(30);
 
     private final Logbook logbook;
     private final NotifySettings settings;
@@ -88,7 +88,7 @@ public final class PeopleDesk {
         if (people().size() >= MAX_PEOPLE) {
             throw new IllegalArgumentException("a group can have at most " + MAX_PEOPLE + " people: remove one before you add " + name);
         }
-        Person person = new Person(name, after.orElse(USUAL_DELAY).toMillis(), salts.get(), bases.choose(base));
+        Person person = new Person(name, after.orElse(DEFAULT_DELAY).toMillis(), salts.get(), bases.choose(base));
         String summary = "Added " + name + ", who is notified " + PersonText.when(person.afterMs());
         return new Decision(name, explained(summary, person), List.of(person.edit(summary)), Optional.of(bases.topic(person)));
     }
@@ -182,7 +182,7 @@ public final class PeopleDesk {
     }
 
     private String explained(String summary, Person person) {
-        String text = summary + ".\n" + PersonText.whatSheMisses(person.name(), person.afterMs());
+        String text = summary + ".\n" + PersonText.limitations(person.name(), person.afterMs());
         List<Person> others = people().stream().filter(other -> !other.name().equals(person.name())).toList();
         long before = immediateOnPublicServer(settings, others);
         long after = immediateOnPublicServer(settings, Stream.concat(others.stream(), Stream.of(person)).toList());

@@ -41,7 +41,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
     String choose(String chosen) {
         List<Destination> options = ntfyOptions();
         if (options.isEmpty()) {
-            throw notHere(entry -> entry.spec().kind() == ChannelSpec.Kind.NTFY, "a person's topic is derived from your ntfy channel,"
+            throw missingBase(entry -> entry.spec().kind() == ChannelSpec.Kind.NTFY, "a person's topic is derived from your ntfy channel,"
                     + " but no running host has one: add it with peer setup, or with --notify ntfy://TOPIC");
         }
         List<Destination> found = chosen.isEmpty() ? candidates() : options.stream().filter(o -> o.spec().id().equals(chosen)).toList();
@@ -58,12 +58,12 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
 
     /** @throws IllegalArgumentException with a one-line message, if this host does not have the person's base channel */
     NtfyTopic topic(Person person) {
-        String gone = "no running host has channel " + person.name() + ": " + ChannelHealth.newCode(person.name());
+        String gone = "no running host has channel " + person.name() + ": " + ChannelHealth.missingBaseAdvice(person.name());
         return settings.senderOf(person).map(NtfyTopic::of)
-                .orElseThrow(() -> notHere(entry -> entry.traits().target().equals(person.base()), gone));
+                .orElseThrow(() -> missingBase(entry -> entry.traits().target().equals(person.base()), gone));
     }
 
-    private IllegalArgumentException notHere(Predicate<ChannelOffer.Entry> isBase, String ifNowhere) {
+    private IllegalArgumentException missingBase(Predicate<ChannelOffer.Entry> isBase, String ifNowhere) {
         Roster roster = logbook.roster();
         List<String> hosts = logbook.all(ChannelOffer.KIND).stream().filter(offer -> ChannelOffer.entries(offer).anyMatch(isBase))
                 .map(LogbookEvent::key).filter(roster.members()::contains).toList();

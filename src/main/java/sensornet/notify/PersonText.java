@@ -52,7 +52,7 @@ public final class PersonText {
         return afterMs == 0 ? "at once" : "if nobody acknowledges an alarm within " + DurationText.words(afterMs);
     }
 
-    public static String whatSheMisses(String name, long afterMs) {
+    public static String limitations(String name, long afterMs) {
         String always = name + " will not get \"The site is dark\" (sent when all hosts are offline), or alarms that a rule sends"
                 + " only to other channels.";
         return afterMs == 0 ? always : always + "\n" + name + " will also not get summaries, or alarms that end or are acknowledged"

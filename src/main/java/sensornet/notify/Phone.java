@@ -20,15 +20,15 @@ import sensornet.notify.delivery.PhoneAnswer;
  * does not. Times are milliseconds since 1970.
  *
  * @param name the id of the channel
- * @param asked the last drill (test alarm) sent to the phone
+ * @param lastDrill the last drill (test alarm) sent to the phone
  */
 @Internal
-public record Phone(String name, boolean isPerson, String target, Optional<DrillSent> asked, Optional<PhoneAnswer> answer) {
+public record Phone(String name, boolean isPerson, String target, Optional<DrillSent> lastDrill, Optional<PhoneAnswer> answer) {
     private static final String FINDING = "phone_unanswered";
     /** Above this number, overdue phones share one finding, so that they do not crowd all other advice out of a summary. */
-    private static final int MAX_SINGLE = 3;
+    private static final int MAX_SEPARATE_FINDINGS = 3;
     /** How long a drill may stay unanswered before it is overdue. Three days cover a long weekend. */
-    private static final long PATIENCE_MS = Duration.ofDays(3).toMillis();
+    private static final long OVERDUE_MS = Duration.ofDays(3).toMillis();
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
 
     public static Phone of(Logbook logbook, String name, boolean isPerson, String target) {
@@ -37,11 +37,11 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
 
     /** Returns the last drill, unless the phone has answered since it was sent. */
     public Optional<DrillSent> unanswered() {
-        return asked.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
+        return lastDrill.filter(drill -> answer.filter(drill::isAnsweredBy).isEmpty());
     }
 
     public boolean isOverdue(long now) {
-        return unanswered().filter(drill -> now - drill.waitsSince() >= PATIENCE_MS).isPresent();
+        return unanswered().filter(drill -> now - drill.unansweredSince() >= OVERDUE_MS).isPresent();
     }
 
     /** Returns whether the phone has answered at some time, and has no overdue drill. */
@@ -53,15 +53,15 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
     public String text(long now, ZoneId zone) {
         String known = answer.map(last -> "answered on " + day(last.at(), now, zone)).orElse("not confirmed yet");
         String but = answer.isPresent() ? ", but not the drill of " : "; no answer to the drill of ";
-        return known + unanswered().map(drill -> but + day(drill.waitsSince(), now, zone)).orElse("");
+        return known + unanswered().map(drill -> but + day(drill.unansweredSince(), now, zone)).orElse("");
     }
 
     /** Returns the findings about overdue phones. Their severity is ADVICE if another phone is confirmed, and TROUBLE otherwise. */
     public static List<Finding> findings(List<Phone> phones, long now, ZoneId zone) {
-        boolean isAnyHeard = phones.stream().anyMatch(phone -> phone.isConfirmed(now));
-        Finding.Severity severity = isAnyHeard ? Finding.Severity.ADVICE : Finding.Severity.TROUBLE;
+        boolean isAnyConfirmed = phones.stream().anyMatch(phone -> phone.isConfirmed(now));
+        Finding.Severity severity = isAnyConfirmed ? Finding.Severity.ADVICE : Finding.Severity.TROUBLE;
         List<Phone> overdue = phones.stream().filter(phone -> phone.isOverdue(now)).toList();
-        if (overdue.size() <= MAX_SINGLE) {
+        if (overdue.size() <= MAX_SEPARATE_FINDINGS) {
             return overdue.stream().map(phone -> phone.finding(severity, now, zone)).toList();
         }
         String names = overdue.stream().map(Phone::name).collect(Collectors.joining(", "));
@@ -71,7 +71,7 @@ public record Phone(String name, boolean isPerson, String target, Optional<Drill
 
     private Finding finding(Finding.Severity severity, long now, ZoneId zone) {
         String text = "alarms may not reach " + name + ", whose phone has not answered the drill of "
-                + day(asked.orElseThrow().waitsSince(), now, zone);
+                + day(lastDrill.orElseThrow().unansweredSince(), now, zone);
         String test = isPerson ? "peer person test " + name : Finding.TEST_COMMAND;
         return new Finding(FINDING, severity, name, text,
                 "check the ntfy app on that phone, run " + test + ", and tap \"I hear it\"").withCommand(test);

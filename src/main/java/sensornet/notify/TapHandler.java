@@ -41,7 +41,7 @@ final class TapHandler {
     private final WatchedSite site;
     private final Supplier<SummaryHooks> summaries;
     /** The time at which each channel may send a full burst again. Each answer advances it by {@link #ANSWER_COST_MS}. */
-    private final Map<String, Long> paidAt = new HashMap<>();
+    private final Map<String, Long> refilledAt = new HashMap<>();
 
     /** @param summaries supplies the summary hooks, or null while there are none */
     TapHandler(Logbook logbook, WatchedSite site, Supplier<SummaryHooks> summaries) {
@@ -58,20 +58,20 @@ final class TapHandler {
     void tapped(ChannelSpec channel, ChannelTraits traits, ButtonTap tap) {
         String by = tap.device().isEmpty() ? channel.id() : tap.device() + " (" + channel.id() + ")";
         SummaryHooks hooks = summaries.get();
-        boolean isOfTest = !tap.ids().isEmpty() && wasSent(tap.ids().get(0), State.TEST);
-        boolean taken = switch (tap.button()) {
+        boolean isTest = !tap.ids().isEmpty() && wasSent(tap.ids().get(0), State.TEST);
+        boolean handled = switch (tap.button()) {
             // Hosts before release 0.9.0 put an Acknowledge button on their test messages.
-            case ACKNOWLEDGE -> isOfTest ? answerTest(channel, tap) : acknowledge(tap, by);
-            case HEARD -> isOfTest && answerTest(channel, tap);
+            case ACKNOWLEDGE -> isTest ? answerTest(channel, tap) : acknowledge(tap, by);
+            case HEARD -> isTest && answerTest(channel, tap);
             case STATUS -> answer(channel, tap, "Status", site::status);
             case CHECKED -> hooks != null && hooks.checked(tap.ids().get(0), by, tap.timeMs());
             case UNKNOWN -> false;
         };
-        taken |= traits.hasButtons() && showsThatItIsHeard(tap, isOfTest) && confirm(traits.target(), tap);
-        if (!taken) {
+        handled |= traits.hasButtons() && provesDelivery(tap, isTest) && confirm(traits.target(), tap);
+        if (!handled) {
             site.count("replies_ignored");
         }
-        if (!taken && tap.isFresh()) {
+        if (!handled && tap.isFresh()) {
             limited.info(channel.id(), "Ignored a reply on " + channel.id() + ": it is about nothing open, or came too soon after another");
         }
     }
@@ -80,10 +80,10 @@ final class TapHandler {
      * Returns whether the tap proves that alarms reach the phone. Acknowledging a recent alarm does, even if a colleague was faster. The
      * Status button does not, because it can be tapped on any old message.
      */
-    private boolean showsThatItIsHeard(ButtonTap tap, boolean isOfTest) {
+    private boolean provesDelivery(ButtonTap tap, boolean isTest) {
         return switch (tap.button()) {
             case HEARD -> true;
-            case ACKNOWLEDGE -> isOfTest || tap.ids().stream().anyMatch(id -> wasSent(id, State.RAISED));
+            case ACKNOWLEDGE -> isTest || tap.ids().stream().anyMatch(id -> wasSent(id, State.RAISED));
             case STATUS, CHECKED, UNKNOWN -> false;
         };
     }
@@ -114,7 +114,7 @@ final class TapHandler {
         Map<String, Double> shown = new HashMap<>();
         tap.ids().stream().filter(id -> !wasSent(id, State.CLEARED) && tap.timeMs() > lastTap(id))
                 .flatMap(id -> message(id, State.RAISED).stream()).forEach(first -> shown.put(first.alarm(),
-                        tap.shown(first.alarm()).orElse(first.value() == null ? Double.NaN : first.value().doubleValue())));
+                        tap.shownValue(first.alarm()).orElse(first.value() == null ? Double.NaN : first.value().doubleValue())));
         if (shown.isEmpty()) {
             return false;
         }
@@ -130,7 +130,7 @@ final class TapHandler {
         if (!tap.isFresh() || tap.timeMs() < lastTap(subject) + ANSWER_GAP_MS) {
             return false;
         }
-        if (!tryToPay(channel.id(), tap.timeMs())) {
+        if (!tryAcquire(channel.id(), tap.timeMs())) {
             return false;
         }
         Memo memo = Memo.brief(Notice.digest(subject + tap.timeMs()), subject, title, text.get(), channel.id());
@@ -139,12 +139,12 @@ final class TapHandler {
     }
 
     /** Counts one answer against the channel's rate limit, or returns false if the limit is reached. */
-    private synchronized boolean tryToPay(String channel, long now) {
-        long paid = Math.max(now, paidAt.getOrDefault(channel, now)) + ANSWER_COST_MS;
-        if (paid > now + ANSWER_BURST * ANSWER_COST_MS) {
+    private synchronized boolean tryAcquire(String channel, long now) {
+        long refillTime = Math.max(now, refilledAt.getOrDefault(channel, now)) + ANSWER_COST_MS;
+        if (refillTime > now + ANSWER_BURST * ANSWER_COST_MS) {
             return false;
         }
-        paidAt.put(channel, paid);
+        refilledAt.put(channel, refillTime);
         return true;
     }
 

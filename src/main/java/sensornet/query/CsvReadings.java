@@ -29,7 +29,7 @@ import sensornet.payload.Ids;
 
 /** Reads past readings from a data directory's CSV files, from their ends or through their time indexes. Thread-safe. */
 public final class CsvReadings implements PastReadings {
-    private static final int BEFORE = CsvHeader.BEFORE_VALUES;
+    private static final int FIRST_VALUE = CsvHeader.BEFORE_VALUES;
     /** The time limit for building a missing index, enough for about a billion rows. */
     private static final long INDEX_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -46,7 +46,7 @@ public final class CsvReadings implements PastReadings {
     public List<String> sensors() throws IOException {
         try (Stream<Path> files = LiveFiles.list(history.directory())) {
             // Include files that have vanished, so that a report waits for their rebuild instead of omitting the sensor.
-            return Stream.concat(files.map(file -> file.toFile().getName()), WrittenFiles.in(history.directory()).stream()).distinct()
+            return Stream.concat(files.map(file -> file.toFile().getName()), WrittenFiles.namesIn(history.directory()).stream()).distinct()
                     .filter(CsvName::matches).map(CsvName::sensor).filter(Ids::isId).collect(Collectors.toList());
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -63,7 +63,7 @@ public final class CsvReadings implements PastReadings {
     /** Returns the quantity columns of the sensor's file in order, or an empty list if the file cannot be read. */
     List<String> quantities(String sensor) {
         try (SensorFile file = new SensorFile(file(sensor))) {
-            return file.columns().subList(BEFORE, file.columns().size());
+            return file.columns().subList(FIRST_VALUE, file.columns().size());
         } catch (IOException e) {
             return List.of();
         }
@@ -79,9 +79,9 @@ public final class CsvReadings implements PastReadings {
                     continue;
                 }
                 List<String> quantities = row.values().size() == CommittedReading.USUAL.size() ? CommittedReading.USUAL
-                        : file.columns().subList(BEFORE, BEFORE + row.values().size());
+                        : file.columns().subList(FIRST_VALUE, FIRST_VALUE + row.values().size());
                 readings.add(reading(sensor, row.sequence(), quantities,
-                        field -> field < BEFORE ? row.timestamp() : row.values().get(field - BEFORE)));
+                        field -> field < FIRST_VALUE ? row.timestamp() : row.values().get(field - FIRST_VALUE)));
             }
         } catch (NoSuchFileException e) {
             return List.of();
@@ -94,7 +94,7 @@ public final class CsvReadings implements PastReadings {
     private static CommittedReading reading(String sensor, long sequence, List<String> quantities, IntFunction<String> fields) {
         List<Value> values = new ArrayList<>();
         for (int i = 0; i < quantities.size(); i++) {
-            String digits = fields.apply(BEFORE + i);
+            String digits = fields.apply(FIRST_VALUE + i);
             if (!digits.isEmpty()) {
                 values.add(new Value(quantities.get(i), digits));
             }
@@ -124,7 +124,7 @@ public final class CsvReadings implements PastReadings {
             if (last >= written - SensorClock.PUNCTUAL_MS) {
                 return ascending(rows, last);
             }
-            long greatest = greatest(sensor, written + SensorClock.PUNCTUAL_MS);
+            long greatest = latestTimeUpTo(sensor, written + SensorClock.PUNCTUAL_MS);
             return greatest <= last ? ascending(rows, last) : ascending(endingAt(sensor, greatest, most), greatest);
         } catch (NoSuchFileException e) {
             return List.of();
@@ -145,7 +145,7 @@ public final class CsvReadings implements PastReadings {
         return kept;
     }
 
-    private long greatest(String sensor, long limit) throws IOException {
+    private long latestTimeUpTo(String sensor, long limit) throws IOException {
         long[] greatest = {Long.MIN_VALUE};
         history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {
             @Override

@@ -20,25 +20,25 @@ final class CurrentValue {
     private static final int SENSOR_INTERVALS = 5;
     private static final int OWN_INTERVALS = 3;
     /** An interval based on a single pause may really be an outage, so it is capped at these two lengths. */
-    private static final long MOST_ONLY_INTERVAL_MS = 60_000;
-    private static final int MOST_OWN_INTERVAL_MS = 20 * 60_000;
+    private static final long MAX_SINGLE_INTERVAL_MS = 60_000;
+    private static final int MAX_OWN_INTERVAL_MS = 20 * 60_000;
 
     private final String id;
     private List<String> columns = QuantityNames.COLUMNS;
     /** The highest sequence number of the sensor's rows, including rows that never became its current value. */
-    private long highest;
+    private long highestSequence;
     private long sequence;
     private String timestamp;
     private boolean imported;
     /** A CSV row with the last value of each quantity, however old; null while there is none. */
     private String line;
     /** For each quantity, the wall time of its last value. {@link #intervals} holds the milliseconds between its last two values. */
-    private long[] heard = new long[0];
+    private long[] measuredAt = new long[0];
     private int[] intervals = new int[0];
     private UsualInterval usual = new UsualInterval();
     /** The wall time of the newest reading. */
     private long newest;
-    private long times;
+    private long distinctTimes;
     /** The cached result of {@link #last()}, or null after a change. */
     private Last last;
 
@@ -63,7 +63,7 @@ final class CurrentValue {
     }
 
     boolean hasRowsAfter(long number) {
-        return highest > number;
+        return highestSequence > number;
     }
 
     boolean lacksColumnFor(CommittedReading reading) {
@@ -80,14 +80,14 @@ final class CurrentValue {
             line += ",".repeat(wider.size() - columns.size());
         }
         columns = wider;
-        heard = Arrays.copyOf(heard, wider.size() - FIRST_QUANTITY);
-        intervals = Arrays.copyOf(intervals, heard.length);
+        measuredAt = Arrays.copyOf(measuredAt, wider.size() - FIRST_QUANTITY);
+        intervals = Arrays.copyOf(intervals, measuredAt.length);
         last = null;
     }
 
     /** Updates the current value. An imported row counts only if the sensor has nothing but imported rows. */
     void take(CommittedReading reading, Arrival arrival) {
-        highest = Math.max(highest, reading.sequence());
+        highestSequence = Math.max(highestSequence, reading.sequence());
         boolean isImported = arrival.kind() == Arrival.Kind.IMPORTED;
         boolean hasNothingBetter = line == null || (imported && arrival.heard() >= newest);
         boolean isShown = arrival.isPresent() || (isImported && hasNothingBetter);
@@ -105,9 +105,9 @@ final class CurrentValue {
             int column = columns.indexOf(value.quantity());
             if (column >= FIRST_QUANTITY) {
                 int quantity = column - FIRST_QUANTITY;
-                long since = cells[column].isEmpty() ? 0 : arrival.heard() - heard[quantity];
-                intervals[quantity] = since > 0 ? (int) Math.min(since, MOST_OWN_INTERVAL_MS) : intervals[quantity];
-                heard[quantity] = arrival.heard();
+                long since = cells[column].isEmpty() ? 0 : arrival.heard() - measuredAt[quantity];
+                intervals[quantity] = since > 0 ? (int) Math.min(since, MAX_OWN_INTERVAL_MS) : intervals[quantity];
+                measuredAt[quantity] = arrival.heard();
                 cells[column] = value.digits();
             }
         }
@@ -115,7 +115,7 @@ final class CurrentValue {
         cells[1] = timestamp;
         cells[2] = id;
         line = String.join(",", cells);
-        times += arrival.heard() == newest ? 0 : 1;
+        distinctTimes += arrival.heard() == newest ? 0 : 1;
         newest = arrival.heard();
         usual.take(newest);
         last = null;
@@ -141,17 +141,17 @@ final class CurrentValue {
     /** Whether the newest reading itself has a value in that column. */
     boolean isInNewest(String column) {
         int quantity = columns.indexOf(column) - FIRST_QUANTITY;
-        return quantity >= 0 && heard[quantity] == newest;
+        return quantity >= 0 && measuredAt[quantity] == newest;
     }
 
     private String withoutStaleValues() {
-        long interval = times > 2 ? usual.millis() : Math.min(usual.millis(), MOST_ONLY_INTERVAL_MS);
-        long carried = Math.max(UsualInterval.LEAST_QUIET_MS, SENSOR_INTERVALS * interval);
+        long interval = distinctTimes > 2 ? usual.millis() : Math.min(usual.millis(), MAX_SINGLE_INTERVAL_MS);
+        long carryMs = Math.max(UsualInterval.MIN_QUIET_MS, SENSOR_INTERVALS * interval);
         String[] cells = line.split(",", -1);
         boolean any = false;
-        for (int quantity = 0; quantity < heard.length; quantity++) {
-            long limit = Math.max(carried, (long) OWN_INTERVALS * intervals[quantity]);
-            if (!cells[FIRST_QUANTITY + quantity].isEmpty() && Math.abs(newest - heard[quantity]) > limit) {
+        for (int quantity = 0; quantity < measuredAt.length; quantity++) {
+            long limit = Math.max(carryMs, (long) OWN_INTERVALS * intervals[quantity]);
+            if (!cells[FIRST_QUANTITY + quantity].isEmpty() && Math.abs(newest - measuredAt[quantity]) > limit) {
                 cells[FIRST_QUANTITY + quantity] = "";
                 any = true;
             }

@@ -40,7 +40,7 @@ final class ExtentSearch {
                 }
             });
             index.forEach((start, block) -> {
-                if (isWithin(block) ? mayBeginSomething(block) : block.latest() >= from && block.earliest() < to) {
+                if (isWithin(block) ? mayHoldFirstValue(block) : block.latest() >= from && block.earliest() < to) {
                     csv.read(start, (int) (block.end() - start));
                     csv.forEach(this::add);
                 }
@@ -60,7 +60,7 @@ final class ExtentSearch {
         return block.earliest() >= from && block.latest() < to;
     }
 
-    private boolean mayBeginSomething(BlockIndex.Entry block) {
+    private boolean mayHoldFirstValue(BlockIndex.Entry block) {
         for (int q = 0; q < began.length; q++) {
             if (block.earliest() < began[q] && block.count(q) > 0) {
                 return true;

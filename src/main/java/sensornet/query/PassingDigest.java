@@ -19,7 +19,7 @@ public final class PassingDigest {
     private boolean isInOrder = true;
     private boolean hasEnded;
     /** The file offset of the last row that was hashed. */
-    private long place;
+    private long lastOffset;
 
     /** @param before a digest that already contains the data preceding these rows */
     public PassingDigest(MessageDigest before, SensorHistory history, TimeOrderedRows.Question rows) {
@@ -40,7 +40,7 @@ public final class PassingDigest {
     public TimeOrderedRows follow(TimeOrderedRows reader) {
         if (!hasReader && reader.includes(rows) && history.mask(rows.sensor()) == RowMask.NONE) {
             hasReader = true;
-            reader.showTo(this::take);
+            reader.setObserver(this::take);
         }
         return reader;
     }
@@ -48,8 +48,8 @@ public final class PassingDigest {
     private void take(TimedRow row) {
         hasEnded = row == null || row.time() >= rows.to();
         if (!hasEnded && isInOrder && row.time() >= rows.from()) {
-            isInOrder = row.place() > place;
-            place = row.place();
+            isInOrder = row.offset() > lastOffset;
+            lastOffset = row.offset();
             row.feed(digest);
         }
     }

@@ -36,14 +36,14 @@ public record Selection(List<String> ids, List<Span> excluded, Map<String, Doubl
     /** Narrows the selection to one id. The times outside that id's stints become excluded spans. */
     @Internal
     public Selection only(String id) {
-        List<Span> left = new ArrayList<>(excluded);
+        List<Span> exclusions = new ArrayList<>(excluded);
         long end = Long.MIN_VALUE;
         for (Stint stint : stints.stream().filter(each -> each.id().equals(id)).toList()) {
-            left.add(new Span(end, stint.from()));
+            exclusions.add(new Span(end, stint.from()));
             end = stint.to();
         }
-        left.add(new Span(end == Long.MIN_VALUE ? Long.MAX_VALUE : end, Long.MAX_VALUE));
-        return new Selection(List.of(id), left.stream().filter(span -> span.from < span.to).toList(), derived, titles, List.of());
+        exclusions.add(new Span(end == Long.MIN_VALUE ? Long.MAX_VALUE : end, Long.MAX_VALUE));
+        return new Selection(List.of(id), exclusions.stream().filter(span -> span.from < span.to).toList(), derived, titles, List.of());
     }
 
     /** Returns the sorted names of the derived quantities and aliases, which need no column of their own. */

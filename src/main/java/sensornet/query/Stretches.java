@@ -51,7 +51,7 @@ public final class Stretches {
             sensors.addAll(new CsvReadings(history).sensors());
             for (String sensor : sensors) {
                 if (question.sensors.isEmpty() || question.sensors.contains(sensor)) {
-                    check(deadline);
+                    checkDeadline(deadline);
                     history.visit(sensor, deadline, true, csv -> found.marker(question, deadline));
                 }
             }
@@ -62,7 +62,7 @@ public final class Stretches {
         }
     }
 
-    private static void check(long deadline) throws IOException {
+    private static void checkDeadline(long deadline) throws IOException {
         if (System.nanoTime() - deadline > 0) {
             throw new IOException("the search takes too long");
         }
@@ -75,7 +75,7 @@ public final class Stretches {
         return new Search.Visitor() {
             @Override
             public boolean wants(long earliest, long latest) throws IOException {
-                check(deadline);
+                checkDeadline(deadline);
                 return latest >= from && earliest <= to;
             }
 

@@ -21,7 +21,7 @@ import sensornet.query.FileBlocks.Block;
  * half is dropped and read again afterwards. Not thread-safe.
  */
 public final class TimeOrderedRows {
-    private static final int BYTES_A_BLOCK = 80;
+    private static final int BYTES_PER_BLOCK = 80;
     /** The maximum number of blocks (1.6 GB of rows) that may span the same moment. The plan has to hold all of them at once. */
     private static final int MAX_OVERLAPPING = 100_000;
     private static final int MAX_REPLANS = 5;
@@ -51,7 +51,7 @@ public final class TimeOrderedRows {
     private TimedRow last;
     /** Rows before this time are skipped. */
     private long start;
-    private Consumer<TimedRow> onlooker = row -> { };
+    private Consumer<TimedRow> observer = row -> { };
 
     /** @param memory the approximate memory limit in bytes */
     public TimeOrderedRows(SensorHistory history, Question question, int memory, Heartbeat heartbeat) {
@@ -70,8 +70,8 @@ public final class TimeOrderedRows {
     }
 
     /** Sets an observer that receives every result of {@link #next}, including the final null. */
-    void showTo(Consumer<TimedRow> other) {
-        onlooker = other;
+    void setObserver(Consumer<TimedRow> other) {
+        observer = other;
     }
 
     /** Skips the rows before the given time without reading their blocks. Cheaper than a new reader, which rescans the index. */
@@ -90,7 +90,7 @@ public final class TimeOrderedRows {
             hasRow = fill();
         }
         TimedRow row = hasRow ? batch.get(position++) : null;
-        onlooker.accept(row);
+        observer.accept(row);
         return row;
     }
 
@@ -149,7 +149,7 @@ public final class TimeOrderedRows {
                 return;
             }
             (block.earliest() <= from ? begun : later).add(block);
-            if (later.size() > Math.max(1, memory / 2 / BYTES_A_BLOCK)) {
+            if (later.size() > Math.max(1, memory / 2 / BYTES_PER_BLOCK)) {
                 end = later.remove().earliest();
             }
             if (begun.size() > MAX_OVERLAPPING) {
@@ -175,7 +175,7 @@ public final class TimeOrderedRows {
         }
         next.rows.sort(TimedRow::compare);
         for (Pending each : read) {
-            long remaining = next.cut != null && each.block.latest() >= next.limit ? next.limit : each.next;
+            long remaining = next.cutoff != null && each.block.latest() >= next.limit ? next.limit : each.next;
             if (remaining != Long.MAX_VALUE) {
                 plan.add(new Pending(each.block, remaining));
             }
@@ -195,7 +195,7 @@ public final class TimeOrderedRows {
         /** The latest row time that the batch accepts, inclusive. */
         private long limit;
         /** After an overflow, the last row that was kept. */
-        private TimedRow cut;
+        private TimedRow cutoff;
         private long bytes;
         /** The earliest row time in the block that was read last. The next two fields describe the same block. */
         private long earliest;
@@ -227,8 +227,8 @@ public final class TimeOrderedRows {
             } else if (time >= from) {
                 TimedRow row = new TimedRow(csv.buf, block.start(), stored, time, columns);
                 boolean isUnread = last == null || TimedRow.compare(row, last) > 0;
-                boolean isBeforeCut = cut == null || TimedRow.compare(row, cut) < 0;
-                if (row.sequence() <= question.lastSequence && isUnread && isBeforeCut) {
+                boolean isBeforeCutoff = cutoff == null || TimedRow.compare(row, cutoff) < 0;
+                if (row.sequence() <= question.lastSequence && isUnread && isBeforeCutoff) {
                     add(row);
                 }
             }
@@ -240,8 +240,8 @@ public final class TimeOrderedRows {
             if (bytes > memory && rows.size() > 1) {
                 rows.sort(TimedRow::compare);
                 rows.subList(rows.size() / 2, rows.size()).clear();
-                cut = rows.get(rows.size() - 1);
-                limit = cut.time();
+                cutoff = rows.get(rows.size() - 1);
+                limit = cutoff.time();
                 bytes = rows.stream().mapToLong(TimedRow::bytes).sum();
             }
         }

@@ -9,8 +9,8 @@ import sensornet.csvfile.CsvRow;
 /** A reading with the requested quantities, indexed as in the query. Rows sort by time, then by sequence number. */
 public final class TimedRow {
     /** The offset of the first sub-millisecond digit in a timestamp. */
-    private static final int FINER_DIGITS_AT = "0000-00-00T00:00:00.000".length();
-    private static final int FINER_DIGITS = 6;
+    private static final int SUB_MILLI_OFFSET = "0000-00-00T00:00:00.000".length();
+    private static final int SUB_MILLI_DIGITS = 6;
     /** The estimated heap size of a row's object headers, fields and list slot. */
     private static final int OVERHEAD_BYTES = 112;
 
@@ -19,7 +19,7 @@ public final class TimedRow {
     private final long sequence;
     private final double[] values;
     private final int[] columns;
-    private final long place;
+    private final long offset;
     /** The row's CSV text, without the line feed. */
     private final byte[] line;
     private final int firstValue;
@@ -31,7 +31,7 @@ public final class TimedRow {
         sequence = row.sequence();
         int finer = 0;
         int zone = row.to(1) - 1;
-        for (int i = 0, at = row.from(1) + FINER_DIGITS_AT; i < FINER_DIGITS; i++, at++) {
+        for (int i = 0, at = row.from(1) + SUB_MILLI_OFFSET; i < SUB_MILLI_DIGITS; i++, at++) {
             finer = finer * 10 + (at < zone ? block[at] - '0' : 0);
         }
         nanos = finer;
@@ -39,7 +39,7 @@ public final class TimedRow {
         for (int q = 0; q < columns.length; q++) {
             values[q] = columns[q] < 0 ? Double.NaN : row.value(columns[q]);
         }
-        place = blockStart + row.from(0);
+        offset = blockStart + row.from(0);
         line = Arrays.copyOfRange(block, row.from(0), row.to(row.fields() - 1));
         firstValue = row.from(CsvHeader.BEFORE_VALUES) - row.from(0);
     }
@@ -92,8 +92,8 @@ public final class TimedRow {
     }
 
     /** Returns the byte offset at which the row begins in its file. */
-    long place() {
-        return place;
+    long offset() {
+        return offset;
     }
 
     void feed(MessageDigest digest) {

@@ -42,11 +42,11 @@ final class AllowedRange {
     /**
      * A part of the period during which the limits do not change.
      *
-     * @param set when the limits were set; at or after {@code to} if the first rule's limits are applied retroactively
+     * @param setAt when the limits were set; at or after {@code to} if the first rule's limits are applied retroactively
      */
-    record Term(long from, long to, List<Bound> bounds, long set, String by) {
+    record Term(long from, long to, List<Bound> bounds, long setAt, String by) {
         boolean isBeforeFirstRule() {
-            return set >= to;
+            return setAt >= to;
         }
     }
 
@@ -61,7 +61,7 @@ final class AllowedRange {
         List<Limit> limits = rules.stream()
                 .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.validity(), each.column())))
                 .sorted(Comparator.comparingLong(limit -> limit.validity.from())).toList();
-        List<Limit> first = first(limits);
+        List<Limit> first = initialLimits(limits);
         inForce = limits.stream().map(each -> new Breaches.InForce(each.rule,
                 Math.max(each.column.from(), first.contains(each) ? Long.MIN_VALUE : each.validity.from()),
                 Math.min(each.column.to(), each.validity.to()))).distinct().toList();
@@ -82,7 +82,7 @@ final class AllowedRange {
             if (at == firstSet || !bounds.equals(term.bounds)) {
                 long set = bounds.isEmpty() ? at : Math.max(at, firstSet);
                 // If this term has no duration, the next term overwrites it.
-                terms.put(term.from, new Term(term.from, at, term.bounds, term.set, term.by));
+                terms.put(term.from, new Term(term.from, at, term.bounds, term.setAt, term.by));
                 term = new Term(from, period.to(), bounds, set, changes.get(set));
             }
         }
@@ -91,7 +91,7 @@ final class AllowedRange {
     }
 
     /** Returns the sensor's initial limits. Rules entered in quick succession, such as "above 8" and "below 2", count together. */
-    private static List<Limit> first(List<Limit> byTime) {
+    private static List<Limit> initialLimits(List<Limit> byTime) {
         List<Limit> found = new ArrayList<>();
         for (Limit next : byTime) {
             ValidityPeriod first = byTime.get(0).validity;

@@ -58,7 +58,7 @@ final class Breaches {
             boolean isInPeriod = breach.from < period.to() && breach.to > Math.max(each.from, period.from());
             if (episode.kind() == Episode.Kind.BAD && episode.due() < each.to && isInPeriod) {
                 // To bound memory, breaches beyond the maximum collapse into one that spans the whole time the rule applied.
-                found.add(found.size() < Excursions.MOST_JUDGED ? breach : new InForce(each.rule, each.from, each.to));
+                found.add(found.size() < Excursions.MAX_EVALUATED ? breach : new InForce(each.rule, each.from, each.to));
             }
         });
     }

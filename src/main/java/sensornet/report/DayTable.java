@@ -45,11 +45,11 @@ record DayTable(QuantityText text, ReportPeriod period) {
     }
 
     private List<String> cells(String name, Figures figures, boolean hasLimits, LongFunction<String> time) {
-        boolean has = figures.readings() > 0;
+        boolean hasReadings = figures.readings() > 0;
         List<String> cells = new ArrayList<>(List.of(name));
         cells.addAll(switch (text.summary().kind()) {
-            case GAUGE -> List.of(text.number(figures.min()), has ? time.apply(figures.minTime()) : "", text.number(figures.max()),
-                    has ? time.apply(figures.maxTime()) : "", text.timeMean(figures));
+            case GAUGE -> List.of(text.number(figures.min()), hasReadings ? time.apply(figures.minTime()) : "", text.number(figures.max()),
+                    hasReadings ? time.apply(figures.maxTime()) : "", text.timeMean(figures));
             case COUNTER -> List.of(text.number(figures.amount()));
             case STATE -> figures.countedMs() == 0 ? List.of(ReportText.NONE, ReportText.NONE)
                     : List.of(ReportText.count(figures.openings()), minutes(figures.openMs()));

@@ -21,7 +21,7 @@ final class Excursions {
         }
 
         /** Returns a score for ranking excursions of the same quantity. */
-        double weight() {
+        double severity() {
             return excess * length();
         }
 
@@ -31,14 +31,14 @@ final class Excursions {
         }
     }
 
-    /** The excursions that broke a rule. {@code isCut} means that there were too many to evaluate, so the count is a lower bound. */
-    record Broken(List<Excursion> worstFirst, int count, boolean isCut) {
+    /** The excursions that broke a rule. {@code isTruncated} means that there were too many to evaluate, so the count is a lower bound. */
+    record Broken(List<Excursion> worstFirst, int count, boolean isTruncated) {
     }
 
-    static final int MOST_NAMED = 3;
-    static final int MOST_JUDGED = 10_000;
+    static final int MAX_NAMED = 3;
+    static final int MAX_EVALUATED = 10_000;
 
-    private final int most;
+    private final int maxListed;
     private final PriorityQueue<Excursion> kept = new PriorityQueue<>(Comparator.comparingLong(Excursion::length));
     private long count;
     private long start;
@@ -47,17 +47,17 @@ final class Excursions {
     private long peakTime;
     /** How far the open excursion's peak is beyond the limit, or 0 if no excursion is open. */
     private double peakExcess;
-    private final Comparator<Excursion> badness;
+    private final Comparator<Excursion> bySeverity;
     /** The last excursion, merged with earlier ones across short data gaps. Null once anything other than a gap has ended it. */
     private Excursion joined;
     private Excursion worst;
-    /** The merged excursions awaiting {@link #judge}, by start time. A thaw counts once, even if some of its readings were lost. */
-    private final NavigableMap<Long, Excursion> unjudged = new TreeMap<>();
+    /** The merged excursions awaiting {@link #evaluate}, by start time. A thaw counts once, even if some of its readings were lost. */
+    private final NavigableMap<Long, Excursion> unevaluated = new TreeMap<>();
 
-    /** @param leastMs the shortest rule delay; a shorter excursion (an open door, say) ranks below longer ones, whatever its peak */
-    Excursions(int most, long leastMs) {
-        badness = Comparator.comparing((Excursion each) -> each.length() >= leastMs).thenComparingDouble(Excursion::weight);
-        this.most = most;
+    /** @param minDelayMs the shortest rule delay; a shorter excursion (an open door, say) ranks below longer ones, whatever its peak */
+    Excursions(int maxListed, long minDelayMs) {
+        bySeverity = Comparator.comparing((Excursion each) -> each.length() >= minDelayMs).thenComparingDouble(Excursion::severity);
+        this.maxListed = maxListed;
     }
 
     void outOfRange(long from, long to, double value, double excess) {
@@ -79,12 +79,12 @@ final class Excursions {
             count++;
             Excursion ended = new Excursion(start, end, peak, peakTime, peakExcess, time > end ? Ending.NO_DATA : reason);
             joined = joined != null && start - joined.end <= SilenceLimit.LONG_MS ? joined.continuedBy(ended) : ended;
-            worst = worst == null || badness.compare(joined, worst) > 0 ? joined : worst;
-            if (unjudged.size() < MOST_JUDGED) {
-                unjudged.put(joined.start, joined);
+            worst = worst == null || bySeverity.compare(joined, worst) > 0 ? joined : worst;
+            if (unevaluated.size() < MAX_EVALUATED) {
+                unevaluated.put(joined.start, joined);
             }
             kept.add(ended);
-            if (kept.size() > most) {
+            if (kept.size() > maxListed) {
                 kept.remove();
             }
             peakExcess = 0;
@@ -93,23 +93,23 @@ final class Excursions {
     }
 
     /** Returns the excursions that caused the given breaches. Call it once, after the last excursion has ended. */
-    Broken judge(List<Breaches.InForce> breaches) {
-        Optional.ofNullable(worst).ifPresent(each -> unjudged.put(each.start, each));
+    Broken evaluate(List<Breaches.InForce> breaches) {
+        Optional.ofNullable(worst).ifPresent(each -> unevaluated.put(each.start, each));
         List<Excursion> all = breaches.stream().flatMap(this::causes).distinct()
-                .sorted(Comparator.comparingDouble(Excursion::weight).reversed().thenComparingLong(Excursion::start)).toList();
-        Broken broken = new Broken(all.stream().limit(MOST_NAMED).toList(), all.size(), unjudged.size() >= MOST_JUDGED);
-        unjudged.clear();
+                .sorted(Comparator.comparingDouble(Excursion::severity).reversed().thenComparingLong(Excursion::start)).toList();
+        Broken broken = new Broken(all.stream().limit(MAX_NAMED).toList(), all.size(), unevaluated.size() >= MAX_EVALUATED);
+        unevaluated.clear();
         return broken;
     }
 
     /** Returns the excursions that caused a breach. If short excursions broke the rule only together, returns the worst of them. */
     private Stream<Excursion> causes(Breaches.InForce breach) {
-        long first = Optional.ofNullable(unjudged.floorKey(breach.from())).orElse(breach.from());
-        List<Excursion> during = unjudged.subMap(first, Math.max(first, breach.to())).values().stream()
+        long first = Optional.ofNullable(unevaluated.floorKey(breach.from())).orElse(breach.from());
+        List<Excursion> during = unevaluated.subMap(first, Math.max(first, breach.to())).values().stream()
                 .filter(each -> each.end > breach.from())
                 .filter(each -> AllowedRange.Bound.of(breach.rule()).anyMatch(bound -> bound.excess(each.peak) > 0)).toList();
         List<Excursion> longEnough = during.stream().filter(each -> each.length() >= breach.rule().forMs()).toList();
-        return longEnough.isEmpty() ? during.stream().max(badness).stream() : longEnough.stream();
+        return longEnough.isEmpty() ? during.stream().max(bySeverity).stream() : longEnough.stream();
     }
 
     long count() {

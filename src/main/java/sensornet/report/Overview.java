@@ -100,7 +100,7 @@ record Overview(Writer out, ReportPeriod period) {
                 boolean isChange = i > 0 || (terms.size() == 1 && term.isBeforeFirstRule());
                 if (isChange && earlier.isBeforeFirstRule() == ofFirstRules) {
                     String before = ofFirstRules ? "none; the first rule applies retroactively" : text.limits(earlier);
-                    sensors.computeIfAbsent(new LimitChange(term.set(), text.summary().meaning().label(), before, text.limits(term),
+                    sensors.computeIfAbsent(new LimitChange(term.setAt(), text.summary().meaning().label(), before, text.limits(term),
                             term.by()), change -> new ArrayList<>()).add(isolated(text.summary().sensor().name()));
                 }
             }

@@ -25,14 +25,14 @@ import sensornet.report.HtmlTable.Column;
  * An alarm drill, read from the logbook's history so that later changes to the recipients do not affect it.
  *
  * @param phones the recipients' names by target; see {@link Drill#phones}
- * @param takenAt for each target, when the notification server first accepted the message
+ * @param acceptedAt for each target, when the notification server first accepted the message
  * @param tappedAt for each target, when the recipient first tapped this drill's button
  */
-record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt, Map<String, Long> tappedAt) {
-    private static final Past.Index<Long> HELD = new Past.Index<>(Set.of(Drill.KIND),
-            event -> Drill.of(event).filter(drill -> !drill.isPutOff()).map(Drill::at));
+record PastDrill(long at, Map<String, String> phones, Map<String, Long> acceptedAt, Map<String, Long> tappedAt) {
+    private static final Past.Index<Long> DRILLS = new Past.Index<>(Set.of(Drill.KIND),
+            event -> Drill.of(event).filter(drill -> !drill.isPostponed()).map(Drill::at));
     /** Indexes the sent drill messages by message id. {@link #ANSWERED} indexes the answers by the same id. */
-    private static final Past.Index<String> ASKED = new Past.Index<>(Set.of(DrillSent.KIND),
+    private static final Past.Index<String> SENT = new Past.Index<>(Set.of(DrillSent.KIND),
             event -> DrillSent.of(event).map(DrillSent::drill));
     private static final Past.Index<String> ANSWERED = new Past.Index<>(Set.of(PhoneAnswer.KIND),
             event -> PhoneAnswer.of(event).map(answer -> answer.messages().get(0)));
@@ -44,14 +44,14 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
     static List<PastDrill> between(Logbook logbook, long from, long to) {
         return Past.ask(logbook, past -> {
             Map<String, PastDrill> byKey = new HashMap<>();
-            past.each(HELD, entry -> {
+            past.each(DRILLS, entry -> {
                 if (entry.outline() >= from && entry.outline() < to) {
                     Drill drill = Drill.of(entry.event()).orElseThrow();
                     byKey.putIfAbsent(drill.key(), new PastDrill(drill.at(), new HashMap<>(), new HashMap<>(), new HashMap<>()));
                     byKey.get(drill.key()).phones.putAll(drill.phones());
                 }
             });
-            past.each(ASKED, entry -> Optional.ofNullable(byKey.get(entry.outline()))
+            past.each(SENT, entry -> Optional.ofNullable(byKey.get(entry.outline()))
                     .ifPresent(drill -> DrillSent.of(entry.event()).ifPresent(drill::add)));
             past.each(ANSWERED, entry -> Optional.ofNullable(byKey.get(entry.outline()))
                     .ifPresent(drill -> PhoneAnswer.of(entry.event()).ifPresent(drill::add)));
@@ -59,8 +59,8 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
         });
     }
 
-    private void add(DrillSent asked) {
-        takenAt.merge(asked.target(), asked.takenAt(), Math::min);
+    private void add(DrillSent sent) {
+        acceptedAt.merge(sent.target(), sent.acceptedAt(), Math::min);
     }
 
     private void add(PhoneAnswer answer) {
@@ -80,12 +80,12 @@ record PastDrill(long at, Map<String, String> phones, Map<String, Long> takenAt,
 
     private String answerOf(String target) {
         if (!tappedAt.containsKey(target)) {
-            return marked(takenAt.containsKey(target) ? "no answer" : "could not be sent");
+            return marked(acceptedAt.containsKey(target) ? "no answer" : "could not be sent");
         }
-        if (!takenAt.containsKey(target)) {
+        if (!acceptedAt.containsKey(target)) {
             return "answered"; // The sending host failed before it recorded the send time.
         }
-        long minutes = TimeUnit.MILLISECONDS.toMinutes(tappedAt.get(target) - takenAt.get(target));
+        long minutes = TimeUnit.MILLISECONDS.toMinutes(tappedAt.get(target) - acceptedAt.get(target));
         return minutes < 1 ? "within a minute" : "after " + DurationText.words(TimeUnit.MINUTES.toMillis(minutes));
     }
 }

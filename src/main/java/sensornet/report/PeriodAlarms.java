@@ -22,10 +22,10 @@ import sensornet.report.Excursions.Excursion;
 final class PeriodAlarms {
     static final int MAX_ALARMS = 4_000;
     /** How long after the start of a gap an outage may begin and still explain it. A missing host is detected with some delay. */
-    private static final long NOTICED_MS = 5 * 60_000;
+    private static final long DETECTION_DELAY_MS = 5 * 60_000;
 
     private final List<PastAlarm> alarms;
-    private final boolean isCut;
+    private final boolean isTruncated;
     /** The history of which host read which sensor id. Loaded only if an alarm names a host. */
     private final List<ValidityPeriod> origins;
 
@@ -34,7 +34,7 @@ final class PeriodAlarms {
         Predicate<PastAlarm> reachesPeriod = past -> end(past) > period.from();
         Predicate<Alarm> isWanted = alarm -> (ids.contains(alarm.source().sensor()) || isOutage(alarm)) && start(alarm) < period.to();
         List<PastAlarm> last = AlarmRecords.outlines(logbook, isWanted, MAX_ALARMS, reachesPeriod);
-        isCut = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
+        isTruncated = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
         alarms = last.stream().filter(reachesPeriod).toList();
         boolean namesHost = alarms.stream().anyMatch(past -> !past.alarm().source().host().isEmpty());
         origins = namesHost ? ValidityPeriod.all(logbook, Set.of(SensorOrigins.MEMO), now) : List.of();
@@ -55,8 +55,8 @@ final class PeriodAlarms {
     }
 
     /** Returns whether early alarms of the period may have been omitted because of {@link #MAX_ALARMS}. */
-    boolean isCut() {
-        return isCut;
+    boolean isTruncated() {
+        return isTruncated;
     }
 
     List<PastAlarm> of(NamedSensor sensor) {
@@ -74,7 +74,7 @@ final class PeriodAlarms {
     /** Returns the outage of the sensor's host or of the group that was under way as the gap began and covers at least half of it. */
     Optional<PastAlarm> causeOf(NamedSensor sensor, Span gap) {
         Predicate<PastAlarm> coversGap =
-                past -> start(past.alarm()) <= gap.from() + NOTICED_MS && 2 * overlapMs(past, gap) >= Silences.length(gap);
+                past -> start(past.alarm()) <= gap.from() + DETECTION_DELAY_MS && 2 * overlapMs(past, gap) >= Silences.length(gap);
         Predicate<PastAlarm> hitsSensor =
                 past -> past.alarm().source().host().isEmpty() || wasReadBy(past.alarm().source().host(), sensor, gap.from());
         return alarms.stream().filter(past -> isOutage(past.alarm())).filter(coversGap).filter(hitsSensor)
@@ -92,9 +92,9 @@ final class PeriodAlarms {
 
     /** Returns the limit alarms in {@code ofSensor} that overlap the excursion and concern its quantity. */
     static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion) throws IOException {
-        PastRules watch = summary.sensor().life().rules();
+        PastRules rules = summary.sensor().life().rules();
         return ofSensor.stream().filter(past -> past.alarm().source().kind() == Alarm.Kind.LIMIT
                 && start(past.alarm()) < excursion.end() && end(past) > excursion.start()
-                && watch.columns(past.alarm().source().quantity(), excursion.end()).containsKey(summary.quantity())).toList();
+                && rules.columns(past.alarm().source().quantity(), excursion.end()).containsKey(summary.quantity())).toList();
     }
 }

@@ -43,7 +43,7 @@ final class QuantitySummary {
     private final Excursions tooLow;
     private final Excursions tooHigh;
     private final HeldValues held;
-    private final LatestProbeValues standing;
+    private final LatestProbeValues latestValues;
     private final ProbeBands probeBands;
     private final Silences silences;
     private final Breaches breaches;
@@ -52,7 +52,7 @@ final class QuantitySummary {
     private final Map<String, CounterGrowth> counters = new HashMap<>();
     private final List<Span> service;
     /** The state value whose occurrences are counted: 1, or 0 if 1 means a resting state such as "closed". */
-    private final int open;
+    private final int countedValue;
     /** Readings and their durations need separate exclusion cursors, because a duration is known only several readings later. */
     private final Exclusions excludedReadings;
     private final Exclusions excludedTime;
@@ -67,28 +67,28 @@ final class QuantitySummary {
     private double excludedMin = Double.POSITIVE_INFINITY;
     private double excludedMax = Double.NEGATIVE_INFINITY;
 
-    QuantitySummary(NamedSensor sensor, String quantity, ReportPeriod period, AllowedRange range, int mostExcursions) throws IOException {
+    QuantitySummary(NamedSensor sensor, String quantity, ReportPeriod period, AllowedRange range, int maxExcursions) throws IOException {
         this.sensor = sensor;
         meaning = ColumnMeaning.of(quantity);
         LongFunction<SilenceLimit.Terms> terms = sensor.life().rules().silence(quantity, period.to());
         held = new HeldValues(meaning, terms, this::hold);
-        standing = new LatestProbeValues(meaning, sensor.ids().size());
+        latestValues = new LatestProbeValues(meaning, sensor.ids().size());
         probeBands = new ProbeBands(meaning, terms, period);
         breaches = new Breaches(meaning, range.rules(), terms, period);
         evidence = new KindEvidence(meaning);
-        open = AT_REST.contains(states().one()) ? 0 : 1;
+        countedValue = AT_REST.contains(states().one()) ? 0 : 1;
         this.period = period;
         this.range = range;
         isTemperature = meaning.isCelsius() && meaning.isTemperature();
         service = sensor.life().service();
-        silences = new Silences(period, service, sensor.life().rules().watchedUntil(quantity, period.to()),
+        silences = new Silences(period, service, sensor.life().rules().monitoredUntil(quantity, period.to()),
                 sensor.life().columns(period.from()).contains(quantity));
         total = new Figures(serviceMs(period.from(), period.to()));
         days = period.days().stream().map(day -> new Figures(serviceMs(day.from(), day.to()))).toList();
         chartBand = new ChartBand(period);
-        long leastMs = range.rules().stream().mapToLong(each -> each.rule().forMs()).min().orElse(0);
-        tooLow = new Excursions(mostExcursions, leastMs);
-        tooHigh = new Excursions(mostExcursions, leastMs);
+        long minDelayMs = range.rules().stream().mapToLong(each -> each.rule().forMs()).min().orElse(0);
+        tooLow = new Excursions(maxExcursions, minDelayMs);
+        tooHigh = new Excursions(maxExcursions, minDelayMs);
         excludedReadings = new Exclusions(sensor);
         excludedTime = new Exclusions(sensor);
     }
@@ -120,7 +120,7 @@ final class QuantitySummary {
     void add(Stint stint, long time, double value) {
         String id = stint.id();
         boolean isExcluded = excludedReadings.contains(time);
-        List<LatestProbeValues.Standing> probes = standing.take(stint, time, value, isExcluded);
+        List<LatestProbeValues.Standing> probes = latestValues.take(stint, time, value, isExcluded);
         held.add(time, value, probes);
         if (!probes.isEmpty() && !isExcluded) {
             probeBands.add(id, time, value);
@@ -131,8 +131,8 @@ final class QuantitySummary {
         }
         readingsAfter += time >= period.to() ? 1 : 0;
         double grown = meaning.kind() == ValueKind.COUNTER ? growth(id, time, value, isExcluded) : 0;
-        boolean opens = value == open && !wasOpen;
-        wasOpen = value == open;
+        boolean opens = value == countedValue && !wasOpen;
+        wasOpen = value == countedValue;
         if (!isExcluded) {
             evidence.add(value, value);
         }
@@ -187,7 +187,7 @@ final class QuantitySummary {
         }
         tooLow.end(period.to(), Ending.PERIOD_OVER);
         tooHigh.end(period.to(), Ending.PERIOD_OVER);
-        broken = List.of(tooLow.judge(found), tooHigh.judge(found));
+        broken = List.of(tooLow.evaluate(found), tooHigh.evaluate(found));
     }
 
     /** Accounts for the time during which a reading's value holds, split wherever the day, an exclusion or a limit changes. */
@@ -233,7 +233,7 @@ final class QuantitySummary {
         follow(tooHigh, from, to, reading.high(), above);
         for (Figures figures : new Figures[] {days.get(holdDay), total}) {
             figures.hold(to - from, reading.mean(), rate, below > 0 || above > 0);
-            figures.stayOpen(reading.last() == open ? to - from : 0);
+            figures.stayOpen(reading.last() == countedValue ? to - from : 0);
         }
         chartBand.add(from, to, reading.low(), reading.mean(), reading.high());
     }
@@ -260,7 +260,7 @@ final class QuantitySummary {
 
     /** The state that {@link Figures#openings} counts, such as "open" or "wet". */
     String countedState() {
-        return states().word(open).orElseThrow();
+        return states().word(countedValue).orElseThrow();
     }
 
     /** Returns the last value in the period that is not excluded, or NaN if there is none. */
@@ -287,7 +287,7 @@ final class QuantitySummary {
 
     /** Returns a chart band for each probe id if several probes ran at the same time, or else an empty map. */
     Map<String, ChartBand> probeBands() {
-        return standing.hasPair() && probeBands.byId().size() > 1 ? probeBands.byId() : Map.of();
+        return latestValues.hasPair() && probeBands.byId().size() > 1 ? probeBands.byId() : Map.of();
     }
 
     Silences silences() {

@@ -68,14 +68,14 @@ final class ReportCsv {
     }
 
     private String changes(List<AllowedRange.Term> terms, ReportPeriod.Day day) {
-        return terms.stream().filter(term -> term.set() >= day.from()).map(this::change).collect(Collectors.joining(" | "));
+        return terms.stream().filter(term -> term.setAt() >= day.from()).map(this::change).collect(Collectors.joining(" | "));
     }
 
     private String change(AllowedRange.Term term) {
         if (term.isBeforeFirstRule()) {
             return "before the first rule";
         }
-        return "changed at " + ReportText.time(term.set(), period.zone(), ReportText.CLOCK)
+        return "changed at " + ReportText.time(term.setAt(), period.zone(), ReportText.CLOCK)
                 + (term.by().isEmpty() ? "" : " by " + term.by());
     }
 

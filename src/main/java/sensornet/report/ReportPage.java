@@ -89,7 +89,7 @@ final class ReportPage {
         overview.laterChanges(imports, named);
         overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()), all);
         PastDrill.write(out, PastDrill.between(source.logbook(), period.from(), period.to()), period);
-        if (alarms.isCut()) {
+        if (alarms.isTruncated()) {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");
         }
         out.write(METHOD);

@@ -34,8 +34,8 @@ final class ReportText {
     /** Formats a local time. Appends the UTC offset if the time is ambiguous, as in the hour when daylight saving time ends. */
     static String time(long time, ZoneId zone, DateTimeFormatter form) {
         ZonedDateTime local = Instant.ofEpochMilli(time).atZone(zone);
-        boolean isTwice = zone.getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
-        return form.format(local) + (isTwice ? " (" + local.getOffset() + ")" : "");
+        boolean isAmbiguous = zone.getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
+        return form.format(local) + (isAmbiguous ? " (" + local.getOffset() + ")" : "");
     }
 
     /** Formats a duration in minutes, rounded to a tenth. A nonzero duration is shown as at least 0.1. */
@@ -52,8 +52,8 @@ final class ReportText {
             return NONE;
         }
         BigDecimal rounded = BigDecimal.valueOf(value).setScale(Math.min(decimals, MAX_DECIMALS), RoundingMode.HALF_UP);
-        boolean isLost = decimals > MAX_DECIMALS && value != 0 && Math.abs(value) < 0.01;
-        return isLost || Math.abs(value) >= MAX_PLAIN ? String.format(Locale.ROOT, "%.3e", value) : rounded.toPlainString();
+        boolean losesDigits = decimals > MAX_DECIMALS && value != 0 && Math.abs(value) < 0.01;
+        return losesDigits || Math.abs(value) >= MAX_PLAIN ? String.format(Locale.ROOT, "%.3e", value) : rounded.toPlainString();
     }
 
     static String count(long count) {

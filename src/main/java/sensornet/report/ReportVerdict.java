@@ -14,7 +14,7 @@ import sensornet.internal.choice.BluetoothIds;
  * sensor without readings or without limits is never described as within limits.
  */
 record ReportVerdict(VerdictLines lines) {
-    private static final int MOST_NAMED = 2;
+    private static final int MAX_NAMED = 2;
 
     /** Renders the verdict. {@code devices} holds battery and signal levels, which are mentioned only if they crossed a limit. */
     String html(List<QuantityText> measured, List<QuantityText> devices) throws IOException {
@@ -22,14 +22,14 @@ record ReportVerdict(VerdictLines lines) {
         List<VerdictLines.Line> silences = lines.ofSilences(measured);
         List<VerdictLines.Line> all = new ArrayList<>(excursions);
         all.addAll(silences);
-        boolean isGrave = all.stream().anyMatch(VerdictLines.Line::isGrave);
+        boolean isSerious = all.stream().anyMatch(VerdictLines.Line::isSerious);
         Set<String> unnamed = unnamedThermometers(summaries(measured));
         List<QuantitySummary> own = summaries(measured).stream().filter(each -> !unnamed.contains(each.sensor().name())).toList();
         String others = others(own, sensors(excursions), sensors(silences), summaries(devices));
         if (!unnamed.isEmpty()) {
             others += " Not checked: " + BluetoothIds.countUnnamed(unnamed.size()) + ".";
         }
-        return "<div class=\"verdict" + (isGrave ? " out" : "") + "\">"
+        return "<div class=\"verdict" + (isSerious ? " out" : "") + "\">"
                 + all.stream().map(line -> "<p>" + line.html() + "</p>\n").collect(Collectors.joining())
                 + (others.isEmpty() ? "" : "<p>" + others + "</p>") + "</div>\n";
     }
@@ -65,7 +65,7 @@ record ReportVerdict(VerdictLines lines) {
         add(parts, without(Set.copyOf(unfinished), without(broken, out)), "crossed a limit, but never for long enough to break a rule");
         if (out.isEmpty() && silent.isEmpty()) {
             parts.add(within.isEmpty() ? "No limits could be checked"
-                    : "The readings of " + some(within) + " stayed within their limits");
+                    : "The readings of " + namesOrCount(within) + " stayed within their limits");
         } else {
             add(parts, within, "stayed within limits");
         }
@@ -94,18 +94,18 @@ record ReportVerdict(VerdictLines lines) {
         return all.stream().filter(which).map(each -> each.sensor().name()).distinct().toList();
     }
 
-    private static List<String> without(Set<String> told, List<String> names) {
-        return names.stream().filter(name -> !told.contains(name)).toList();
+    private static List<String> without(Set<String> mentioned, List<String> names) {
+        return names.stream().filter(name -> !mentioned.contains(name)).toList();
     }
 
     private static void add(List<String> parts, List<String> names, String what) {
         if (!names.isEmpty()) {
-            parts.add(some(names) + " " + what);
+            parts.add(namesOrCount(names) + " " + what);
         }
     }
 
-    private static String some(List<String> names) {
-        if (names.size() > MOST_NAMED) {
+    private static String namesOrCount(List<String> names) {
+        if (names.size() > MAX_NAMED) {
             return ReportText.count(names.size(), "sensor");
         }
         return ReportText.listed(names.stream().map(ReportText::isolated).toList());

@@ -56,7 +56,7 @@ public final class SensorReport {
         boolean isDefault = choice.sensors().isEmpty() && !choice.withHidden();
         for (NamedSensor sensor : chosen) {
             if (!isDefault || !isLeftOverFromSetup(sensor)) {
-                sensors.add(choice.quantities().isEmpty() ? withWatchedDerived(sensor) : sensor);
+                sensors.add(choice.quantities().isEmpty() ? withMonitoredDerived(sensor) : sensor);
             }
         }
         charts = sensors.stream().mapToInt(sensor -> sensor.quantities().size()).sum();
@@ -79,7 +79,7 @@ public final class SensorReport {
         boolean hasJoinedAnother = sensor.life().idsAt(SensorTimeline.TODAY).isEmpty();
         return isNameless && hasJoinedAnother && sensor.latest() - sensor.earliest() < SETUP_MS
                 && sensor.life().columns(Long.MAX_VALUE).stream()
-                        .allMatch(column -> rules.watchedUntil(column, Long.MAX_VALUE) == Long.MIN_VALUE);
+                        .allMatch(column -> rules.monitoredUntil(column, Long.MAX_VALUE) == Long.MIN_VALUE);
     }
 
     /** Returns whether the sensor's first reading ever lies within the period. */
@@ -90,11 +90,11 @@ public final class SensorReport {
         // After expiry, the oldest remaining row may just be the end of a long gap. The sensor then counts as new only if its first rule
         // was set within a day of that row.
         return expiredBefore == Long.MIN_VALUE || summaries.stream().map(summary -> summary.range().at(period.from()))
-                .anyMatch(term -> term.isBeforeFirstRule() && Math.abs(term.set() - sensor.earliest()) < Intervals.DAY);
+                .anyMatch(term -> term.isBeforeFirstRule() && Math.abs(term.setAt() - sensor.earliest()) < Intervals.DAY);
     }
 
     /** Adds the derived quantities and column aliases that have limits. They can be out of range, so they belong in the report. */
-    private NamedSensor withWatchedDerived(NamedSensor sensor) throws IOException {
+    private NamedSensor withMonitoredDerived(NamedSensor sensor) throws IOException {
         List<String> quantities = new ArrayList<>(sensor.quantities());
         for (String column : sensor.life().columns(period.to())) {
             if (!quantities.contains(column) && range(sensor, column).hasLimits()) {
@@ -114,9 +114,9 @@ public final class SensorReport {
      */
     private long end(List<NamedSensor> chosen) throws IOException {
         long end = Math.min(request.to(), Math.max(request.from(), source.now()));
-        long present = end;
-        for (int i = 0; i < chosen.size() && present < request.to(); i++) {
-            for (SensorRows rows = rows(chosen.get(i), present, request.to()); !rows.isDone(); rows.advance()) {
+        long futureStart = end;
+        for (int i = 0; i < chosen.size() && futureStart < request.to(); i++) {
+            for (SensorRows rows = rows(chosen.get(i), futureStart, request.to()); !rows.isDone(); rows.advance()) {
                 end = Math.max(end, rows.time() + 1);
             }
         }
@@ -151,7 +151,7 @@ public final class SensorReport {
     }
 
     private void writePage(Writer out) throws IOException {
-        boolean hashesRows = !request.withFullHash() && Fingerprint.isLong(source);
+        boolean hashesRows = !request.withFullHash() && Fingerprint.isHistoryLarge(source);
         RowsHash hash = new RowsHash(record, period);
         List<List<QuantitySummary>> all = new ArrayList<>();
         for (NamedSensor sensor : sensors) {
@@ -163,14 +163,14 @@ public final class SensorReport {
         }
         PeriodAlarms alarms = new PeriodAlarms(source.logbook(), sensors, period, source.now());
         new ReportPage(out, request, source, period, alarms).write(all, expiredBefore,
-                hashesRows ? hash.fingerprint(Fingerprint.LONG_RECORD) : Fingerprint.ofRecord(source, sensors, period));
+                hashesRows ? hash.fingerprint(Fingerprint.LARGE_HISTORY_NOTE) : Fingerprint.ofHistory(source, sensors, period));
     }
 
-    private List<QuantitySummary> summarize(NamedSensor sensor, int mostExcursions, boolean mayUpload,
+    private List<QuantitySummary> summarize(NamedSensor sensor, int maxExcursions, boolean mayUpload,
             UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
         List<QuantitySummary> summaries = new ArrayList<>();
         for (String quantity : sensor.quantities()) {
-            summaries.add(new QuantitySummary(sensor, quantity, period, range(sensor, quantity), mostExcursions));
+            summaries.add(new QuantitySummary(sensor, quantity, period, range(sensor, quantity), maxExcursions));
         }
         SensorRows rows = record.rowsAround(sensor, period.from(), period.to(), onOpen);
         for (; !rows.isDone() && (rows.time() < period.to() || !summaries.stream().allMatch(QuantitySummary::isComplete)); rows.advance()) {

@@ -75,12 +75,12 @@ final class SensorSection {
         List<ValidityPeriod> during = own.stream().filter(each -> each.from() < period.to()).toList();
         for (ValidityPeriod each : during.isEmpty() ? own.stream().limit(1).toList() : during) {
             Calibration one = Calibration.of(each.put());
-            boolean isIdle = one.offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
+            boolean isOffsetUnused = one.offset().isPresent() && sensor.life().readings().entrySet().stream().noneMatch(
                     rows -> rows.getKey().id().equals(each.put().key()) && rows.getValue().began().containsKey(one.column()));
             out.write("<p>Calibration of " + html(each.put().key()) + (during.isEmpty() ? " after this period" : "") + ": "
                     + isolated(one.text(scale)) + " (from " + period.moment(each.from())
                     + (each.to() < period.to() ? " to " + period.moment(each.to()) : "") + ", by " + isolated(each.put().author())
-                    + ")." + (isIdle ? " " + ReportText.marked("The offset applies only to " + html(one.column())
+                    + ")." + (isOffsetUnused ? " " + ReportText.marked("The offset applies only to " + html(one.column())
                             + ", so it corrected no readings.") : "") + "</p>\n");
         }
     }
@@ -111,7 +111,7 @@ final class SensorSection {
         facts += summary.range().hasLimits() ? "Limits: " + html(text.limits(summary.range().terms())) + ". " : "No limits. ";
         AllowedRange.Term first = summary.range().at(period.from());
         if (first.isBeforeFirstRule()) {
-            facts += "The first rule was set on " + period.moment(first.set()) + ", and is also applied to earlier readings. ";
+            facts += "The first rule was set on " + period.moment(first.setAt()) + ", and is also applied to earlier readings. ";
         }
         facts += total.readings() == 0 ? ReportText.marked("No readings in this period.")
                 : "Readings: " + ReportText.count(total.readings()) + ".";

@@ -12,25 +12,25 @@ import sensornet.query.Selection.Span;
 final class Silences {
     private final ReportPeriod period;
     private final List<Span> service;
-    private final long watchedUntil;
+    private final long monitoredUntil;
     private boolean hasBegun;
     /** The time of the last reading. The next two fields say until when its value holds, and which silence limit follows it. */
-    private long heard;
+    private long lastReadingAt;
     private long knownUntil;
-    private long limitMs = SilenceLimit.LEAST_MS;
+    private long limitMs = SilenceLimit.MIN_MS;
     private long briefMs;
     private long count;
     private Span longest;
 
     /**
      * @param service the spans in which the sensor was in service; gaps outside them are ignored
-     * @param watchedUntil the time after which no rule monitors the quantity, so that no silence limit applies
+     * @param monitoredUntil the time after which no rule monitors the quantity, so that no silence limit applies
      * @param hasBegun whether the quantity has a reading before the period; the time before its first reading is not a silence
      */
-    Silences(ReportPeriod period, List<Span> service, long watchedUntil, boolean hasBegun) {
+    Silences(ReportPeriod period, List<Span> service, long monitoredUntil, boolean hasBegun) {
         this.period = period;
         this.service = service;
-        this.watchedUntil = watchedUntil;
+        this.monitoredUntil = monitoredUntil;
         this.hasBegun = hasBegun;
     }
 
@@ -38,7 +38,7 @@ final class Silences {
     void take(long time, long until, long silenceLimitMs) {
         endPause(time);
         hasBegun = true;
-        heard = time;
+        lastReadingAt = time;
         knownUntil = until;
         limitMs = silenceLimitMs;
     }
@@ -48,9 +48,9 @@ final class Silences {
         if (next <= knownUntil || !hasBegun) {
             return;
         }
-        long end = Math.min(next, watchedUntil);
+        long end = Math.min(next, monitoredUntil);
         for (Span inService : service) {
-            Span pause = new Span(Math.max(heard, inService.from()), Math.min(end, inService.to()));
+            Span pause = new Span(Math.max(lastReadingAt, inService.from()), Math.min(end, inService.to()));
             Span gap = new Span(Math.max(Math.max(pause.from(), knownUntil), period.from()), Math.min(pause.to(), period.to()));
             if (gap.from() < gap.to()) {
                 add(gap, length(pause) > limitMs);

@@ -18,7 +18,7 @@ record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String a
     static List<Snooze> all(Logbook logbook, ReportPeriod period, long now) {
         return ValidityPeriod.all(logbook, Set.of("alarm.snooze"), now).stream()
                 .filter(each -> each.put().field("length").matches("\\d{1,18}"))
-                .map(Snooze::of).filter(snooze -> snooze.touches(period.from(), period.to())).toList();
+                .map(Snooze::of).filter(snooze -> snooze.overlaps(period.from(), period.to())).toList();
     }
 
     private static Snooze of(ValidityPeriod validity) {
@@ -28,7 +28,7 @@ record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String a
                 validity.put().field("comment"));
     }
 
-    boolean touches(long start, long end) {
+    boolean overlaps(long start, long end) {
         return from < end && to > start;
     }
 
@@ -36,8 +36,8 @@ record Snooze(String subject, boolean isOfOneAlarm, long from, long to, String a
      * Returns whether this snooze overlaps the span and suppressed all of the sensor's alarms during the overlap. The pattern is matched
      * against the sensor's name and ids at that time, so a later rename has no effect.
      */
-    boolean heldAllOf(NamedSensor sensor, long start, long end) {
-        return !isOfOneAlarm && touches(start, end) && sensor.life().wasMeant(subject, Math.max(from, start))
+    boolean suppressedAllOf(NamedSensor sensor, long start, long end) {
+        return !isOfOneAlarm && overlaps(start, end) && sensor.life().wasMeant(subject, Math.max(from, start))
                 && sensor.life().wasMeant(subject, Math.min(to, end) - 1);
     }
 

@@ -28,18 +28,18 @@ import sensornet.report.Excursions.Excursion;
 record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, List<Snooze> snoozes) {
     /**
      * @param sensors the names of the sensors that the line is about
-     * @param isGrave whether the line highlights the whole verdict as a problem; false for a state, such as a door left open
+     * @param isSerious whether the line highlights the whole verdict as a problem; false for a state, such as a door left open
      */
-    record Line(List<String> sensors, String html, boolean isGrave) {
+    record Line(List<String> sensors, String html, boolean isSerious) {
     }
 
     /** One of the worst excursions that broke a rule. */
     private record Worst(QuantityText text, Broken limit, Excursion excursion) {
         /** Orders by importance. Temperatures come first, because excursions of different quantities cannot be compared by size. */
         static final Comparator<Worst> FIRST = Comparator.comparing((Worst worst) -> !worst.text.summary().meaning().isTemperature())
-                .thenComparing(Worst::isState).thenComparingDouble(worst -> -worst.excursion.weight());
+                .thenComparing(Worst::isState).thenComparingDouble(worst -> -worst.excursion.severity());
 
-        boolean leadsItsLimit() {
+        boolean isWorstOfLimit() {
             return excursion.equals(limit.worstFirst().get(0));
         }
 
@@ -68,17 +68,17 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
 
     /** Returns one sensor's lines. The worst excursion of each broken limit always gets a line; others fill any remaining room. */
     private List<Line> ofSensor(String name, List<Worst> all) throws IOException {
-        List<Broken> limits = all.stream().filter(Worst::leadsItsLimit).map(Worst::limit).toList();
-        List<Worst> named = all.stream().sorted(Comparator.comparing(worst -> !worst.leadsItsLimit()))
-                .limit(Math.max(Excursions.MOST_NAMED, limits.size())).sorted(Worst.FIRST).toList();
+        List<Broken> limits = all.stream().filter(Worst::isWorstOfLimit).map(Worst::limit).toList();
+        List<Worst> named = all.stream().sorted(Comparator.comparing(worst -> !worst.isWorstOfLimit()))
+                .limit(Math.max(Excursions.MAX_NAMED, limits.size())).sorted(Worst.FIRST).toList();
         List<Line> lines = new ArrayList<>();
-        Set<QuantityText> told = new HashSet<>();
+        Set<QuantityText> mentioned = new HashSet<>();
         for (Worst worst : named) {
-            lines.add(new Line(List.of(name), sentences(worst, told.add(worst.text)), !worst.isState()));
+            lines.add(new Line(List.of(name), sentences(worst, mentioned.add(worst.text)), !worst.isState()));
         }
         int rest = limits.stream().mapToInt(Broken::count).sum() - named.size();
         if (rest > 0) {
-            String more = (limits.stream().anyMatch(Broken::isCut) ? "at least " : "") + ReportText.count(rest, "more excursion");
+            String more = (limits.stream().anyMatch(Broken::isTruncated) ? "at least " : "") + ReportText.count(rest, "more excursion");
             lines.add(new Line(List.of(name), "<b>" + isolated(name) + "</b> had " + more + " that broke a rule.", false));
         }
         return lines;
@@ -90,14 +90,14 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         Excursion excursion = worst.excursion;
         String peak = worst.text.value(excursion.peak());
         long count = summary.excursionCount();
-        List<PastAlarm> rung = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion);
+        List<PastAlarm> raised = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion);
         String what = subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range");
         String when = when(excursion.start(), DurationText.words(excursion.length()));
         String howFar = worst.isState() ? "" : "; the peak was " + html(peak);
         String howOften = count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ";
-        boolean isBeforeRules = rung.isEmpty() && summary.hadNoRuleDuring(excursion);
+        boolean isBeforeRules = raised.isEmpty() && summary.hadNoRuleDuring(excursion);
         String response = isBeforeRules ? "No rule existed yet, so there was no alarm."
-                : handling(rung, SnoozedTime.of(snoozes, summary.sensor(), excursion.start(), excursion.end()));
+                : handling(raised, SnoozedTime.of(snoozes, summary.sensor(), excursion.start(), excursion.end()));
         return what + when + howFar + howOften + response;
     }
 
@@ -129,15 +129,15 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
     private String sentences(List<LongestGap> together) {
         LongestGap first = together.get(0);
         Optional<PastAlarm> cause = cause(first);
-        List<PastAlarm> rung = new ArrayList<>(cause.stream().toList());
-        together.forEach(each -> rung.addAll(alarms.aboutSilence(each.summary.sensor(), each.gap)));
+        List<PastAlarm> raised = new ArrayList<>(cause.stream().toList());
+        together.forEach(each -> raised.addAll(alarms.aboutSilence(each.summary.sensor(), each.gap)));
         // A snooze of one sensor does not explain the silence of several.
         SnoozedTime snoozed = SnoozedTime.of(together.size() == 1 ? snoozes : List.of(), first.summary.sensor(), first.gap.from(),
                 first.gap.to());
         boolean hadMore = together.stream().anyMatch(each -> each.summary.silences().count() > 1);
         return ReportText.listed(together.stream().map(each -> subject(each.summary)).toList()) + " had no data"
                 + when(first.gap.from(), length(together)) + cause.map(VerdictLines::because).orElse("") + ". "
-                + (hadMore ? "There were also other gaps longer than the allowed time without data. " : "") + handling(rung, snoozed);
+                + (hadMore ? "There were also other gaps longer than the allowed time without data. " : "") + handling(raised, snoozed);
     }
 
     /** Formats the length of the first gap, which is the longest. Adds "up to" if the sensors' gaps differ in length. */
@@ -165,29 +165,30 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
     }
 
     /** Describes the snoozes and alarms of an incident. If there was no alarm, points out any time that a snooze left uncovered. */
-    private String handling(List<PastAlarm> rung, SnoozedTime snoozed) {
+    private String handling(List<PastAlarm> raised, SnoozedTime snoozed) {
         if (snoozed.snoozes().isEmpty()) {
-            return handling(rung);
+            return handling(raised);
         }
-        if (!rung.isEmpty()) {
-            return snoozed.sentence() + " " + handling(rung);
+        if (!raised.isEmpty()) {
+            return snoozed.sentence() + " " + handling(raised);
         }
         return snoozed.sentence() + (snoozed.isWhole() ? ""
-                : " There was no alarm in the remaining " + DurationText.words(snoozed.restMs()) + ", which the snooze did not cover.");
+                : " There was no alarm in the remaining " + DurationText.words(snoozed.uncoveredMs())
+                + ", which the snooze did not cover.");
     }
 
     /** Describes the alarms' first acknowledgement. The sensor's own section lists all acknowledgements, with their comments. */
-    private String handling(List<PastAlarm> rung) {
-        if (rung.isEmpty()) {
+    private String handling(List<PastAlarm> raised) {
+        if (raised.isEmpty()) {
             return "There was no alarm.";
         }
-        Optional<Acknowledgement> first = rung.stream().flatMap(past -> past.acknowledgements().stream())
+        Optional<Acknowledgement> first = raised.stream().flatMap(past -> past.acknowledgements().stream())
                 .min(Comparator.comparingLong(Acknowledgement::time));
         if (first.isEmpty()) {
             return "Nobody acknowledged the alarm.";
         }
-        long unseen = rung.stream().filter(past -> past.acknowledgements().isEmpty()).count();
+        long unacknowledged = raised.stream().filter(past -> past.acknowledgements().isEmpty()).count();
         return "The alarm was acknowledged by " + isolated(first.get().author()) + " on " + period.moment(first.get().time())
-                + (unseen == 0 ? "." : "; nobody acknowledged " + ReportText.count(unseen, "other related alarm") + ".");
+                + (unacknowledged == 0 ? "." : "; nobody acknowledged " + ReportText.count(unacknowledged, "other related alarm") + ".");
     }
 }

@@ -12,20 +12,20 @@ final class DelayedRowDetector {
     private static final long JITTER_MS = 400;
     /** Allows 1 ms of clock drift per this many milliseconds, which is far more than a clock without NTP drifts. */
     private static final long DRIFT = 2_000;
-    private static final int MOST = 4_000;
+    private static final int MAX_TRACKED = 4_000;
 
     /** The lags (arrival minus timestamp, in ms) of the previous row and the last punctual row, and the previous row's arrival. */
     private record Lags(long previous, long punctual, long at) {
     }
 
-    private final Map<String, Lags> lags = BoundedMap.of(MOST);
+    private final Map<String, Lags> lags = BoundedMap.of(MAX_TRACKED);
 
     /**
      * Updates the stored lags, and returns whether the row is punctual.
      *
      * @param heard the local steady time at which the row's host received the message, assuming that the row was not delayed
      */
-    boolean judge(SeenRow row, long heard) {
+    boolean checkPunctual(SeenRow row, long heard) {
         String key = row.host() + '|' + row.sensor();
         long lag = heard - row.millis();
         Lags before = lags.remove(key);

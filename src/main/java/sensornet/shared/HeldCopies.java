@@ -25,7 +25,7 @@ public final class HeldCopies<T> {
     /** How much earlier than a row's host this host may receive the same message, including the time for the commit. */
     static final long EARLIER_MS = 750;
     /** The memory limit for held copies, and separately for unmatched rows. It allows about 7,000 typical entries. */
-    static final long MOST_BYTES = 2 << 20;
+    static final long MAX_BYTES = 2 << 20;
     private static final int ENTRY_BYTES = 250;
 
     /** A copy that this host holds, or another host's row that has not cancelled a copy yet. Compared by identity. */
@@ -57,18 +57,18 @@ public final class HeldCopies<T> {
     /** Entries in order of arrival, indexed by message key. */
     private final class Entries {
         final Set<Entry> all = new LinkedHashSet<>();
-        final Map<MessageKey, Deque<Entry>> equal = new HashMap<>();
+        final Map<MessageKey, Deque<Entry>> byKey = new HashMap<>();
         long bytes;
 
         void add(Entry entry) {
             all.add(entry);
-            equal.computeIfAbsent(entry.key, f -> new ArrayDeque<>(1)).add(entry);
+            byKey.computeIfAbsent(entry.key, f -> new ArrayDeque<>(1)).add(entry);
             bytes += entry.bytes();
         }
 
         boolean removeFirst(MessageKey key, Predicate<Entry> test) {
-            Deque<Entry> some = equal.get(key);
-            Entry found = some == null ? null : some.stream().filter(test).findFirst().orElse(null);
+            Deque<Entry> sameKey = byKey.get(key);
+            Entry found = sameKey == null ? null : sameKey.stream().filter(test).findFirst().orElse(null);
             if (found != null) {
                 remove(found);
             }
@@ -78,7 +78,7 @@ public final class HeldCopies<T> {
         /** Removes and returns the oldest entries received at or before {@code heard}, and more if the memory limit is exceeded. */
         List<Entry> removeUpTo(long heard) {
             List<Entry> removed = new ArrayList<>();
-            while (!all.isEmpty() && (oldest().heard <= heard || bytes > MOST_BYTES)) {
+            while (!all.isEmpty() && (oldest().heard <= heard || bytes > MAX_BYTES)) {
                 removed.add(oldest());
                 remove(oldest());
             }
@@ -91,10 +91,10 @@ public final class HeldCopies<T> {
 
         private void remove(Entry entry) {
             all.remove(entry);
-            Deque<Entry> some = equal.get(entry.key);
-            some.remove(entry);
-            if (some.isEmpty()) {
-                equal.remove(entry.key);
+            Deque<Entry> sameKey = byKey.get(entry.key);
+            sameKey.remove(entry);
+            if (sameKey.isEmpty()) {
+                byKey.remove(entry.key);
             }
             bytes -= entry.bytes();
         }
@@ -137,7 +137,7 @@ public final class HeldCopies<T> {
             return false;
         }
         long heard = now - hold(seen.host());
-        Entry row = new Entry(key, seen.timestamp(), heard, delayedRows.judge(seen, heard), null);
+        Entry row = new Entry(key, seen.timestamp(), heard, delayedRows.checkPunctual(seen, heard), null);
         if (copies.removeFirst(key, row::cancels)) {
             cancelled++;
         } else if (now - heard <= LATER_MS) {

@@ -18,9 +18,9 @@ public final class PostedCopies {
     /** The longest expected time between one host's response and the device's request to the next host. */
     static final long NEXT_POST_MS = 2_000;
     /** Caps the hold time, in steps, so that even the last host can commit before the device times out. */
-    private static final int LAST_TURN = 4;
-    private static final int MOST_SENSORS = 1_000;
-    private static final int MOST_ROWS = 32;
+    private static final int MAX_STEPS = 4;
+    private static final int MAX_SENSORS = 1_000;
+    private static final int MAX_ROWS = 32;
 
     /** A recently committed row. Its key is null if the row must not cancel a copy. */
     private record Row(MessageKey key, long committed, long millis, boolean isPunctual) {
@@ -28,7 +28,7 @@ public final class PostedCopies {
 
     private final String self;
     /** The recently committed rows of each sensor, oldest first. */
-    private final Map<String, List<Row>> rows = BoundedMap.of(MOST_SENSORS);
+    private final Map<String, List<Row>> rows = BoundedMap.of(MAX_SENSORS);
     private final DelayedRowDetector delayedRows = new DelayedRowDetector();
     private List<String> receivers = List.of();
 
@@ -51,8 +51,8 @@ public final class PostedCopies {
         List<Row> newest = rows.computeIfAbsent(seen.sensor(), sensor -> new ArrayList<>());
         newest.removeIf(row -> now - row.committed > 2 * (NEXT_POST_MS + hold(self)));
         newest.add(new Row(seen.host().isEmpty() || seen.host().equals(self) ? null : key, now, seen.millis(),
-                delayedRows.judge(seen, now - hold(seen.host()))));
-        if (newest.size() > MOST_ROWS) {
+                delayedRows.checkPunctual(seen, now - hold(seen.host()))));
+        if (newest.size() > MAX_ROWS) {
             newest.remove(0);
         }
     }
@@ -68,8 +68,8 @@ public final class PostedCopies {
         List<Row> newest = rows.getOrDefault(copy.sensor(), List.of());
         for (int i = 0; i < newest.size(); i++) {
             Row row = newest.get(i);
-            long before = Math.max(NEXT_POST_MS, i == newest.size() - 1 ? dedupMs : 0);
-            if (key.equals(row.key) && isOfSameTime(row, copy, arrived, before)) {
+            long windowMs = Math.max(NEXT_POST_MS, i == newest.size() - 1 ? dedupMs : 0);
+            if (key.equals(row.key) && isOfSameTime(row, copy, arrived, windowMs)) {
                 newest.set(i, new Row(null, row.committed, row.millis, false));
                 return true;
             }
@@ -77,15 +77,15 @@ public final class PostedCopies {
         return false;
     }
 
-    /** @param before how many milliseconds after the row's commit a copy may arrive and still match */
-    private boolean isOfSameTime(Row row, SeenRow copy, long arrived, long before) {
-        if (arrived - row.committed > before || row.committed - arrived > NEXT_POST_MS + hold(self)) {
+    /** @param windowMs how many milliseconds after the row's commit a copy may arrive and still match */
+    private boolean isOfSameTime(Row row, SeenRow copy, long arrived, long windowMs) {
+        if (arrived - row.committed > windowMs || row.committed - arrived > NEXT_POST_MS + hold(self)) {
             return false;
         }
-        return row.isPunctual || Math.abs(copy.millis() - row.millis) <= before + LAST_TURN * STEP_MS;
+        return row.isPunctual || Math.abs(copy.millis() - row.millis) <= windowMs + MAX_STEPS * STEP_MS;
     }
 
     private long hold(String host) {
-        return STEP_MS * Math.min(LAST_TURN, Math.max(0, receivers.indexOf(host)));
+        return STEP_MS * Math.min(MAX_STEPS, Math.max(0, receivers.indexOf(host)));
     }
 }

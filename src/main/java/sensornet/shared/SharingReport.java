@@ -48,7 +48,7 @@ public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
         declared.forEach((host, declaration) -> declaration.claims()
                 .forEach(claim -> claims.computeIfAbsent(claim.sensor(), id -> new TreeMap<>()).put(host, claim)));
         List<SharedSensor> sensors = new ArrayList<>();
-        SortedMap<String, List<String>> troubles = new TreeMap<>();
+        SortedMap<String, List<String>> idsByWarning = new TreeMap<>();
         claims.forEach((id, byHost) -> {
             List<String> hosts = byHost.keySet().stream().filter(h -> members.contains(h) && byHost.get(h).state() == State.OK).toList();
             List<String> lost = byHost.keySet().stream().filter(host -> !hosts.contains(host)).toList();
@@ -60,19 +60,19 @@ public record SharingReport(List<SharedSensor> sensors, List<String> warnings) {
             sensors.add(new SharedSensor(id, byHost.get(hosts.get(0)).polled(), hosts, lost, onlyOneLeft));
             if (onlyOneLeft) {
                 List<String> why = failed.stream().map(host -> host + (members.contains(host) ? " gets nothing" : " is missing")).toList();
-                troubles.computeIfAbsent("only one host is left, " + hosts.get(0) + " (" + Declaration.some(why)
+                idsByWarning.computeIfAbsent("only one host is left, " + hosts.get(0) + " (" + Declaration.abbreviate(why)
                         + "). Repair the source or the host, or retire a host that is gone for good", t -> new ArrayList<>()).add(id);
             }
             if (hosts.stream().map(host -> byHost.get(host).options()).distinct().count() > 1) {
-                troubles.computeIfAbsent("the offsets, map, only, drop or dedup differ between " + Declaration.some(hosts)
+                idsByWarning.computeIfAbsent("the offsets, map, only, drop or dedup differ between " + Declaration.abbreviate(hosts)
                         + ", so rows may be doubled or disagree. Give these hosts the same --sensor-option", t -> new ArrayList<>())
                         .add(id);
             }
         });
         List<String> warnings = new ArrayList<>();
-        troubles.forEach((text, ids) -> {
+        idsByWarning.forEach((text, ids) -> {
             List<String> named = ids.stream().map(names).distinct().toList();
-            warnings.add((named.size() > 1 ? "shared sensors " : "shared sensor ") + Declaration.some(named) + ": " + text);
+            warnings.add((named.size() > 1 ? "shared sensors " : "shared sensor ") + Declaration.abbreviate(named) + ": " + text);
         });
         return new SharingReport(sensors, warnings);
     }

@@ -19,23 +19,23 @@ import sensornet.internal.quantity.TemperatureScale;
 @Internal
 public final class ReadingLines implements AutoCloseable {
     /** If more rows than this arrive between two checks, they count as a flood, and only their number is logged. */
-    static final int MOST_AT_ONCE = 200;
-    private static final long REST_MS = 200;
+    static final int MAX_AT_ONCE = 200;
+    private static final long PAUSE_MS = 200;
     /** The number of pauses after which a continuing flood gets a log line, which gives one line every 10 seconds. */
-    private static final int MOST_FLOOD_RESTS = 50;
+    private static final int MAX_FLOOD_PAUSES = 50;
     private static final Logger LOG = LoggerFactory.getLogger(ReadingLines.class);
 
     private final RecordFeed feed;
-    private final long held;
+    private final long lastAtStartup;
     private boolean hasBegun;
     /** The sequence number of the first row that has not been shown or counted. */
     private long next;
     private volatile boolean closed;
 
-    /** @param held the last sequence number in this peer's journal at startup */
-    public ReadingLines(RecordFeed feed, long held) {
+    /** @param lastAtStartup the last sequence number in this peer's journal at startup */
+    public ReadingLines(RecordFeed feed, long lastAtStartup) {
         this.feed = feed;
-        this.held = held;
+        this.lastAtStartup = lastAtStartup;
     }
 
     /**
@@ -51,7 +51,7 @@ public final class ReadingLines implements AutoCloseable {
     }
 
     private void run() {
-        long fetched = next - 1 - held;
+        long fetched = next - 1 - lastAtStartup;
         if (fetched > 0) {
             LOG.info("Earlier rows fetched from the group: {}", fetched);
         }
@@ -61,16 +61,16 @@ public final class ReadingLines implements AutoCloseable {
             } catch (IOException | RuntimeException e) {
                 // The journal is temporarily unreadable, so retry. The feed logs a warning if the problem persists.
             }
-        } while (!closed && Threads.sleep(REST_MS));
+        } while (!closed && Threads.sleep(PAUSE_MS));
     }
 
     private void follow() throws IOException {
         try (Replay replay = feed.replayFrom(next)) {
             while (!closed) {
                 long seen = feed.changes();
-                showNews(replay);
+                showNewRows(replay);
                 next = replay.next();
-                Thread.sleep(REST_MS);
+                Thread.sleep(PAUSE_MS);
                 feed.awaitChange(seen, next <= feed.delivered() ? 0 : Long.MAX_VALUE);
             }
         } catch (InterruptedException e) {
@@ -78,15 +78,15 @@ public final class ReadingLines implements AutoCloseable {
         }
     }
 
-    private void showNews(Replay replay) throws IOException, InterruptedException {
+    private void showNewRows(Replay replay) throws IOException, InterruptedException {
         long unchanged = replay.settle();
         if (unchanged >= 0) {
             LOG.info("Two groups have merged, so the rows from number {} on come again, in the order of the whole group", unchanged + 1);
         }
         long first = replay.next();
         long end = feed.delivered();
-        if (end - first < MOST_AT_ONCE) {
-            replay.read(end, MOST_AT_ONCE).forEach(reading -> LOG.info(line(reading)));
+        if (end - first < MAX_AT_ONCE) {
+            replay.read(end, MAX_AT_ONCE).forEach(reading -> LOG.info(line(reading)));
             return;
         }
         end = awaitEndOfFlood(end);
@@ -98,8 +98,8 @@ public final class ReadingLines implements AutoCloseable {
     private long awaitEndOfFlood(long seen) throws InterruptedException {
         long end = seen;
         long before = 0;
-        for (int rests = 0; end - before > MOST_AT_ONCE && rests < MOST_FLOOD_RESTS; rests++) {
-            Thread.sleep(REST_MS);
+        for (int pauses = 0; end - before > MAX_AT_ONCE && pauses < MAX_FLOOD_PAUSES; pauses++) {
+            Thread.sleep(PAUSE_MS);
             before = end;
             end = feed.delivered();
         }

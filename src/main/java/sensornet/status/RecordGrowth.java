@@ -13,7 +13,7 @@ final class RecordGrowth {
     private static final int PARTS = 3;
     /** The shortest window detects a new surge, and the longest a device that uploads once a day. The highest rate is used. */
     private static final List<Duration> WINDOWS = List.of(Duration.ofMinutes(30), Duration.ofHours(6), Duration.ofHours(78));
-    private static final Duration LEAST = Duration.ofMinutes(PARTS);
+    private static final Duration MIN_MEASURED = Duration.ofMinutes(PARTS);
 
     /** Maps cumulative nanoseconds to cumulative readings. Both exclude the intervals that {@link #add} ignores. */
     private final TreeMap<Long, Long> sums = new TreeMap<>(Map.of(0L, 0L));
@@ -33,7 +33,7 @@ final class RecordGrowth {
     /** Returns the expected readings per day, or -1 until three minutes have been measured. */
     double perDay() {
         long known = sums.lastKey() - sums.firstKey();
-        return known < LEAST.toNanos() ? -1
+        return known < MIN_MEASURED.toNanos() ? -1
                 : WINDOWS.stream().mapToDouble(window -> slowestPart(Math.min(known, window.toNanos()) / PARTS)).max().orElseThrow();
     }
 

@@ -24,7 +24,7 @@ import sensornet.store.file.SideFile;
 public final class CheckedDisk implements Disk, AutoCloseable {
     private static final int PIECE = 256 * 1024;
     /** The memory limit for checksums, in bytes. At the smallest page size, it covers 16 GB of rows. */
-    private static final long MOST_MEMORY = 8 << 20;
+    private static final long MAX_MEMORY = 8 << 20;
     private static final int SHARE_OF_HEAP = 32;
 
     private final Disk disk;
@@ -37,7 +37,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
     public CheckedDisk(Disk disk, Path directory, LongSupplier nanos) {
         this.disk = disk;
         this.directory = directory;
-        this.written = new WrittenFiles(directory, nanos, Math.min(MOST_MEMORY, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
+        this.written = new WrittenFiles(directory, nanos, Math.min(MAX_MEMORY, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
     }
 
     /** Enables verification and starts the background check. Call this after the store is opened, but before its thread starts. */
@@ -48,7 +48,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
     void start(Duration beforeWalk) throws IOException {
         byte[] piece = new byte[PIECE];
         for (String name : disk.list()) {
-            if (CsvName.matches(name) && written.findOrBegin(name).length() < disk.length(name)) {
+            if (CsvName.matches(name) && written.findOrCreate(name).length() < disk.length(name)) {
                 readRest(name, piece);
             }
         }
@@ -99,7 +99,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
         if (!hasRows(name)) {
             return file;
         }
-        PageSums sums = started && file.size() > 0 ? written.find(name) : written.findOrBegin(name);
+        PageSums sums = started && file.size() > 0 ? written.find(name) : written.findOrCreate(name);
         // A file that another program has created or resized is returned unchecked, because the store detects that itself.
         return sums == null || (started && sums.length() != file.size()) ? file : new SummedFile(name, file, sums);
     }
@@ -220,7 +220,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             try {
                 return written.checked(name, sums, file::read).read(pos, buf, off, len);
             } catch (DamagedFile e) {
-                written.hurry(name);
+                written.skipRebuildDelay(name);
                 throw (IOException) new ChangedByOthers(name).initCause(e);
             }
         }
@@ -233,16 +233,16 @@ public final class CheckedDisk implements Disk, AutoCloseable {
 
         @Override
         public void append(byte[] buf, int off, int len) throws IOException {
-            boolean follows = sums.length() == file.size(); // False if startup appends to a file that it has not read.
+            boolean sumsAreComplete = sums.length() == file.size(); // False if startup appends to a file that it has not read.
             file.append(buf, off, len);
-            if (follows) {
+            if (sumsAreComplete) {
                 sums.add(buf, off, len);
             }
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            sums.cut(size, this::readChecked);
+            sums.truncate(size, this::readChecked);
             file.truncate(size);
         }
 

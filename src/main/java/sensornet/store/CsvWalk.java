@@ -19,22 +19,22 @@ final class CsvWalk {
     static final String NAME = "check-position";
     static final int PIECE = 256 * 1024;
     /** The number of bytes read between saves of the position, which takes about a minute. */
-    static final long NOTED_EVERY = 240L * PIECE;
+    static final long SAVE_EVERY_BYTES = 240L * PIECE;
     /** The pause between walks. A walk of up to 80 GB takes less than a day, so each file is checked at least weekly. */
     private static final Duration BETWEEN_WALKS = Duration.ofDays(6);
     /** The pause after each piece, which limits a walk to 1 MB per second. */
-    private static final long REST_MS = 250;
+    private static final long PAUSE_MS = 250;
     private static final Logger LOG = LoggerFactory.getLogger(CsvWalk.class);
 
-    private record Place(String file, long offset) {
-        static final Place FIRST = new Place("", 0);
+    private record Position(String file, long offset) {
+        static final Position FIRST = new Position("", 0);
     }
 
     private final Path directory;
     private final WrittenFiles written;
     private final LongPredicate sleep;
     private final byte[] piece = new byte[PIECE];
-    private long unnoted;
+    private long bytesSinceSave;
 
     /** @param sleep sleeps for the given milliseconds, and returns false to end the walk */
     CsvWalk(Path directory, WrittenFiles written, LongPredicate sleep) {
@@ -44,13 +44,13 @@ final class CsvWalk {
     }
 
     void run(Duration beforeFirst) {
-        boolean goesOn = sleep.test(beforeFirst.toMillis()) && walk(noted());
-        while (goesOn) {
-            goesOn = sleep.test(BETWEEN_WALKS.toMillis()) && walk(Place.FIRST);
+        boolean isRunning = sleep.test(beforeFirst.toMillis()) && walk(loadPosition());
+        while (isRunning) {
+            isRunning = sleep.test(BETWEEN_WALKS.toMillis()) && walk(Position.FIRST);
         }
     }
 
-    private boolean walk(Place from) {
+    private boolean walk(Position from) {
         for (String name : written.names().stream().filter(CsvName::matches).sorted().toList()) {
             if (name.compareTo(from.file) >= 0 && !readFile(name, name.equals(from.file) ? from.offset : 0)) {
                 return false;
@@ -69,11 +69,11 @@ final class CsvWalk {
         for (int n = PIECE; n == PIECE; ) {
             n = readPiece(name, at);
             at += n;
-            unnoted += n;
-            if (unnoted >= NOTED_EVERY) {
-                note(new Place(name, at));
+            bytesSinceSave += n;
+            if (bytesSinceSave >= SAVE_EVERY_BYTES) {
+                savePosition(new Position(name, at));
             }
-            if (!sleep.test(REST_MS * n / PIECE)) {
+            if (!sleep.test(PAUSE_MS * n / PIECE)) {
                 return false;
             }
         }
@@ -90,22 +90,22 @@ final class CsvWalk {
         }
     }
 
-    private void note(Place place) {
-        unnoted = 0;
+    private void savePosition(Position position) {
+        bytesSinceSave = 0;
         try {
-            Files.writeString(directory.resolve(NAME), place.file + " " + place.offset + "\n");
+            Files.writeString(directory.resolve(NAME), position.file + " " + position.offset + "\n");
         } catch (IOException e) {
             LOG.debug("the place of the walk is not noted: {}", e.toString());
         }
     }
 
     /** Returns the saved position, or the beginning if there is none. A wrong position only defers some files to the next walk. */
-    private Place noted() {
+    private Position loadPosition() {
         try {
             String[] words = Files.readString(directory.resolve(NAME)).strip().split(" ");
-            return new Place(words[0], Math.max(0, Long.parseLong(words[words.length - 1])));
+            return new Position(words[0], Math.max(0, Long.parseLong(words[words.length - 1])));
         } catch (IOException | NumberFormatException e) {
-            return Place.FIRST;
+            return Position.FIRST;
         }
     }
 }

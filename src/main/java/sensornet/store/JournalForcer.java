@@ -14,7 +14,7 @@ final class JournalForcer {
     /** The delay from a write to its sync. Data is promised to be on disk within 30 seconds, which leaves 10 for the sync. */
     static final Duration DELAY = Duration.ofSeconds(20);
     /** The growth that triggers an immediate sync. The OS can block appends during a sync, so each sync must stay short. */
-    static final long MOST_UNFORCED_BYTES = 4 << 20;
+    static final long MAX_UNFORCED_BYTES = 4 << 20;
 
     private final long delayNanos;
     private final Object lock = new Object();
@@ -42,7 +42,7 @@ final class JournalForcer {
     /** Schedules a sync after a write. A replaced journal file needs none, since its replacement was synced with the same data. */
     void onGrown(DiskFile file) throws IOException {
         if (grown != file) {
-            dueSize = file.size() + MOST_UNFORCED_BYTES;
+            dueSize = file.size() + MAX_UNFORCED_BYTES;
             schedule(file, delayNanos);
         } else if (file.size() >= dueSize) {
             dueSize = Long.MAX_VALUE;

@@ -7,24 +7,24 @@ package sensornet.store;
  */
 final class RowPace {
     /** The number of uncommitted entries at which batching starts. Only very heavy load reaches it. */
-    static final int MANY = 2_000;
-    static final long LONGEST_NANOS = 100_000_000;
+    static final int BATCH_THRESHOLD = 2_000;
+    static final long MAX_DELAY_NANOS = 100_000_000;
 
-    private final int enough;
+    private final int batchSize;
     private long dueAt;
     private boolean waiting;
 
-    /** @param enough the number of rows that are written without waiting for more */
-    RowPace(int enough, long now) {
-        this.enough = enough;
+    /** @param batchSize the number of rows that are written without waiting for more */
+    RowPace(int batchSize, long now) {
+        this.batchSize = batchSize;
         this.dueAt = now;
     }
 
     /** Returns whether to write the ready rows now. If so, restarts the batching timer. */
     boolean begin(long ready, long uncommitted, long now) {
-        waiting = ready < enough && uncommitted >= MANY && now - dueAt < 0;
+        waiting = ready < batchSize && uncommitted >= BATCH_THRESHOLD && now - dueAt < 0;
         if (!waiting) {
-            dueAt = now + LONGEST_NANOS;
+            dueAt = now + MAX_DELAY_NANOS;
         }
         return !waiting;
     }

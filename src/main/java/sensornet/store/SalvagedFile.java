@@ -9,7 +9,7 @@ import sensornet.store.file.ReadOnlyFile;
 final class SalvagedFile extends ReadOnlyFile {
     private static final int SECTOR = 4_096;
     /** Beyond this many read errors, the disk counts as failed and reads throw. Each failed read can take seconds. */
-    private static final int MOST_ERRORS = 1_024;
+    private static final int MAX_ERRORS = 1_024;
     private final DiskFile file;
     private final DiskFile unchecked;
     private int errors;
@@ -38,7 +38,7 @@ final class SalvagedFile extends ReadOnlyFile {
         try {
             return unchecked.read(pos, buf, off, len);
         } catch (IOException e) {
-            if (!ReadErrors.isDamage(e) || ++errors > MOST_ERRORS) {
+            if (!ReadErrors.isDamage(e) || ++errors > MAX_ERRORS) {
                 throw e;
             }
             Arrays.fill(buf, off, off + len, (byte) '\n');

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class WriteTimes {
     private static final long SLOW_NANOS = 1_000_000_000L;
     /** The number of slow writes that is tolerated among the last eight. */
-    private static final int MOST_SLOW = 3;
+    private static final int MAX_SLOW = 3;
     /** A bit for each of the last eight writes, set if it was slow. */
     private final AtomicInteger slow = new AtomicInteger();
 
@@ -18,6 +18,6 @@ final class WriteTimes {
     }
 
     boolean isSlow() {
-        return Integer.bitCount(slow.get()) > MOST_SLOW;
+        return Integer.bitCount(slow.get()) > MAX_SLOW;
     }
 }

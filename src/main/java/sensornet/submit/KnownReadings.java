@@ -36,7 +36,7 @@ public final class KnownReadings {
     /** The relative tolerance for values from a spreadsheet, which keeps only 15 significant digits. */
     private static final double ROUNDING = 1e-14;
     /** The maximum number of readings with the same millisecond that are checked for spreadsheet rounding. */
-    private static final int MOST_COMPARED = 16;
+    private static final int MAX_COMPARED = 16;
 
     private final PastReadings past;
     private final boolean fromFiles;
@@ -73,40 +73,40 @@ public final class KnownReadings {
             int bySensor = batch.sensor(i - 1).compareTo(batch.sensor(i));
             isSorted = bySensor < 0 || (bySensor == 0 && batch.millis(i - 1) <= batch.millis(i));
         }
-        IntStream places = IntStream.range(0, batch.size());
-        return isSorted ? places.toArray() : places.boxed().sorted(order).mapToInt(Integer::intValue).toArray();
+        IntStream indexes = IntStream.range(0, batch.size());
+        return isSorted ? indexes.toArray() : indexes.boxed().sorted(order).mapToInt(Integer::intValue).toArray();
     }
 
-    /** @param places the batch indexes of one sensor's readings, sorted by time */
-    private void match(ReadingBatch batch, int[] places, Match[] matches) throws IOException {
-        long[] times = new long[places.length];
-        Arrays.setAll(times, i -> batch.millis(places[i]));
+    /** @param indexes the batch indexes of one sensor's readings, sorted by time */
+    private void match(ReadingBatch batch, int[] indexes, Match[] matches) throws IOException {
+        long[] times = new long[indexes.length];
+        Arrays.setAll(times, i -> batch.millis(indexes[i]));
         // For each time that has several readings, this maps a reading's content to its batch index.
-        Map<Long, Map<String, Integer>> crowded = new HashMap<>();
+        Map<Long, Map<String, Integer>> sameTime = new HashMap<>();
         for (int i = 0; i < times.length; i++) {
             if (sharesItsTime(times, i)) {
-                Map<String, Integer> byContent = crowded.computeIfAbsent(times[i], time -> new HashMap<>());
-                Integer earlier = byContent.putIfAbsent(content(batch.reading(places[i])), places[i]);
+                Map<String, Integer> byContent = sameTime.computeIfAbsent(times[i], time -> new HashMap<>());
+                Integer earlier = byContent.putIfAbsent(content(batch.reading(indexes[i])), indexes[i]);
                 if (earlier != null) {
-                    matches[places[i]] = Match.KNOWN;
+                    matches[indexes[i]] = Match.KNOWN;
                 }
             }
         }
         Set<Long> shared = new HashSet<>();
-        past.between(batch.sensor(places[0]), times[0], times[times.length - 1] + 1, recorded -> {
+        past.between(batch.sensor(indexes[0]), times[0], times[times.length - 1] + 1, recorded -> {
             long time = recorded.millis();
             int at = Arrays.binarySearch(times, time);
-            Map<String, Integer> several = at < 0 || crowded.isEmpty() ? null : crowded.get(time);
+            Map<String, Integer> several = at < 0 || sameTime.isEmpty() ? null : sameTime.get(time);
             if (several != null) {
                 shared.add(time);
                 Optional.ofNullable(several.get(content(recorded))).ifPresent(place -> matches[place] = Match.KNOWN);
-                several.values().stream().limit(fromFiles ? MOST_COMPARED : 0).filter(place -> isCopy(batch.reading(place), recorded))
+                several.values().stream().limit(fromFiles ? MAX_COMPARED : 0).filter(place -> isCopy(batch.reading(place), recorded))
                         .forEach(place -> matches[place] = Match.KNOWN);
-            } else if (at >= 0 && matches[places[at]] != Match.KNOWN) {
-                matches[places[at]] = isSame(batch.reading(places[at]), recorded) ? Match.KNOWN : Match.SAME_TIME;
+            } else if (at >= 0 && matches[indexes[at]] != Match.KNOWN) {
+                matches[indexes[at]] = isSame(batch.reading(indexes[at]), recorded) ? Match.KNOWN : Match.SAME_TIME;
             }
         });
-        shared.stream().flatMap(time -> crowded.get(time).values().stream()).filter(place -> matches[place] == Match.NEW)
+        shared.stream().flatMap(time -> sameTime.get(time).values().stream()).filter(place -> matches[place] == Match.NEW)
                 .forEach(place -> matches[place] = Match.SAME_TIME);
     }
 

@@ -37,7 +37,7 @@ public final class ProtocolOutbox implements OutboxPort {
          * journal, since under heavy load the CSV files would never catch up.
          */
         private long sequence = UNKNOWN;
-        private long cuts;
+        private long resets;
 
         Barrier(long counter) {
             this.counter = counter;
@@ -47,8 +47,8 @@ public final class ProtocolOutbox implements OutboxPort {
         public boolean getAsBoolean() {
             synchronized (protocol.group()) {
                 JournalState journal = protocol.group().journal();
-                if (journal.resets() != cuts) { // A merge may have renumbered the readings.
-                    cuts = journal.resets();
+                if (journal.resets() != resets) { // A merge may have renumbered the readings.
+                    resets = journal.resets();
                     sequence = UNKNOWN;
                 }
                 if (sequence == UNKNOWN && protocol.group().active() && protocol.isInJournal(counter)) {

@@ -23,13 +23,13 @@ import sensornet.submit.Submitted.Outcome;
  * timeout expires. Thread-safe.
  */
 public final class Submitter {
-    private static final long LONGEST_PAUSE_MS = 20;
+    private static final long MAX_PAUSE_MS = 20;
 
     private final OutboxPort outbox;
     private final SensorLimit limit;
     private final KnownReadings known;
     /** Held from the duplicate check until the outbox has the readings, so that two requests cannot both treat a reading as new. */
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock dedupLock = new ReentrantLock(true);
 
     public Submitter(OutboxPort outbox, SensorLimit limit, KnownReadings known) {
         this.outbox = outbox;
@@ -57,7 +57,7 @@ public final class Submitter {
      */
     public Submitted submitNew(ReadingBatch batch, Duration patience) throws IOException, InterruptedException {
         Attempt attempt = new Attempt(patience);
-        if (!turn.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!dedupLock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
             return attempt.result(Outcome.TIMED_OUT);
         }
         try {
@@ -67,7 +67,7 @@ public final class Submitter {
             List<Match> matches = known.match(batch);
             attempt.put(batch, index -> matches.get(index) != Match.KNOWN);
         } finally {
-            turn.unlock();
+            dedupLock.unlock();
         }
         return attempt.confirm();
     }
@@ -86,13 +86,13 @@ public final class Submitter {
         /** Whether the outbox stayed full until the deadline. Later readings are then withheld too, to preserve each sensor's order. */
         private boolean stuck;
 
-        Attempt(Duration patience) {
-            deadline = System.nanoTime() + patience.toNanos();
+        Attempt(Duration timeout) {
+            deadline = System.nanoTime() + timeout.toNanos();
         }
 
         void put(ReadingBatch batch, IntPredicate wanted) throws InterruptedException {
             ByteArrayOutputStream run = new ByteArrayOutputStream();
-            List<Integer> places = new ArrayList<>();
+            List<Integer> indexes = new ArrayList<>();
             for (int i = 0; i < batch.size() && !stuck; i++) {
                 if (!wanted.test(i)) {
                     skipped++;
@@ -100,23 +100,23 @@ public final class Submitter {
                 }
                 byte[] payload = batch.payload(i);
                 if (run.size() + 1 + payload.length > Run.MAX_BYTES) {
-                    pass(run, places);
+                    flush(run, indexes);
                 }
                 if (run.size() > 0) {
                     run.write(Payload.SEPARATOR);
                 }
                 run.writeBytes(payload);
-                places.add(i);
+                indexes.add(i);
             }
-            pass(run, places);
+            flush(run, indexes);
         }
 
-        private void pass(ByteArrayOutputStream run, List<Integer> places) throws InterruptedException {
-            if (!places.isEmpty() && !stuck) {
-                pass(run.toByteArray(), places::get);
+        private void flush(ByteArrayOutputStream run, List<Integer> indexes) throws InterruptedException {
+            if (!indexes.isEmpty() && !stuck) {
+                submitRun(run.toByteArray(), indexes::get);
             }
             run.reset();
-            places.clear();
+            indexes.clear();
         }
 
         void put(byte[] payloads) throws InterruptedException {
@@ -126,15 +126,15 @@ public final class Submitter {
                     to--;
                 }
                 int before = taken + refused.size();
-                pass(Arrays.copyOfRange(payloads, from, to), index -> before + index);
+                submitRun(Arrays.copyOfRange(payloads, from, to), index -> before + index);
             }
         }
 
-        /** @param place maps an index in {@code run} to the index in the whole batch */
-        private void pass(byte[] run, IntUnaryOperator place) throws InterruptedException {
+        /** @param toBatchIndex maps an index in {@code run} to the index in the whole batch */
+        private void submitRun(byte[] run, IntUnaryOperator toBatchIndex) throws InterruptedException {
             Duration left = Duration.ofNanos(Math.max(0, Math.min(deadline - System.nanoTime(), SensorLimit.PATIENCE.toNanos())));
             for (Refusal refusal : limit.submit(run, this::intoOutbox, left)) {
-                refused.add(new Refusal(place.applyAsInt(refusal.index()), refusal.sensor(), refusal.reason()));
+                refused.add(new Refusal(toBatchIndex.applyAsInt(refusal.index()), refusal.sensor(), refusal.reason()));
             }
         }
 
@@ -156,11 +156,11 @@ public final class Submitter {
          * reading, although few readings have a waiting caller.
          */
         boolean await(BooleanSupplier condition) throws InterruptedException {
-            for (long asked = 0; !condition.getAsBoolean(); asked++) {
+            for (long polls = 0; !condition.getAsBoolean(); polls++) {
                 if (System.nanoTime() - deadline >= 0) {
                     return false;
                 }
-                Thread.sleep(Math.min(LONGEST_PAUSE_MS, 1 + asked / 4));
+                Thread.sleep(Math.min(MAX_PAUSE_MS, 1 + polls / 4));
             }
             return true;
         }

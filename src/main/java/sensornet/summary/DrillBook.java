@@ -38,7 +38,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     public static DrillBook of(Logbook logbook, Notifier notifier) {
-        return new DrillBook(logbook, notifier::phones, notifier::isAnyRinging);
+        return new DrillBook(logbook, notifier::phones, notifier::hasUnacknowledged);
     }
 
     public Optional<Plan> plan() {
@@ -72,7 +72,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         Plan plan = plan().filter(old -> old.schedule().equals(schedule)).orElse(new Plan(schedule, now));
         String summary = "Set the drill to " + schedule.text();
         String next = "The next drill is on " + SummaryText.moment(next(plan, now), schedule.days().zone()) + ".";
-        String warning = lastingObstacle().map(obstacle -> "\nWarning: drills are paused while " + obstacle + ".").orElse("");
+        String warning = pauseReason().map(obstacle -> "\nWarning: drills are paused while " + obstacle + ".").orElse("");
         return new Decision(summary + ". " + next + warning, List.of(Edit.put(KIND, KEY,
                 Map.of("schedule", schedule.text(), "since", Long.toString(plan.since()), Edit.SUMMARY, summary))));
     }
@@ -82,7 +82,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
             return new Decision("No drill is scheduled.", List.of());
         }
         String summary = "Switched the drill off";
-        return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary)), Drill.callOff()));
+        return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary)), Drill.cancel()));
     }
 
     /** Returns the phones that still need the last due drill. Omits phones added since it was attempted, as they were just tested. */
@@ -93,7 +93,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         }
         Optional<Drill> tried = Drill.newest(logbook).filter(drill -> isBetween(drill.at(), dueAt, now));
         return phones.get().stream().filter(phone -> tried.map(drill -> drill.phones().containsKey(phone.target())).orElse(true))
-                .filter(phone -> phone.asked().filter(asked -> isBetween(asked.at(), dueAt, now)).isEmpty()).toList();
+                .filter(phone -> phone.lastDrill().filter(asked -> isBetween(asked.at(), dueAt, now)).isEmpty()).toList();
     }
 
     /**
@@ -109,7 +109,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     /** Returns whether to start that day's drill: it is not too late, no host has handled it, and a phone still needs it. */
-    boolean isOwed(Plan plan, LocalDate day, long now) {
+    boolean isDue(Plan plan, LocalDate day, long now) {
         long time = plan.schedule().daily().dueAt(day);
         boolean isDecided = Drill.newest(logbook).filter(drill -> drill.key().equals(key(plan, day))).isPresent();
         return now - time < LATE_MS && !isDecided && !outstanding(plan, now).isEmpty();
@@ -117,7 +117,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
 
     /** Returns the logbook edit that starts that day's drill, or records why it is postponed. */
     Edit begin(Plan plan, LocalDate day, long now) {
-        String obstacle = lastingObstacle().orElse(isAnyRinging.getAsBoolean() ? "an alarm was not acknowledged" : "");
+        String obstacle = pauseReason().orElse(isAnyRinging.getAsBoolean() ? "an alarm was not acknowledged" : "");
         Map<String, String> names = new HashMap<>();
         outstanding(plan, now).stream().limit(Drill.MAX_PHONES).forEach(phone -> names.putIfAbsent(phone.target(), phone.name()));
         return new Drill(key(plan, day), now, obstacle, names).edit();
@@ -128,7 +128,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     /** Returns why drills are paused, if they are. An older release pauses them, as it would not understand their button taps. */
-    private Optional<String> lastingObstacle() {
+    private Optional<String> pauseReason() {
         List<String> older = logbook.roster().withoutDrills();
         if (!older.isEmpty()) {
             return Optional.of(Notice.line("a release before 0.9.0 runs on " + String.join(", ", older), Edit.MAX_KEY));
@@ -137,8 +137,8 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     /** Returns a message that says why drills are paused or the last drill is outstanding, or an empty string if neither applies. */
-    String delay(Plan plan, long now) {
-        Optional<String> obstacle = lastingObstacle();
+    String delayMessage(Plan plan, long now) {
+        Optional<String> obstacle = pauseReason();
         if (obstacle.isPresent()) {
             return "Drills are paused while " + obstacle.get() + ".";
         }
@@ -151,7 +151,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         if (drill.isEmpty()) {
             return "The last drill has not been sent: the hosts must be running at the scheduled time.";
         }
-        return drill.get().isPutOff() ? "The last drill was postponed because " + drill.get().obstacle() + "."
+        return drill.get().isPostponed() ? "The last drill was postponed because " + drill.get().obstacle() + "."
                 : "The last drill has not reached " + String.join(", ", names) + ". A drill is sent only if the ntfy server is working"
                         + " and at least half of its daily message quota is left. The phones ring one at a time, a minute apart.";
     }

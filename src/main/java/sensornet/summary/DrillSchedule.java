@@ -20,7 +20,7 @@ public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
 
     /** @throws IllegalArgumentException with a one-line message, if the schedule is invalid */
     public static DrillSchedule parse(String typed) {
-        String text = SummarySchedule.tidy(typed);
+        String text = SummarySchedule.normalize(typed);
         boolean isOnlyFirst = text.toLowerCase(Locale.ROOT).matches("monthly (?!at )[a-z].*");
         String ofDays = isOnlyFirst ? "weekly" + text.substring("monthly".length()) : text;
         SummarySchedule days = SummarySchedule.read(ofDays)

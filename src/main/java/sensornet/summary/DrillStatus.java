@@ -20,11 +20,11 @@ public final class DrillStatus {
         JsonWriter json = new JsonWriter().beginObject()
                 .member("schedule", plan.map(known -> known.schedule().text()).orElse(null))
                 .member("next", plan.map(known -> inZone(book.next(known, now), book.zone())).orElse(null))
-                .member("waits", plan.map(known -> book.delay(known, now)).filter(text -> !text.isEmpty()).orElse(null))
+                .member("waits", plan.map(known -> book.delayMessage(known, now)).filter(text -> !text.isEmpty()).orElse(null))
                 .name("phones").beginArray();
         for (Phone phone : book.phones().get()) {
             json.beginObject().member("name", phone.name())
-                    .member("asked", phone.asked().map(asked -> Instant.ofEpochMilli(asked.takenAt()).toString()).orElse(null))
+                    .member("asked", phone.lastDrill().map(asked -> Instant.ofEpochMilli(asked.acceptedAt()).toString()).orElse(null))
                     .member("answered", phone.answer().map(answer -> Instant.ofEpochMilli(answer.at()).toString()).orElse(null))
                     .member("confirmed", phone.isConfirmed(now)).member("overdue", phone.isOverdue(now))
                     .member("text", phone.text(now, book.zone())).endObject();

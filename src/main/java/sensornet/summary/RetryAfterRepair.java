@@ -25,8 +25,8 @@ final class RetryAfterRepair {
             try {
                 return work.read();
             } catch (IOException | UncheckedIOException e) {
-                boolean passes = e instanceof DamagedFile || e.getCause() instanceof DamagedFile;
-                if (!passes || tries == TRIES || !Threads.sleep(pauseMs)) {
+                boolean isTransient = e instanceof DamagedFile || e.getCause() instanceof DamagedFile;
+                if (!isTransient || tries == TRIES || !Threads.sleep(pauseMs)) {
                     throw e;
                 }
             }

@@ -47,15 +47,15 @@ public class Summaries implements SummaryHooks, AutoCloseable {
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Semaphore work = new Semaphore(0);
     private final Logbook logbook;
-    private final Supplier<ReportSource> record;
+    private final Supplier<ReportSource> history;
     private final Supplier<FindingList> findings;
     private final Notifier notifier;
     private volatile boolean stopping;
 
-    /** @param record supplies an up-to-date view of the history on each call */
-    public Summaries(Logbook logbook, Supplier<ReportSource> record, Supplier<FindingList> findings, Notifier notifier) {
+    /** @param history supplies an up-to-date view of the history on each call */
+    public Summaries(Logbook logbook, Supplier<ReportSource> history, Supplier<FindingList> findings, Notifier notifier) {
         this.logbook = logbook;
-        this.record = record;
+        this.history = history;
         this.findings = findings;
         this.notifier = notifier;
     }
@@ -132,7 +132,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
         String title = GroupSetting.TITLE.valueIn(logbook);
         TemperatureScale scale = GroupSetting.scale(logbook);
         return SummaryText.of(heading + (title.isEmpty() ? "" : " of " + title),
-                new SummarySurvey(record.get(), from, to, zone).facts(findings.get()), zone, scale);
+                new SummarySurvey(history.get(), from, to, zone).facts(findings.get()), zone, scale);
     }
 
     public SummaryBook book() {
@@ -155,7 +155,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
 
     private Attachment report(String token) throws IOException {
         String month = token.replaceFirst(" .*", "");
-        ReportSource source = record.get();
+        ReportSource source = history.get();
         RequestOptions options = new RequestOptions(Map.of("month", List.of(month), RequestOptions.ZONE,
                 List.of(token.replaceFirst(".* ", ""))));
         ByteArrayOutputStream page = new ByteArrayOutputStream();

@@ -79,11 +79,11 @@ public record SummaryBook(Logbook logbook) {
                         .map(near -> "did you mean " + near + "? Otherwise ").orElse("") + "start a peer with --notify " + name + "=URL");
             }
         }
-        boolean isRead = !schedule.channels().isEmpty() || channels.stream()
+        boolean hasRecipient = !schedule.channels().isEmpty() || channels.stream()
                 .anyMatch(channel -> channel.afterMs() == 0 && !List.of("webhook", "run", "ping").contains(channel.kind()));
         return new Decision("Added the summary '" + text + "'. The first one is due on "
                 + SummaryText.moment(schedule.next(now), schedule.zone()) + "."
-                + (isRead ? "" : "\nWarning: no channel gets this summary yet."
+                + (hasRecipient ? "" : "\nWarning: no channel gets this summary yet."
                         + " To send it to a webhook, command or escalation channel, add 'to CHANNEL'."),
                 List.of(Edit.put(SCHEDULE, text,
                         Map.of("after", schedule.lastDay(now).toString(), Edit.SUMMARY, "Added the summary " + text))));

@@ -12,11 +12,11 @@ import sensornet.internal.series.Figures;
  * @param ended the alarms that ended since {@code from}, plus recent earlier limit alarms that nobody has acknowledged or checked
  * @param findings the group's current findings
  */
-record SummaryFacts(long from, long to, List<Watched> watched, List<String> unwatched, List<AlarmRecords.PastAlarm> ended,
+record SummaryFacts(long from, long to, List<Monitored> monitored, List<String> unmonitored, List<AlarmRecords.PastAlarm> ended,
         FindingList findings) {
 
     /** The statistics of one monitored quantity of a sensor. */
-    record Watched(String sensor, ColumnMeaning quantity, Figures figures) {
+    record Monitored(String sensor, ColumnMeaning quantity, Figures figures) {
         /** Returns whether a gap exceeded the sensor's silence limit. Radio sensors have shorter gaps on most days. */
         boolean hasGaps() {
             return figures.hasLongGap();

@@ -53,12 +53,12 @@ public record SummarySchedule(Frequency frequency, DayOfWeek weekday, LocalTime 
 
     /** @throws IllegalArgumentException with a one-line message, if the schedule is invalid */
     public static SummarySchedule parse(String typed) {
-        String text = tidy(typed);
+        String text = normalize(typed);
         return read(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a valid schedule: use 'daily 08:00 ZONE',"
                 + " 'weekly Mon 08:00 ZONE' or 'monthly 08:00 ZONE', optionally followed by 'to CHANNEL'"));
     }
 
-    static String tidy(String typed) {
+    static String normalize(String typed) {
         if (typed.length() > MAX_LENGTH) {
             throw new IllegalArgumentException("the schedule has " + typed.length() + " characters: shorten it to " + MAX_LENGTH);
         }

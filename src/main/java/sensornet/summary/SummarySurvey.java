@@ -29,7 +29,7 @@ import sensornet.report.DailyCheck;
 import sensornet.report.ReportRequest;
 import sensornet.report.ReportSource;
 import sensornet.report.SensorReport;
-import sensornet.summary.SummaryFacts.Watched;
+import sensornet.summary.SummaryFacts.Monitored;
 
 /** Collects the {@link SummaryFacts} for one period. It reuses {@link SensorReport}, so summaries and reports always agree. */
 record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
@@ -39,60 +39,60 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     private static final int MAX_ALARMS = 10_000;
 
     SummaryFacts facts(FindingList findings) throws IOException {
-        Map<NamedSensor, Set<String>> watched = new LinkedHashMap<>();
-        List<String> unwatched = new ArrayList<>();
+        Map<NamedSensor, Set<String>> monitored = new LinkedHashMap<>();
+        List<String> unmonitored = new ArrayList<>();
         for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
             if (Pairing.of(source.logbook(), sensor.name()).isDiscarded(source.names().isName(sensor.name()))) {
                 continue;
             }
-            Set<String> quantities = watchedQuantities(sensor);
+            Set<String> quantities = monitoredQuantities(sensor);
             if (quantities.isEmpty()
                     && (sensor.life().isHidden(SensorTimeline.TODAY) || sensor.life().idsAt(SensorTimeline.TODAY).isEmpty())) {
                 continue;
             }
             if (quantities.isEmpty()) {
-                unwatched.add(sensor.name());
+                unmonitored.add(sensor.name());
             } else {
-                watched.put(sensor, quantities);
+                monitored.put(sensor, quantities);
             }
         }
-        unwatched.removeIf(BluetoothIds::isThermometer); // A separate finding counts unnamed Bluetooth thermometers.
-        return new SummaryFacts(from, to, figures(watched), unwatched, ended(), findings);
+        unmonitored.removeIf(BluetoothIds::isThermometer); // A separate finding counts unnamed Bluetooth thermometers.
+        return new SummaryFacts(from, to, figures(monitored), unmonitored, ended(), findings);
     }
 
-    private Set<String> watchedQuantities(NamedSensor sensor) throws IOException {
-        PastRules watch = sensor.life().rules();
+    private Set<String> monitoredQuantities(NamedSensor sensor) throws IOException {
+        PastRules rules = sensor.life().rules();
         Set<String> quantities = new LinkedHashSet<>();
-        for (Rule rule : watch.today()) {
+        for (Rule rule : rules.today()) {
             if (rule.quantity().equals(Rule.ANY)) {
                 // A silence rule has no column, so show the sensor's main quantity rather than, say, its battery level.
                 Comparator<String> housekeepingLast = Comparator.comparing(column -> ColumnMeaning.of(column).isHousekeeping());
                 sensor.quantities().stream().sorted(housekeepingLast).findFirst().ifPresent(quantities::add);
             } else {
-                List<String> meant = watch.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
+                List<String> columns = rules.columns(rule.quantity(), Long.MAX_VALUE).entrySet().stream()
                         .filter(column -> column.getValue().stream().anyMatch(span -> span.to() > from)).map(Map.Entry::getKey).toList();
-                quantities.addAll(meant);
+                quantities.addAll(columns);
             }
         }
         return quantities;
     }
 
-    private List<Watched> figures(Map<NamedSensor, Set<String>> watched) throws IOException {
-        if (watched.isEmpty()) {
+    private List<Monitored> figures(Map<NamedSensor, Set<String>> monitored) throws IOException {
+        if (monitored.isEmpty()) {
             return List.of(); // The report would treat an empty selection as all sensors.
         }
         Set<String> read = new LinkedHashSet<>();
-        watched.forEach((sensor, columns) -> {
+        monitored.forEach((sensor, columns) -> {
             read.addAll(columns);
             if (columns.stream().anyMatch(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE)) {
                 read.addAll(sensor.quantities()); // Any reading from the device confirms that a state, such as a door's, still holds.
             }
         });
-        SensorChoice choice = new SensorChoice(watched.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
+        SensorChoice choice = new SensorChoice(monitored.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
         Map<String, Map<String, Figures>> totals =
                 new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source).totals();
-        List<Watched> all = new ArrayList<>();
-        watched.forEach((sensor, columns) -> columns.forEach(column -> all.add(new Watched(sensor.name(),
+        List<Monitored> all = new ArrayList<>();
+        monitored.forEach((sensor, columns) -> columns.forEach(column -> all.add(new Monitored(sensor.name(),
                 ColumnMeaning.of(column), totals.getOrDefault(sensor.name(), Map.of()).getOrDefault(column, new Figures(to - from))))));
         return all;
     }
@@ -100,7 +100,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     /** Returns the ended alarms that the summary lists, newest first. */
     private List<PastAlarm> ended() {
         long checked = DailyCheck.newest(source.logbook()).map(DailyCheck::at).orElse(0L);
-        Predicate<PastAlarm> isTold = past -> {
+        Predicate<PastAlarm> isReported = past -> {
             if (past.ending() == null) {
                 return false;
             }
@@ -108,7 +108,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
             return end >= from || (past.alarm().source().kind() == Alarm.Kind.LIMIT && past.acknowledgements().isEmpty()
                     && end > Math.max(checked, to - UNSEEN_MS));
         };
-        return AlarmRecords.outlines(source.logbook(), alarm -> alarm.since() < to, MAX_ALARMS, isTold).stream().filter(isTold)
+        return AlarmRecords.outlines(source.logbook(), alarm -> alarm.since() < to, MAX_ALARMS, isReported).stream().filter(isReported)
                 .sorted(Comparator.comparingLong(past -> -past.alarm().since())).toList();
     }
 }

@@ -27,7 +27,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
-import sensornet.summary.SummaryFacts.Watched;
+import sensornet.summary.SummaryFacts.Monitored;
 
 /**
  * The text of a summary message. Problems come first, because a phone shows only the beginning and some services truncate the end. Does no
@@ -69,18 +69,18 @@ public record SummaryText(String title, List<String> head, String period, List<R
         // A value may be past its limit without an alarm yet, as when a door is open. That is neither a problem nor "all is well".
         Map<Boolean, List<String>> isPastLimit = facts.findings().unplanned().of(Finding.Severity.TROUBLE).stream().collect(Collectors
                 .partitioningBy(each -> each.kind().equals(Finding.PAST_LIMIT), Collectors.mapping(Finding::line, Collectors.toList())));
-        lines.some(isPastLimit.get(true));
-        lines.trouble("problem", isPastLimit.get(false));
+        lines.addCapped(isPastLimit.get(true));
+        lines.addAndCount("problem", isPastLimit.get(false));
         List<Maintenance> windows = facts.findings().maintenance();
         lines.count("sensor", " in maintenance", windows.size());
-        lines.some(windows.stream().map(window -> window.line(end -> Sentences.clock(end, facts.to(), zone))).toList());
-        lines.count("sensor", " with gaps", sensors(facts, Watched::hasGaps));
-        lines.count("sensor", " out of range", sensors(facts, Watched::wasOutOfRange));
-        lines.some(facts.findings().of(Finding.Severity.ADVICE).stream().filter(advice -> !advice.kind().equals(Finding.UNWATCHED))
+        lines.addCapped(windows.stream().map(window -> window.line(end -> Sentences.clock(end, facts.to(), zone))).toList());
+        lines.count("sensor", " with gaps", sensors(facts, Monitored::hasGaps));
+        lines.count("sensor", " out of range", sensors(facts, Monitored::wasOutOfRange));
+        lines.addCapped(facts.findings().of(Finding.Severity.ADVICE).stream().filter(advice -> !advice.kind().equals(Finding.UNWATCHED))
                 .map(advice -> "Advice: " + advice.text()).toList());
         String first = heading + ": " + verdict(facts, lines.counts, !isPastLimit.get(true).isEmpty());
         lines.all.add(0, first + ".");
-        lines.names("Unmonitored (no rule)", facts.unwatched());
+        lines.names("Unmonitored (no rule)", facts.unmonitored());
         // The subjects match the lines in order: "" for the verdict line, then one for each open alarm.
         List<String> subjects = Stream.concat(Stream.of(""), openAlarms(facts).limit(MAX_LINES).map(Finding::subject)).toList();
         String period = "Minimum to maximum, " + moment(facts.from(), zone) + " to " + moment(facts.to(), zone) + " " + zone.getId();
@@ -93,12 +93,12 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return facts.findings().unplanned().of(Finding.Severity.ALARM).stream();
     }
 
-    /** @param troubles the problem counts, such as "2 open alarms" and "1 sensor with gaps" */
-    private static String verdict(SummaryFacts facts, List<String> troubles, boolean isPastLimit) {
-        if (!troubles.isEmpty()) {
-            return String.join(", ", troubles);
+    /** @param problems the problem counts, such as "2 open alarms" and "1 sensor with gaps" */
+    private static String verdict(SummaryFacts facts, List<String> problems, boolean isPastLimit) {
+        if (!problems.isEmpty()) {
+            return String.join(", ", problems);
         }
-        if (facts.watched().isEmpty()) {
+        if (facts.monitored().isEmpty()) {
             return "no sensor is watched";
         }
         if (isPastLimit) {
@@ -110,18 +110,18 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return "all is well";
     }
 
-    private static long sensors(SummaryFacts facts, Predicate<Watched> which) {
-        return facts.watched().stream().filter(which).map(Watched::sensor).distinct().count();
+    private static long sensors(SummaryFacts facts, Predicate<Monitored> which) {
+        return facts.monitored().stream().filter(which).map(Monitored::sensor).distinct().count();
     }
 
     private static void alarms(SummaryFacts facts, ZoneId zone, Lines lines) {
-        lines.trouble("open alarm", openAlarms(facts).map(open -> "Open: " + open.text()).toList());
-        lines.trouble("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
+        lines.addAndCount("open alarm", openAlarms(facts).map(open -> "Open: " + open.text()).toList());
+        lines.addAndCount("past alarm", facts.ended().stream().filter(past -> past.outage().isEmpty())
                 .sorted(Comparator.comparing(past -> !past.acknowledgements().isEmpty()))
                 .map(past -> moment(past.alarm().since(), zone) + ", " + (past.acknowledgements().isEmpty() ? "not acknowledged"
                         : acknowledged(past.acknowledgements().get(past.acknowledgements().size() - 1))) + ": " + past.ending().text())
                 .toList());
-        lines.trouble("network outage", AlarmRecords.outages(facts.ended()).stream()
+        lines.addAndCount("network outage", AlarmRecords.outages(facts.ended()).stream()
                 .map(past -> moment(past.alarm().since(), zone) + ": " + past.outage()).toList());
     }
 
@@ -131,11 +131,11 @@ public record SummaryText(String title, List<String> head, String period, List<R
 
     /** Returns one row per monitored sensor. Healthy sensors come last, in case a service truncates the message. */
     private static List<Row> rows(SummaryFacts facts, ZoneId zone, TemperatureScale scale, int maxName) {
-        Map<String, List<Watched>> bySensor = facts.watched().stream()
-                .collect(Collectors.groupingBy(Watched::sensor, LinkedHashMap::new, Collectors.toList()));
-        Comparator<List<Watched>> troubledFirst =
+        Map<String, List<Monitored>> bySensor = facts.monitored().stream()
+                .collect(Collectors.groupingBy(Monitored::sensor, LinkedHashMap::new, Collectors.toList()));
+        Comparator<List<Monitored>> problemsFirst =
                 Comparator.comparing(sensor -> sensor.stream().noneMatch(each -> each.hasGaps() || !each.hasOnlyToleratedPeaks()));
-        return bySensor.values().stream().sorted(troubledFirst).map(sensor -> new Row(shortened(sensor.get(0).sensor(), maxName),
+        return bySensor.values().stream().sorted(problemsFirst).map(sensor -> new Row(shortened(sensor.get(0).sensor(), maxName),
                 figures(sensor, scale) + recordedSince(sensor.get(0).figures(), zone))).toList();
     }
 
@@ -145,9 +145,9 @@ public record SummaryText(String title, List<String> head, String period, List<R
                 + name.substring(name.offsetByCodePoints(name.length(), -max / 2));
     }
 
-    private static String figures(List<Watched> sensor, TemperatureScale scale) {
+    private static String figures(List<Monitored> sensor, TemperatureScale scale) {
         String ranges = sensor.stream().map(each -> range(each, scale)).collect(Collectors.joining("; "));
-        return ranges + longest(sensor, sensor.stream().allMatch(Watched::hasOnlyToleratedPeaks) ? "tolerated peaks" : "out of range",
+        return ranges + longest(sensor, sensor.stream().allMatch(Monitored::hasOnlyToleratedPeaks) ? "tolerated peaks" : "out of range",
                 Figures::outOfRangeMs) + longest(sensor, "gaps", Figures::gapsMs) + longest(sensor, "excluded", Figures::excludedMs);
     }
 
@@ -155,14 +155,14 @@ public record SummaryText(String title, List<String> head, String period, List<R
         return figures.recordedSince().isEmpty() ? "" : ", recorded since " + moment(figures.recordedSince().getAsLong(), zone);
     }
 
-    private static String longest(List<Watched> sensor, String what, ToLongFunction<Figures> time) {
-        long ms = sensor.stream().map(Watched::figures).mapToLong(time).max().orElse(0);
+    private static String longest(List<Monitored> sensor, String what, ToLongFunction<Figures> time) {
+        long ms = sensor.stream().map(Monitored::figures).mapToLong(time).max().orElse(0);
         return ms <= 0 ? "" : ", " + what + " " + DurationText.words(ms);
     }
 
-    private static String range(Watched watched, TemperatureScale scale) {
-        ColumnMeaning quantity = watched.quantity();
-        Figures figures = watched.figures();
+    private static String range(Monitored monitored, TemperatureScale scale) {
+        ColumnMeaning quantity = monitored.quantity();
+        Figures figures = monitored.figures();
         String label = quantity.topic().isEmpty() ? "" : quantity.topic() + " ";
         if (figures.readings() == 0) {
             return label + "no readings";
@@ -186,12 +186,12 @@ public record SummaryText(String title, List<String> head, String period, List<R
             }
         }
 
-        void trouble(String noun, List<String> lines) {
+        void addAndCount(String noun, List<String> lines) {
             count(noun, "", lines.size());
-            some(lines);
+            addCapped(lines);
         }
 
-        void some(List<String> lines) {
+        void addCapped(List<String> lines) {
             lines.stream().limit(MAX_LINES).forEach(line -> all.add(Notice.line(line, MAX_LINE)));
             if (lines.size() > MAX_LINES) {
                 all.add("... and " + (lines.size() - MAX_LINES) + " more: see the dashboard");

@@ -35,7 +35,7 @@ final class SummaryTimer {
     private static final long SETTLE_MS = 5_000;
     private static final long STAGGER_MS = 5_000;
     /** The interval for polling the wall clock, since the program is not notified when the clock is set. */
-    private static final long LOOK_MS = 10_000;
+    private static final long POLL_MS = 10_000;
     /** Members record their clocks at least this often. An older entry is from a member that was downgraded to 0.3.0. */
     private static final long RENEW_MS = Duration.ofHours(26).toMillis();
     /** A clock that shows an earlier time than this was never set, and is ignored. */
@@ -59,13 +59,13 @@ final class SummaryTimer {
     /**
      * The latest due period according to this host's clock.
      *
-     * @param isInTurn whether this host advanced to it from the previous period, rather than by a clock jump or at startup
+     * @param isConsecutive whether this host advanced to it from the previous period, rather than by a clock jump or at startup
      */
-    private record OwnPeriod(LocalDate day, boolean isInTurn) {
+    private record OwnPeriod(LocalDate day, boolean isConsecutive) {
     }
 
     /** A scheduled task, either a summary or a drill, that one member performs for the whole group. */
-    private record Duty(SummarySchedule schedule, Predicate<OwnPeriod> isOwed, Consumer<OwnPeriod> action) {
+    private record Duty(SummarySchedule schedule, Predicate<OwnPeriod> isDue, Consumer<OwnPeriod> action) {
     }
 
     private final Logbook logbook;
@@ -75,7 +75,7 @@ final class SummaryTimer {
     private Map<String, NotedClock> clocks = Map.of();
     private Map<SummarySchedule, OwnPeriod> periods = Map.of();
     /** When this host first found each schedule's pending task to be due, on the steady clock. */
-    private Map<SummarySchedule, Long> owedSince = Map.of();
+    private Map<SummarySchedule, Long> dueSince = Map.of();
     private List<String> keepers = List.of();
     private long settledAt = Long.MIN_VALUE;
     private Optional<LogbookEvent> drillEvent = Optional.empty();
@@ -103,7 +103,7 @@ final class SummaryTimer {
     long step(Now now) {
         List<Duty> duties = duties(now.wall());
         Roster roster = logbook.roster();
-        boolean hasNewSchedule = follow(duties, now.wall());
+        boolean hasNewSchedule = updatePeriods(duties, now.wall());
         boolean isNew = hasNewSchedule || !roster.keepers().equals(keepers);
         if (isNew || !roster.caughtUp()) {
             keepers = roster.keepers();
@@ -119,19 +119,19 @@ final class SummaryTimer {
             logbook.append("", Edit.put(CLOCK, roster.self(), Map.of("time", Long.toString(now.wall()))));
             readClocks(now);
         }
-        Map<SummarySchedule, Long> before = owedSince;
-        owedSince = new HashMap<>();
-        return now.steady() < settledAt ? settledAt - now.steady() : writeWhatIsOwed(duties, before, now);
+        Map<SummarySchedule, Long> before = dueSince;
+        dueSince = new HashMap<>();
+        return now.steady() < settledAt ? settledAt - now.steady() : runDueDuties(duties, before, now);
     }
 
     /** Returns the scheduled tasks. A drill rings phones, so only a host that was already running at the due time may start it. */
     private List<Duty> duties(long wall) {
         readSchedules();
         Stream<Duty> drill = drillPlan.stream().map(plan -> new Duty(plan.schedule().daily(),
-                period -> period.isInTurn() && drills.isOwed(plan, period.day(), wall),
+                period -> period.isConsecutive() && drills.isDue(plan, period.day(), wall),
                 period -> logbook.append("", drills.begin(plan, period.day(), wall))));
         Stream<Duty> summaries = schedules.stream()
-                .map(each -> new Duty(each.schedule(), period -> isOwed(each, period), period -> write(each, period)));
+                .map(each -> new Duty(each.schedule(), period -> isDue(each, period), period -> write(each, period)));
         return Stream.concat(drill, summaries).toList();
     }
 
@@ -147,21 +147,21 @@ final class SummaryTimer {
         }
     }
 
-    private long writeWhatIsOwed(List<Duty> duties, Map<SummarySchedule, Long> owedBefore, Now now) {
+    private long runDueDuties(List<Duty> duties, Map<SummarySchedule, Long> dueBefore, Now now) {
         Map<String, NotedClock> usable = new LinkedHashMap<>(clocks);
-        usable.values().removeIf(clock -> clock.wall() < EARLIEST || now.steady() - clock.seenAt() > RENEW_MS + 2 * LOOK_MS);
-        int place = List.copyOf(usable.keySet()).indexOf(logbook.roster().self());
+        usable.values().removeIf(clock -> clock.wall() < EARLIEST || now.steady() - clock.seenAt() > RENEW_MS + 2 * POLL_MS);
+        int rank = List.copyOf(usable.keySet()).indexOf(logbook.roster().self());
         // With an even number of clocks, take the later median, since a clock without a battery falls behind.
-        long middle = usable.values().stream().map(NotedClock::wall).sorted().skip(usable.size() / 2).findFirst().orElse(0L);
-        long wait = LOOK_MS;
+        long median = usable.values().stream().map(NotedClock::wall).sorted().skip(usable.size() / 2).findFirst().orElse(0L);
+        long wait = POLL_MS;
         for (Duty each : duties) {
             SummarySchedule schedule = each.schedule();
             wait = Math.min(wait, schedule.next(now.wall()) - now.wall());
-            if (place >= 0 && agrees(schedule, middle) && each.isOwed().test(periods.get(schedule))) {
-                long since = owedBefore.getOrDefault(schedule, now.steady());
-                long left = since + place * STAGGER_MS - now.steady();
+            if (rank >= 0 && agrees(schedule, median) && each.isDue().test(periods.get(schedule))) {
+                long since = dueBefore.getOrDefault(schedule, now.steady());
+                long left = since + rank * STAGGER_MS - now.steady();
                 if (left > 0) {
-                    owedSince.put(schedule, since);
+                    dueSince.put(schedule, since);
                     wait = Math.min(wait, left);
                 } else {
                     each.action().accept(periods.get(schedule));
@@ -172,7 +172,7 @@ final class SummaryTimer {
     }
 
     /** Updates each schedule's current period from the wall clock, and returns whether any schedule is new. */
-    private boolean follow(List<Duty> duties, long wall) {
+    private boolean updatePeriods(List<Duty> duties, long wall) {
         Map<SummarySchedule, OwnPeriod> before = periods;
         periods = new HashMap<>();
         for (Duty each : duties) {
@@ -198,11 +198,11 @@ final class SummaryTimer {
     }
 
     /** Returns whether the period still needs its summary. Only the newest period is checked, so an outage ends with one summary. */
-    private boolean isOwed(Scheduled each, OwnPeriod period) {
+    private boolean isDue(Scheduled each, OwnPeriod period) {
         List<LocalDate> sent = book.sent(each.schedule());
         List<Long> daysAhead = Stream.concat(sent.stream(), Stream.of(each.after()))
                 .map(done -> ChronoUnit.DAYS.between(period.day(), done)).toList();
-        return !sent.contains(period.day()) && (period.isInTurn() || (daysAhead.stream().anyMatch(days -> days < 0)
+        return !sent.contains(period.day()) && (period.isConsecutive() || (daysAhead.stream().anyMatch(days -> days < 0)
                 && daysAhead.stream().noneMatch(days -> days >= 0 && days <= OUTDATED_DAYS)));
     }
 
@@ -211,7 +211,7 @@ final class SummaryTimer {
         SummarySchedule schedule = each.schedule();
         LocalDate day = period.day();
         SummaryText text = composer.compose(schedule, day);
-        if (!isOwed(each, period) || logbook.get(SummaryBook.SCHEDULE, schedule.text()).isEmpty()) {
+        if (!isDue(each, period) || logbook.get(SummaryBook.SCHEDULE, schedule.text()).isEmpty()) {
             return; // While the history was being read, another host wrote the summary or the schedule was removed.
         }
         String report = schedule.frequency() == SummarySchedule.Frequency.MONTHLY

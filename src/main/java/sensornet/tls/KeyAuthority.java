@@ -28,8 +28,8 @@ import javax.crypto.KeyAgreement;
 /** The certificate authority derived from a {@link GroupKey}. Every host derives the same CA, and issues itself a certificate. */
 final class KeyAuthority {
     /** The prefix of the CA's common name, which ends with the group key's fingerprint. */
-    private static final String NAME = "Sensornet key ";
-    private static final Pattern ISSUER = Pattern.compile("CN=" + NAME + "(\\p{XDigit}{8})");
+    private static final String NAME_PREFIX = "Sensornet key ";
+    private static final Pattern ISSUER = Pattern.compile("CN=" + NAME_PREFIX + "(\\p{XDigit}{8})");
     private static final ECGenParameterSpec P256 = new ECGenParameterSpec("secp256r1");
     private static final String SIGNATURE = "SHA256withECDSA";
     /** The seed is 128 bits longer than the curve's order, so that the modulo bias is negligible (FIPS 186-5, A.2.1). */
@@ -39,7 +39,7 @@ final class KeyAuthority {
     private static final byte[] VERSION_3 = Der.value(0xa0, Der.integer(BigInteger.TWO));
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("2a8648ce3d040302"));
     /** The widest validity period that X.509 allows. Group keys do not expire, and a wrong clock must not lock a host out. */
-    private static final byte[] ALWAYS = Der.sequence(Der.text(Der.UTC_TIME, "500101000000Z"),
+    private static final byte[] VALIDITY = Der.sequence(Der.text(Der.UTC_TIME, "500101000000Z"),
             Der.text(Der.GENERALIZED_TIME, "99991231235959Z"));
     private static final byte[] TRUE = Der.bytes("0101ff");
     private static final String COMMON_NAME = "550403";
@@ -62,7 +62,7 @@ final class KeyAuthority {
     private final X509Certificate certificate;
 
     KeyAuthority(GroupKey key) throws GeneralSecurityException {
-        name = NAME + key.fingerprint();
+        name = NAME_PREFIX + key.fingerprint();
         keys = keyPair(new BigInteger(1, key.derive("certificate authority", SEED_BYTES)));
         certificate = certify(name, keys.getPublic(), critical(BASIC_CONSTRAINTS, Der.sequence(TRUE, Der.integer(BigInteger.ZERO))),
                 critical(KEY_USAGE, SIGNS_CERTIFICATES),
@@ -109,14 +109,14 @@ final class KeyAuthority {
         PublicKey first = factory.generatePublic(new ECPublicKeySpec(new ECPoint(x, y), curve));
         Signature check = Signature.getInstance(SIGNATURE);
         check.initVerify(first);
-        check.update(ALWAYS);
-        return new KeyPair(check.verify(sign(secret, ALWAYS)) ? first
+        check.update(VALIDITY);
+        return new KeyPair(check.verify(sign(secret, VALIDITY)) ? first
                 : factory.generatePublic(new ECPublicKeySpec(new ECPoint(x, p.subtract(y)), curve)), secret);
     }
 
     private X509Certificate certify(String subject, PublicKey key, byte[]... extensions) throws GeneralSecurityException {
         BigInteger serial = new BigInteger(1, keyId(key)).shiftRight(8);
-        byte[] signed = Der.sequence(VERSION_3, Der.integer(serial), ECDSA_WITH_SHA256, commonName(name), ALWAYS, commonName(subject),
+        byte[] signed = Der.sequence(VERSION_3, Der.integer(serial), ECDSA_WITH_SHA256, commonName(name), VALIDITY, commonName(subject),
                 key.getEncoded(), Der.value(0xa3, Der.sequence(extensions)));
         byte[] whole = Der.sequence(signed, ECDSA_WITH_SHA256, Der.value(Der.BIT_STRING, new byte[1], sign(keys.getPrivate(), signed)));
         return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));

@@ -119,6 +119,6 @@ class OnlookerAlarmTest {
         g.start("laptop");
         g.ask((desk, now) -> desk.retire("laptop", false, now));
         g.run(MINUTE);
-        assertTrue(g.member("laptop").watcher.presence.isOnlooker("laptop") && !g.member("laptop").watcher.presence.isAway());
+        assertTrue(g.member("laptop").watcher.presence.isObserver("laptop") && !g.member("laptop").watcher.presence.isAway());
     }
 }

@@ -315,7 +315,7 @@ class ValueAlarmTest extends FreezerScenario {
     @Test
     void aDamagedFileIsReportedAsBeingRebuilt(@TempDir Path dir) throws RuleException {
         WrittenFiles files = new WrittenFiles(dir, () -> 0, 1 << 20);
-        PageSums sums = files.findOrBegin("freezer.csv");
+        PageSums sums = files.findOrCreate("freezer.csv");
         sums.add(new byte[1], 0, 1);
         PageSums.Source truncated = files.checked("freezer.csv", sums, (at, into, offset, length) -> -1);
         g.reports("a-first", -20);

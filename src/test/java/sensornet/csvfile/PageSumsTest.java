@@ -19,7 +19,7 @@ class PageSumsTest {
     private final byte[] content = new byte[4 << 20];
     private final Random random = new Random(1);
     private final WrittenFiles files = new WrittenFiles(Path.of("none"), () -> 0, MEMORY);
-    private final PageSums sums = files.findOrBegin("a.csv");
+    private final PageSums sums = files.findOrCreate("a.csv");
 
     private PageSums.Source checked() {
         return files.checked("a.csv", sums, (at, into, offset, length) -> {
@@ -41,7 +41,7 @@ class PageSumsTest {
         while (sums.length() < content.length - 50_000) {
             add(random.nextBoolean() ? 1 + random.nextInt(50_000) : PageSums.PIECE - (int) (sums.length() % PageSums.PIECE));
             if (random.nextInt(4) == 0) {
-                sums.cut(Math.max(1, sums.length() - random.nextInt(30_000)), checked());
+                sums.truncate(Math.max(1, sums.length() - random.nextInt(30_000)), checked());
             }
             int at = random.nextInt((int) sums.length());
             byte[] rest = new byte[(int) sums.length() - at];
@@ -60,7 +60,7 @@ class PageSumsTest {
         add(1_000);
         PageSums.Source overtaken = files.checked("a.csv", sums, (at, into, offset, length) -> {
             if (sums.length() == 1_000) {
-                sums.cut(500, checked());
+                sums.truncate(500, checked());
                 add(600);
             }
             System.arraycopy(content, (int) at, into, offset, length);

@@ -97,7 +97,7 @@ class RecordFeedTest {
     void aStartReadsTheEndsOfTheFilesAndNotTheRecord() throws IOException {
         record.commit(many("s", 2_000, now - 2_000));
         List<String> start = news();
-        assertEquals(Dispatcher.NEWEST, start.size());
+        assertEquals(Dispatcher.RECENT_READINGS, start.size());
         assertEquals("2000 s 9 LATE", start.get(start.size() - 1));
         record.commit(payload("s", now, "1||"));
         assertEquals(List.of("2001 s 1 LIVE a2001"), news());
@@ -110,7 +110,7 @@ class RecordFeedTest {
         record.commit(many("fast", RecordFeed.BURST, now - RecordFeed.BURST));
         List<String> news = news();
         assertEquals(List.of("1 slow 1 LIVE", "2 slow 2 LIVE"), news.stream().filter(line -> line.contains("slow")).toList());
-        assertEquals(2 + Dispatcher.NEWEST, news.size());
+        assertEquals(2 + Dispatcher.RECENT_READINGS, news.size());
         record.commit(payload("slow", now, "3||"));
         assertEquals(List.of("10003 slow 3 LIVE a10003"), news());
     }

@@ -33,12 +33,12 @@ class VoltageWatchTest {
         Path flag = flagOf("rpi_volt", "0");
         VoltageWatch watch = new VoltageWatch("attic", sysfs);
         assertTrue(watch.hasFlag());
-        assertEquals(Optional.empty(), watch.look());
+        assertEquals(Optional.empty(), watch.poll());
 
         Files.writeString(flag, "1\n");
-        assertEquals("undervoltage", watch.look().orElseThrow().kind());
+        assertEquals("undervoltage", watch.poll().orElseThrow().kind());
         Files.writeString(flag, "0\n");
-        assertEquals("undervoltage", watch.look().orElseThrow().kind());
+        assertEquals("undervoltage", watch.poll().orElseThrow().kind());
     }
 
     @Test
@@ -46,6 +46,6 @@ class VoltageWatchTest {
         flagOf("ina226", "1");
         VoltageWatch watch = new VoltageWatch("attic", sysfs);
         assertFalse(watch.hasFlag());
-        assertEquals(Optional.empty(), watch.look());
+        assertEquals(Optional.empty(), watch.poll());
     }
 }

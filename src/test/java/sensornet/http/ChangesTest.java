@@ -89,13 +89,13 @@ class ChangesTest {
         long[] now = {0};
         WrongTokens wrong = new WrongTokens(() -> now[0]);
         InetAddress guesser = InetAddress.getByName("127.0.0.2");
-        for (int i = 0; i <= WrongTokens.FREE; i++) {
+        for (int i = 0; i <= WrongTokens.FREE_ATTEMPTS; i++) {
             assertEquals(0, wrong.waitNanos(guesser));
             wrong.onWrong(guesser);
         }
-        assertEquals(WrongTokens.COST_NANOS, wrong.waitNanos(guesser));
+        assertEquals(WrongTokens.PENALTY_NANOS, wrong.waitNanos(guesser));
         assertEquals(0, wrong.waitNanos(InetAddress.getByName("127.0.0.3")));
-        now[0] += WrongTokens.COST_NANOS;
+        now[0] += WrongTokens.PENALTY_NANOS;
         assertEquals(0, wrong.waitNanos(guesser));
     }
 }

@@ -172,14 +172,14 @@ class DeviceRoutesTest {
         try (ListenerRig locked = new ListenerRig(dir, new MemoryRecord(), "1234+5678")) {
             assertStatus(401, locked.get("/"));
             assertStatus(404, locked.get("/favicon.ico?v=1"));
-            assertNull(locked.routes().trouble(System.nanoTime()), "a spare port that somebody has looked at is in order");
+            assertNull(locked.routes().problem(System.nanoTime()), "a spare port that somebody has looked at is in order");
             assertStatus(401, locked.get("/in/a?temp=1"));
-            String trouble = locked.routes().trouble(System.nanoTime());
+            String trouble = locked.routes().problem(System.nanoTime());
             assertTrue(trouble.contains("got 401: the token is missing or wrong"), trouble);
-            assertNull(locked.routes().trouble(System.nanoTime() + TimeUnit.HOURS.toNanos(2)));
+            assertNull(locked.routes().problem(System.nanoTime() + TimeUnit.HOURS.toNanos(2)));
             assertStatus(200, locked.get("/in/a?temp=1&token=1234+5678"));
             assertStatus(401, locked.get("/in/a?temp=1"));
-            assertNull(locked.routes().trouble(System.nanoTime()));
+            assertNull(locked.routes().problem(System.nanoTime()));
         }
     }
 

@@ -48,7 +48,7 @@ final class ListenerRig implements AutoCloseable {
                 new RecalibratedRepeats(new KnownReadings(record), List.of()), null, () -> { });
         settings = settings(token, options);
         parser = new UploadParser(settings, CLOCK, FormerIds.NONE);
-        serve(DeviceServer.Bounds.USUAL, Duration.ofSeconds(30));
+        serve(DeviceServer.Bounds.DEFAULT, Duration.ofSeconds(30));
     }
 
     static ListenSettings settings(String token, String... options) {

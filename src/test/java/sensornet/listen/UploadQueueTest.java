@@ -52,14 +52,14 @@ class UploadQueueTest {
     @Test
     @Tag("long")
     void aRepeatAfter503FindsItsFirstCopyInTheOutbox() throws IOException {
-        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         String answer = rig.get(FIRST);
         assertStatus(503, answer);
         assertTrue(answer.contains("\r\nRetry-After: 5\r\n"), answer);
         assertStatus(503, rig.get(FIRST));
         rig.record.stall(false);
-        rig.serve(DeviceServer.Bounds.USUAL, LONG);
+        rig.serve(DeviceServer.Bounds.DEFAULT, LONG);
         assertStatus(200, rig.get(FIRST.replace("temp=1", "temp=1.0")));
         assertEquals(1, rig.rows().size());
     }
@@ -67,7 +67,7 @@ class UploadQueueTest {
     @Test
     @Tag("long")
     void anInfluxClientIsToldInItsOwnWordsThatTheGroupIsAway() throws IOException {
-        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         String answer = rig.post("/api/v2/write", "fridge temp=4");
         assertStatus(503, answer);
@@ -77,14 +77,14 @@ class UploadQueueTest {
     @Test
     @Tag("long")
     void aStallKeepsWhatNobodyWillSendAgain() throws IOException {
-        rig.serve(DeviceServer.Bounds.USUAL, SHORT);
+        rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         for (String target : List.of("/in/a?temp=1", "/in/a?temp=2", "/in/b?time=2026-01-01T00:00:00Z&temp=3",
                 "/in/c?dateutc=2026-01-01+00:00:00&tempf=32")) {
             assertStatus(503, rig.get(target));
         }
         rig.record.stall(false);
-        rig.serve(DeviceServer.Bounds.USUAL, LONG);
+        rig.serve(DeviceServer.Bounds.DEFAULT, LONG);
         assertStatus(200, rig.get("/in/a?temp=2"));
         assertEquals(List.of("a now temperature_c=1", "a now temperature_c=2", "c 2026-01-01T00:00:00Z temperature_c=0.00",
                 "a now temperature_c=2"), rig.rows());

@@ -46,7 +46,7 @@ class GroupNameTest {
         second.onQuestion(0);
         assertEquals(ResponseScheduler.NEVER, second.due(), "it is in no view");
         second.onView(1, 0);
-        second.onAnswerOfAnother();
+        second.onMemberAnswer();
         assertFalse(second.takeTurn(1_000));
         second.onQuestion(2_000);
         assertFalse(second.takeTurn(2_000));

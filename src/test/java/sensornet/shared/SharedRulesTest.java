@@ -168,7 +168,7 @@ class SharedRulesTest {
             StringBuilder damaged = new StringBuilder(fields.get("sensors1"));
             damaged.setCharAt(random.nextInt(damaged.length()), (char) random.nextInt(128));
             fields.put("sensors1", damaged.toString());
-            assertTrue(Declaration.of(fields).claims().size() >= Declaration.MOST_CLAIMS - 2);
+            assertTrue(Declaration.of(fields).claims().size() >= Declaration.MAX_CLAIMS - 2);
         }
     }
 

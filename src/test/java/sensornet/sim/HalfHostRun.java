@@ -126,8 +126,8 @@ final class HalfHostRun {
                 if (g.nowMs() % 2_000 == 0 && (g.nowMs() < begin || !host.peer.identity().id().equals(roles.get(2)))) {
                     g.feed(host.name, 1);
                 }
-                if (g.nowMs() % SelfCheck.LOOK_MS == 0 && !has(host, Defect.ALL_THREADS)) {
-                    host.peer.call(checks.computeIfAbsent(host, this::selfCheck)::look);
+                if (g.nowMs() % SelfCheck.INTERVAL_MS == 0 && !has(host, Defect.ALL_THREADS)) {
+                    host.peer.call(checks.computeIfAbsent(host, this::selfCheck)::run);
                     host.member.wake();
                 }
             }
@@ -137,7 +137,7 @@ final class HalfHostRun {
     private SelfCheck selfCheck(Host host) {
         SelfCheck check = new SelfCheck(host.member.logbook, List.of(Part.values()).stream().collect(Collectors.toMap(part -> part,
                 part -> () -> part == Part.LOGBOOK ? !book(host).hangs : !host.member.hung.contains(part))), book(host).logbook::lagging);
-        host.member.canJudge = check::canJudge;
+        host.member.canJudge = check::canEvaluateRules;
         return check;
     }
 

@@ -69,10 +69,10 @@ class ReadingLinesTest {
     @Test
     @Tag("long")
     void aFloodIsOneLineAndAsManyAsFitAreNone() throws IOException {
-        commit(ReadingLines.MOST_AT_ONCE + 1, "1||");
+        commit(ReadingLines.MAX_AT_ONCE + 1, "1||");
         join(0, 0);
         expect("201 rows came too fast to show, numbers 1 to 201");
-        commit(ReadingLines.MOST_AT_ONCE, "2||");
+        commit(ReadingLines.MAX_AT_ONCE, "2||");
         expect(IntStream.rangeClosed(202, 401).mapToObj(i -> "#" + i + " s 2 °C").toArray(String[]::new));
     }
 

@@ -41,7 +41,7 @@ class CsvWalkTest {
     private void write(String name, long length, boolean isDamaged) throws IOException {
         byte[] zeros = new byte[CsvWalk.PIECE];
         for (long at = 0; at < length; at += zeros.length) {
-            written.findOrBegin(name).add(zeros, 0, zeros.length);
+            written.findOrCreate(name).add(zeros, 0, zeros.length);
         }
         try (RandomAccessFile file = new RandomAccessFile(dir.resolve(name).toFile(), "rw")) {
             file.seek(length - 1);
@@ -57,8 +57,8 @@ class CsvWalkTest {
     @Test
     @Tag("long")
     void aHostThatRestartsOftenComesToTheEndOfItsLastFile() throws IOException {
-        write("a.csv", CsvWalk.NOTED_EVERY / 2, false);
-        write("b.csv", 2 * CsvWalk.NOTED_EVERY, true);
+        write("a.csv", CsvWalk.SAVE_EVERY_BYTES / 2, false);
+        write("b.csv", 2 * CsvWalk.SAVE_EVERY_BYTES, true);
         live(SHORT_LIFE);
         live(SHORT_LIFE);
         assertEquals(List.of(), written.toBeRebuilt());
@@ -78,7 +78,7 @@ class CsvWalkTest {
     @Test
     void theFileAfterTheNotedOneIsReadFromItsBeginning() throws IOException {
         write("b.csv", CsvWalk.PIECE, true);
-        Files.writeString(dir.resolve(CsvWalk.NAME), "a.csv " + CsvWalk.NOTED_EVERY + "\n");
+        Files.writeString(dir.resolve(CsvWalk.NAME), "a.csv " + CsvWalk.SAVE_EVERY_BYTES + "\n");
         live(SHORT_LIFE);
         assertEquals(List.of("b.csv"), written.toBeRebuilt());
     }

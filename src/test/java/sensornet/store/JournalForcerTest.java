@@ -92,12 +92,12 @@ class JournalForcerTest {
     void aFloodIsForcedInPiecesWithoutWaitingForTheDelay() throws Exception {
         mayEnd.release(100);
         try (StoreThread thread = start(Duration.ofDays(1))) {
-            for (long n = 1; journalSize() < 2 * JournalForcer.MOST_UNFORCED_BYTES; n += 1000) {
+            for (long n = 1; journalSize() < 2 * JournalForcer.MAX_UNFORCED_BYTES; n += 1000) {
                 thread.offer(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, n + 999))));
                 thread.flush(true);
                 answers.take();
             }
-            assertTrue(forced.take() >= JournalForcer.MOST_UNFORCED_BYTES);
+            assertTrue(forced.take() >= JournalForcer.MAX_UNFORCED_BYTES);
         }
     }
 

@@ -14,18 +14,18 @@ class RowPaceTest {
     @Test
     void rowsWaitOnlyWhileTheyAreFewAndManyAreAboutToFollow() {
         RowPace pace = new RowPace(100, 0);
-        assertTrue(pace.begin(1, RowPace.MANY, 0), "the first ones");
-        assertFalse(pace.begin(99, RowPace.MANY, 1));
-        assertEquals(RowPace.LONGEST_NANOS - 1, pace.nanosLeft(1));
-        assertTrue(pace.begin(100, RowPace.MANY, 2));
-        assertTrue(pace.begin(1, RowPace.MANY - 1, 3));
+        assertTrue(pace.begin(1, RowPace.BATCH_THRESHOLD, 0), "the first ones");
+        assertFalse(pace.begin(99, RowPace.BATCH_THRESHOLD, 1));
+        assertEquals(RowPace.MAX_DELAY_NANOS - 1, pace.nanosLeft(1));
+        assertTrue(pace.begin(100, RowPace.BATCH_THRESHOLD, 2));
+        assertTrue(pace.begin(1, RowPace.BATCH_THRESHOLD - 1, 3));
         assertEquals(0, pace.nanosLeft(3));
     }
 
     @Test
     void waitingRowsAreWrittenIfNoCommitFollowsAndAtTheEnd() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
-        f.append(1, StoreFixture.run(StoreFixture.A, 1, RowPace.MANY + 3));
+        f.append(1, StoreFixture.run(StoreFixture.A, 1, RowPace.BATCH_THRESHOLD + 3));
         AtomicLong nanos = new AtomicLong();
         StoreThread thread = new StoreThread(f.store, f.events, () -> { }, nanos::get);
         try (thread) {
@@ -34,7 +34,7 @@ class RowPaceTest {
             assertEquals(1, rowsAfterCommit(thread, 2));
             AtomicInteger passes = new AtomicInteger();
             thread.onDelivered(passes::incrementAndGet);
-            nanos.addAndGet(RowPace.LONGEST_NANOS);
+            nanos.addAndGet(RowPace.MAX_DELAY_NANOS);
             await("a pass without a batch", () -> passes.get() > 0);
             assertEquals(2, thread.deliveredUpTo());
             assertEquals(2, rowsAfterCommit(thread, 3));

@@ -16,7 +16,7 @@ class RetryAfterRepairTest {
     /** Reads a file that is empty until that try, although a byte was written. */
     private int read(int repairedAt) throws IOException {
         WrittenFiles files = new WrittenFiles(Path.of("none"), () -> 0, 1_000);
-        PageSums sums = files.findOrBegin("a.csv");
+        PageSums sums = files.findOrCreate("a.csv");
         sums.add(new byte[1], 0, 1);
         tries++;
         return files.checked("a.csv", sums, (at, into, offset, length) -> tries < repairedAt ? -1 : length).read(0, new byte[1], 0, 1);

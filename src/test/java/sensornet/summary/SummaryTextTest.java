@@ -18,13 +18,13 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.series.Figures;
-import sensornet.summary.SummaryFacts.Watched;
+import sensornet.summary.SummaryFacts.Monitored;
 
 class SummaryTextTest {
     private static final long DAY = 86_400_000;
     private static final long NOW = Instant.parse("2027-03-02T08:00:00Z").toEpochMilli();
 
-    private static Watched freezer(String name, long gapMs, long warmMs) {
+    private static Monitored freezer(String name, long gapMs, long warmMs) {
         Figures figures = new Figures(DAY);
         figures.reading(0, -21.5);
         figures.reading(1, -18);
@@ -33,10 +33,10 @@ class SummaryTextTest {
         if (figures.outOfRangeMs() > 1_200_000) {
             figures.breakRule();
         }
-        return new Watched(name, ColumnMeaning.of("temperature_c"), figures);
+        return new Monitored(name, ColumnMeaning.of("temperature_c"), figures);
     }
 
-    private static SummaryText text(List<Watched> watched, Finding... found) {
+    private static SummaryText text(List<Monitored> watched, Finding... found) {
         return SummaryText.of("Day", new SummaryFacts(NOW - DAY, NOW, watched, List.of(), List.of(), new FindingList(List.of(found))),
                 ZoneId.of("UTC"), TemperatureScale.C);
     }
@@ -71,7 +71,7 @@ class SummaryTextTest {
 
     @Test
     void onlyAnExcursionThatIsOverIsATolerablePeak() {
-        Watched freezer = freezer("F", 0, 60_000);
+        Monitored freezer = freezer("F", 0, 60_000);
         assertTrue(text(List.of(freezer)).text().endsWith(", tolerated peaks 1 min"));
         freezer.figures().hold(60_000, -4, 0, true);
         assertTrue(text(List.of(freezer)).text().endsWith(", out of range 2 min"));
@@ -83,13 +83,13 @@ class SummaryTextTest {
         Figures figures = new Figures(0);
         figures.reading(0, 1);
         figures.reading(1, 0);
-        assertTrue(text(List.of(new Watched("Mains power", ColumnMeaning.of("on"), figures))).text().endsWith("Mains power: off and on"));
-        assertTrue(text(List.of(new Watched("Hall", ColumnMeaning.of("door_open"), figures))).text().endsWith(": door closed and open"));
+        assertTrue(text(List.of(new Monitored("Mains power", ColumnMeaning.of("on"), figures))).text().endsWith("Mains power: off and on"));
+        assertTrue(text(List.of(new Monitored("Hall", ColumnMeaning.of("door_open"), figures))).text().endsWith(": door closed and open"));
     }
 
     @Test
     void troubleSpoilsTheVerdictAndAdviceDoesNot() {
-        List<Watched> healthy = List.of(freezer("F", 0, 0));
+        List<Monitored> healthy = List.of(freezer("F", 0, 0));
         assertTrue(text(healthy, Finding.advice("k", "", "alone", "add")).text().startsWith("Day: all is well.\nAdvice: alone\n"));
         assertTrue(text(healthy, Finding.trouble("k", "", "broken", "mend")).text().startsWith("Day: 1 problem.\nbroken: mend\n"));
         assertTrue(text(healthy, Finding.trouble("past_limit", "", "open", "")).text().startsWith("Day: no alarm so far.\nopen\n"));

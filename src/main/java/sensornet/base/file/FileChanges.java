@@ -26,14 +26,14 @@ public enum FileChanges {
     AT_ONCE(0);
 
     public static final boolean WINDOWS = File.separatorChar == '\\';
-    private final int patienceMs;
+    private final int retryForMs;
 
-    FileChanges(int patienceMs) {
-        this.patienceMs = patienceMs;
+    FileChanges(int retryForMs) {
+        this.retryForMs = retryForMs;
     }
 
     private WindowsFiles windows() {
-        return new WindowsFiles(new RealSteps(), patienceMs);
+        return new WindowsFiles(new RealSteps(), retryForMs);
     }
 
     /**

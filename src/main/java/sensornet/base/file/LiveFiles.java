@@ -19,7 +19,7 @@ public final class LiveFiles {
     /** The suffix of a file whose usual name is occupied by something that cannot be moved. */
     public static final String BESIDE = ".beside";
     /** A file can be renamed between finding and opening it. With retries, it is missed only if that happens on every attempt. */
-    private static final int LOOKS = FileChanges.WINDOWS ? 4 : 1;
+    private static final int ATTEMPTS = FileChanges.WINDOWS ? 4 : 1;
 
     private interface Access<T> {
         T to(Path file) throws IOException;
@@ -47,11 +47,12 @@ public final class LiveFiles {
     /** Like {@link Files#list}, but lists a file that was moved aside under its usual name, and omits files pending deletion. */
     public static Stream<Path> list(Path directory) throws IOException {
         return Files.list(directory).filter(file -> !WindowsFiles.isDeleted(file.toString()))
-                .map(file -> WindowsFiles.isLeftover(file.toString()) ? Path.of(WindowsFiles.ownName(file.toString())) : file).distinct();
+                .map(file -> WindowsFiles.isLeftover(file.toString()) ? Path.of(WindowsFiles.originalName(file.toString()))
+                        : file).distinct();
     }
 
     private static <T> T find(Path file, Access<T> access) throws IOException {
-        for (int look = 0; look < LOOKS; look++) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Path place = place(file);
             try {
                 return access.to(!Files.exists(place) && new File(place + WindowsFiles.ASIDE).exists()

@@ -24,7 +24,7 @@ public final class WindowsFiles {
     private static final String DELETED = ".being-deleted";
     private static final int PAUSE_MS = 20;
     private final Steps steps;
-    private final int patienceMs;
+    private final int retryForMs;
 
     /** The atomic system operations that this class uses. Tests implement them in memory. */
     public interface Steps {
@@ -47,10 +47,10 @@ public final class WindowsFiles {
         T run() throws IOException;
     }
 
-    /** @param patienceMs how long to retry each step */
-    public WindowsFiles(Steps steps, int patienceMs) {
+    /** @param retryForMs how long to retry each step */
+    public WindowsFiles(Steps steps, int retryForMs) {
         this.steps = steps;
-        this.patienceMs = patienceMs;
+        this.retryForMs = retryForMs;
     }
 
     /** Renames {@code from} to {@code to}, replacing any existing file. After a {@link FileHeld}, both files are unchanged. */
@@ -128,7 +128,7 @@ public final class WindowsFiles {
     }
 
     /** Returns the original name of a file that was moved aside. Other names are returned unchanged. */
-    static String ownName(String name) {
+    static String originalName(String name) {
         return name.endsWith(ASIDE) ? name.substring(0, name.length() - ASIDE.length()) : name;
     }
 
@@ -142,8 +142,8 @@ public final class WindowsFiles {
      * else may be changing the file.
      */
     public void recover(String leftover) throws IOException {
-        if (steps.isFile(leftover) && !steps.isFile(ownName(leftover))) {
-            move(leftover, ownName(leftover));
+        if (steps.isFile(leftover) && !steps.isFile(originalName(leftover))) {
+            move(leftover, originalName(leftover));
         } else {
             discardIfPossible(leftover);
         }
@@ -156,7 +156,7 @@ public final class WindowsFiles {
         });
     }
 
-    /** Runs the operation, and retries sharing violations and denied access for up to {@link #patienceMs}. */
+    /** Runs the operation, and retries sharing violations and denied access for up to {@link #retryForMs}. */
     public <T> T patiently(Attempt<T> attempt) throws IOException {
         for (int waited = 0; ; waited += PAUSE_MS) {
             try {
@@ -164,9 +164,9 @@ public final class WindowsFiles {
             } catch (FileSystemException e) {
                 // A sharing violation has no exception subclass, and its message is localized.
                 boolean isHeld = e.getClass() == FileSystemException.class;
-                boolean mayPass = (isHeld || e instanceof AccessDeniedException) && steps.isFile(e.getFile());
-                if (!mayPass || waited >= patienceMs || !steps.pause(PAUSE_MS)) {
-                    throw mayPass && isHeld ? new FileHeld(e) : e;
+                boolean mayBeTemporary = (isHeld || e instanceof AccessDeniedException) && steps.isFile(e.getFile());
+                if (!mayBeTemporary || waited >= retryForMs || !steps.pause(PAUSE_MS)) {
+                    throw mayBeTemporary && isHeld ? new FileHeld(e) : e;
                 }
             }
         }

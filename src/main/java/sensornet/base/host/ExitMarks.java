@@ -32,7 +32,7 @@ public final class ExitMarks {
     public static final Duration REPAIRED = Duration.ofMinutes(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(ExitMarks.class);
-    private static final long TOLD_MS = Duration.ofDays(1).toMillis();
+    private static final long SUPPRESS_MS = Duration.ofDays(1).toMillis();
     /** How long repeats are suppressed if the process ended before the channel responded, so that delivery is uncertain. */
     private static final long UNANSWERED_MS = Duration.ofMinutes(30).toMillis();
 
@@ -69,12 +69,12 @@ public final class ExitMarks {
     public void once(String reason, String channel, long now, BooleanSupplier send) {
         for (Path directory : directories) {
             Path mark = directory.resolve(prefix + digest(cause(reason) + '\n' + channel));
-            if (Files.exists(mark) && Math.abs(now - mark.toFile().lastModified()) < TOLD_MS) {
+            if (Files.exists(mark) && Math.abs(now - mark.toFile().lastModified()) < SUPPRESS_MS) {
                 LOG.info("Not sent to {} again: it was told why this host exits", channel);
                 return;
             }
-            if (date(mark, now - TOLD_MS + UNANSWERED_MS)) {
-                date(mark, send.getAsBoolean() ? now : now - 2 * TOLD_MS);
+            if (touch(mark, now - SUPPRESS_MS + UNANSWERED_MS)) {
+                touch(mark, send.getAsBoolean() ? now : now - 2 * SUPPRESS_MS);
                 return;
             }
         }
@@ -94,7 +94,7 @@ public final class ExitMarks {
         }
     }
 
-    private static boolean date(Path mark, long millis) {
+    private static boolean touch(Path mark, long millis) {
         try {
             if (!Files.isRegularFile(mark, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createFile(mark);

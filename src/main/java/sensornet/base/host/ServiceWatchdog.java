@@ -26,20 +26,20 @@ public final class ServiceWatchdog implements AutoCloseable {
     private static final String ALIVE = "WATCHDOG=1";
     /** Extends systemd's startup timeout, because repairing a large history at startup can take a long time. */
     private static final String STILL_STARTING = "EXTEND_TIMEOUT_USEC=120000000";
-    private static final long MOST_PAUSE_MS = 20_000;
-    private static final long LEAST_PAUSE_MS = 50;
+    private static final long MAX_PAUSE_MS = 20_000;
+    private static final long MIN_PAUSE_MS = 50;
     /** The number of checks per watchdog timeout. There are several, so that one slow moment does not cause a restart. */
     private static final int CHECKS = 5;
     /** Limits a startup that is stuck in a busy loop to two hours, at the usual interval of 20 s. */
-    private static final int MOST_START_CHECKS = 360;
+    private static final int MAX_STARTUP_CHECKS = 360;
 
     private final Predicate<List<String>> systemd;
     private final LongSupplier startWork;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeUp = new Semaphore(0);
     /** The check that names a stalled component, or null during startup. */
     private volatile Supplier<Optional<String>> stalled;
     private volatile boolean isClosed;
-    private boolean hasToldReady;
+    private boolean hasSentReady;
     private long lastWork = -1;
     private int startChecks;
 
@@ -50,7 +50,7 @@ public final class ServiceWatchdog implements AutoCloseable {
 
     /** @param systemd sends one message to systemd, and returns whether that succeeded */
     ServiceWatchdog(Predicate<List<String>> systemd) {
-        this(systemd, processorTimeOf(Thread.currentThread().getId()));
+        this(systemd, cpuTimeOf(Thread.currentThread().getId()));
     }
 
     /** @param startWork a counter that grows while startup makes progress, or a negative number if progress is unknown */
@@ -60,7 +60,7 @@ public final class ServiceWatchdog implements AutoCloseable {
     }
 
     /** Supplies the thread's CPU time, or -1 if unavailable. The time stops growing whenever the thread blocks on a disk or lock. */
-    private static LongSupplier processorTimeOf(long thread) {
+    private static LongSupplier cpuTimeOf(long thread) {
         return () -> ModuleLayer.boot().findModule("java.management").isPresent()
                 && ManagementFactory.getThreadMXBean().isThreadCpuTimeSupported()
                 ? ManagementFactory.getThreadMXBean().getThreadCpuTime(thread) : -1;
@@ -70,8 +70,8 @@ public final class ServiceWatchdog implements AutoCloseable {
     public void start(Map<String, String> environment) {
         if (environment.containsKey("NOTIFY_SOCKET")) {
             String micros = environment.getOrDefault("WATCHDOG_USEC", "");
-            long pauseMs = micros.matches("[1-9]\\d{0,17}") ? Long.parseLong(micros) / 1_000 / CHECKS : MOST_PAUSE_MS;
-            Threads.start("watchdog", () -> run(Math.max(LEAST_PAUSE_MS, Math.min(MOST_PAUSE_MS, pauseMs))));
+            long pauseMs = micros.matches("[1-9]\\d{0,17}") ? Long.parseLong(micros) / 1_000 / CHECKS : MAX_PAUSE_MS;
+            Threads.start("watchdog", () -> run(Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, pauseMs))));
         }
     }
 
@@ -81,14 +81,14 @@ public final class ServiceWatchdog implements AutoCloseable {
      */
     public void ready(Supplier<Optional<String>> stalledPart) {
         stalled = stalledPart;
-        news.release();
+        wakeUp.release();
     }
 
     private void run(long pauseMs) {
         try {
             while (!isClosed) {
                 check();
-                if (news.tryAcquire(pauseMs, TimeUnit.MILLISECONDS)) {
+                if (wakeUp.tryAcquire(pauseMs, TimeUnit.MILLISECONDS)) {
                     LOG.debug("the peer has started or stopped");
                 }
             }
@@ -100,14 +100,14 @@ public final class ServiceWatchdog implements AutoCloseable {
     void check() {
         if (stalled == null) {
             long work = startWork.getAsLong();
-            if ((work < 0 || work != lastWork) && startChecks++ < MOST_START_CHECKS) {
+            if ((work < 0 || work != lastWork) && startChecks++ < MAX_STARTUP_CHECKS) {
                 systemd.test(List.of(STILL_STARTING, ALIVE));
             } else {
                 warn("The start");
             }
             lastWork = work;
-        } else if (!hasToldReady) {
-            hasToldReady = systemd.test(List.of("READY=1", ALIVE));
+        } else if (!hasSentReady) {
+            hasSentReady = systemd.test(List.of("READY=1", ALIVE));
         } else {
             stalled.get().ifPresentOrElse(ServiceWatchdog::warn, () -> systemd.test(List.of(ALIVE)));
         }
@@ -123,7 +123,7 @@ public final class ServiceWatchdog implements AutoCloseable {
             Process process = new ProcessBuilder(Stream.concat(Stream.of("systemd-notify"), message.stream()).toList())
                     .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
             try {
-                return process.waitFor(MOST_PAUSE_MS, TimeUnit.MILLISECONDS) && process.exitValue() == 0;
+                return process.waitFor(MAX_PAUSE_MS, TimeUnit.MILLISECONDS) && process.exitValue() == 0;
             } finally {
                 process.destroyForcibly();
             }
@@ -138,6 +138,6 @@ public final class ServiceWatchdog implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        news.release();
+        wakeUp.release();
     }
 }

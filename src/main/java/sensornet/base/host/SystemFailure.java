@@ -61,7 +61,8 @@ public enum SystemFailure {
                 learnt = switch (this) {
                     case REFUSED -> dialClosedPort();
                     case PORT_IN_USE -> bindTwice();
-                    case BROKEN_PIPE -> System.getProperty("os.name", "").startsWith("Windows") ? writeToEndedProgram() : writeToNobody();
+                    case BROKEN_PIPE -> System.getProperty("os.name", "").startsWith("Windows") ? writeToEndedProgram()
+                            : writeToClosedPipe();
                 };
             } catch (IOException e) {
                 return List.of(); // An unrelated error occurred, such as too many open files. The next call tries again.
@@ -100,7 +101,7 @@ public enum SystemFailure {
         }
     }
 
-    private static List<String> writeToNobody() throws IOException {
+    private static List<String> writeToClosedPipe() throws IOException {
         Pipe pipe = Pipe.open();
         try (Pipe.SinkChannel sink = pipe.sink()) {
             pipe.source().close();

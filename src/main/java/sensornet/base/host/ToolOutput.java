@@ -14,11 +14,11 @@ import sensornet.base.Internal;
  */
 @Internal
 public record ToolOutput(boolean succeeded, String text) {
-    private static final Duration QUESTION = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_BYTES = 16 * 1024;
 
     public static ToolOutput of(String... command) {
-        return of(QUESTION, command);
+        return of(DEFAULT_TIMEOUT, command);
     }
 
     /** Returns the result for a program that cannot be started. */

@@ -18,7 +18,7 @@ import sensornet.base.Internal;
 public final class MomentText {
     private static final Instant FIRST = Instant.parse("0000-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999999Z");
-    private static final Duration LONGEST_AGO = DurationText.YEAR.multipliedBy(100);
+    private static final Duration MAX_AGO = DurationText.YEAR.multipliedBy(100);
     private static final int MAX_LENGTH = 100;
     private static final Pattern NAMED_ZONE = Pattern.compile("(.*\\d) ([A-Z]\\S*)");
 
@@ -37,7 +37,7 @@ public final class MomentText {
 
     /** Returns {@code now} minus the duration, in whole seconds, or empty unless the text is a duration with a unit, up to 100 years. */
     public static Optional<Instant> ago(String text, Instant now) {
-        return DurationText.withUnit(text).filter(length -> length.compareTo(LONGEST_AGO) <= 0)
+        return DurationText.withUnit(text).filter(length -> length.compareTo(MAX_AGO) <= 0)
                 .map(length -> now.minus(length).truncatedTo(ChronoUnit.SECONDS));
     }
 

@@ -17,7 +17,7 @@ public final class Passwords {
     /** Matches the user name in {@code user:password}. It may contain spaces only if they are quoted or escaped. */
     private static final String USER = "(?:'[^':]{0,200}?|\"[^\":]{0,200}?|(?:\\\\ |[^\\s:]){0,200}?)";
     /** Patterns for the text that precedes a secret. The secret extends from there to the end of the shell word. */
-    private static final List<Pattern> LEADS = Stream.of(
+    private static final List<Pattern> SECRET_PREFIXES = Stream.of(
             "(?<!\\S)(?<!\\bgrep |\\bgrep -[a-zA-Z]{1,9} )-P\\s*+(?!(?:none|even|odd)(?![^\\s|;]))", // Modbus tools use -P for parity.
             "(?<!\\S)(?<!\\bdate )(?:-[a-zA-Z]{0,5}[uU]\\s*+|--(?:proxy-)?user[\\s=]++)" + USER + ":(?!//)",
             "(?<!\\S)--?[\\w-]{0,30}" + NAME + "\\s++(?!-)", NAME + "=|" + NAME + "\\\\?[\"']\\s*+:\\s*+", "[?&]p=",
@@ -54,7 +54,7 @@ public final class Passwords {
 
     /** Returns the command with recognized secrets masked, so that its owner can still distinguish it from other commands. */
     public static String hide(String command) {
-        BitSet secret = places(command);
+        BitSet secret = secretPositions(command);
         StringBuilder shown = new StringBuilder();
         for (int i = 0; i < command.length(); i = secret.get(i) ? secret.nextClearBit(i) : i + 1) {
             shown.append(secret.get(i) ? HIDDEN : command.substring(i, i + 1));
@@ -64,7 +64,7 @@ public final class Passwords {
 
     /** Returns the recognized secrets exactly as they are written in the command. */
     public static Stream<String> in(String command) {
-        BitSet secret = places(command);
+        BitSet secret = secretPositions(command);
         return secret.stream().filter(i -> i == 0 || !secret.get(i - 1)).mapToObj(i -> command.substring(i, secret.nextClearBit(i)));
     }
 
@@ -79,11 +79,11 @@ public final class Passwords {
         return shown;
     }
 
-    private static BitSet places(String command) {
+    private static BitSet secretPositions(String command) {
         BitSet secret = new BitSet();
         IN_URL.stream().flatMap(place -> place.matcher(command).results()).forEach(url -> secret.set(url.start(1), url.end(1)));
         List<MatchResult> words = WORD.matcher(command).results().toList();
-        LEADS.stream().flatMap(lead -> lead.matcher(command).results()).forEach(lead -> words.stream()
+        SECRET_PREFIXES.stream().flatMap(lead -> lead.matcher(command).results()).forEach(lead -> words.stream()
                 .filter(word -> word.start() <= lead.end() && lead.end() < word.end()).forEach(word -> secret.set(lead.end(), word.end())));
         return secret;
     }

@@ -49,7 +49,7 @@ final class LatestValue {
 
     /** Serializes the timing state, which the next bridge needs along with the value in order to take over. */
     String memo() {
-        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.steadySince();
+        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.observedSince();
     }
 
     /**
@@ -71,7 +71,7 @@ final class LatestValue {
         if (at < time) {
             lifetime.restart(at);
         } else if (!future || time > now + SKEW) { // A timestamp that jumps into the future is not a gap between readings.
-            lifetime.gap(time, at);
+            lifetime.addGap(time, at);
         }
         value = offered;
         time = at;

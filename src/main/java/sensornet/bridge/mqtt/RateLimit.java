@@ -7,12 +7,12 @@ final class RateLimit {
     /** The longest lag that later messages make up for, since a sleeping thread wakes up late. */
     private static final long SLACK_NANOS = 10_000_000;
 
-    private final long spacing;
+    private final long spacingNanos;
     private long next = System.nanoTime();
 
     /** @param perSecond the maximum messages per second, or 0 for no limit */
     RateLimit(int perSecond) {
-        spacing = perSecond == 0 ? 0 : 1_000_000_000L / perSecond;
+        spacingNanos = perSecond == 0 ? 0 : 1_000_000_000L / perSecond;
     }
 
     /** Reserves a time slot for the next message, and returns the nanoseconds until that slot. */
@@ -21,7 +21,7 @@ final class RateLimit {
             next = now;
         }
         long wait = Math.max(0, next - now);
-        next += spacing;
+        next += spacingNanos;
         return wait;
     }
 

@@ -16,8 +16,8 @@ final class RetainedStates {
     private final Map<String, SensorState> states = BoundedMap.of(StateTopics.MOST_SENSORS);
     private StateCheckpoint checkpoint = StateCheckpoint.NONE;
 
-    /** Subscribes to the states, and blocks until all have arrived or no new state has arrived for {@code patienceMs}. */
-    void load(MqttSession listener, Topics topics, long patienceMs) throws IOException {
+    /** Subscribes to the states, and blocks until all have arrived or no new state has arrived for {@code timeoutMs}. */
+    void load(MqttSession listener, Topics topics, long timeoutMs) throws IOException {
         listener.subscribe(topics.stateProgress(), text -> setCheckpoint(StateCheckpoint.parse(text)));
         listener.subscribeUnacknowledged(topics.state("+"), this::add);
         long quiet = 0;
@@ -25,11 +25,11 @@ final class RetainedStates {
             int before = count();
             Pause.ofMillis(QUIET_MS);
             quiet = count() == before ? quiet + QUIET_MS : 0;
-        } while (quiet < (isComplete() ? QUIET_MS : patienceMs) && count() < StateTopics.MOST_SENSORS);
+        } while (quiet < (isComplete() ? QUIET_MS : timeoutMs) && count() < StateTopics.MOST_SENSORS);
     }
 
-    private synchronized void setCheckpoint(StateCheckpoint heard) {
-        checkpoint = heard;
+    private synchronized void setCheckpoint(StateCheckpoint received) {
+        checkpoint = received;
     }
 
     private synchronized void add(Publication message) {

@@ -20,7 +20,7 @@ import sensornet.json.JsonReader;
  * the values, so that the next bridge can restore the state. Not thread-safe.
  */
 final class SensorState {
-    private static final int MOST_QUANTITIES = 256;
+    private static final int MAX_QUANTITIES = 256;
 
     private final String id;
     private final Map<String, LatestValue> quantities = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ final class SensorState {
         LatestValue taken = null;
         for (Value value : reading.values()) {
             String name = value.quantity();
-            if (quantities.size() < MOST_QUANTITIES || quantities.containsKey(name)) {
+            if (quantities.size() < MAX_QUANTITIES || quantities.containsKey(name)) {
                 LatestValue latest = quantities.computeIfAbsent(name, key -> new LatestValue(at));
                 taken = latest.offer(value.digits(), at, now, live) ? latest : taken;
             }
@@ -101,11 +101,11 @@ final class SensorState {
         Set<String> dropped = new TreeSet<>(quantities.keySet());
         dropped.removeIf(name -> revision.allows(name, quantities.get(name).value(), quantities.get(name).time()));
         if (quantities.keySet().removeAll(dropped)) {
-            revision.present().ifPresent(present -> {
-                sequence = present.sequence();
-                timestamp = present.timestamp();
-                time = present.millis();
-                offer(present, now, false);
+            revision.present().ifPresent(current -> {
+                sequence = current.sequence();
+                timestamp = current.timestamp();
+                time = current.millis();
+                offer(current, now, false);
             });
         }
         return dropped;
@@ -120,7 +120,7 @@ final class SensorState {
     }
 
     /** Returns whether the last change came from an old reading, as in an import, less than {@code withinMillis} ago. */
-    boolean isReplayed(long now, long withinMillis) {
+    boolean isReplaying(long now, long withinMillis) {
         return late && Math.abs(now - changedAt) < withinMillis;
     }
 

@@ -44,8 +44,8 @@ final class StateTopics {
         retained.forEach(state -> sensors.put(state.id(), state));
     }
 
-    void caughtUp(boolean is) {
-        caughtUp = is;
+    void caughtUp(boolean value) {
+        caughtUp = value;
     }
 
     void offer(CommittedReading reading, Outlet outlet) throws TargetFailure {
@@ -53,7 +53,7 @@ final class StateTopics {
         SensorState state = sensors.get(reading.sensor());
         if (state == null) {
             state = new SensorState(reading.sensor());
-        } else if (caughtUp && state.isReplayed(now, Long.MAX_VALUE) && !state.isReplayed(now, IMPORT_PAUSE_MS)
+        } else if (caughtUp && state.isReplaying(now, Long.MAX_VALUE) && !state.isReplaying(now, IMPORT_PAUSE_MS)
                 && unpublished.containsKey(state.id())) {
             unpublished.remove(state.id());
             publish(state, outlet); // The state was held back, and this reading could delay it again.
@@ -99,7 +99,7 @@ final class StateTopics {
         }
         for (Iterator<SensorState> each = unpublished.values().iterator(); caughtUp && each.hasNext(); ) {
             SensorState state = each.next();
-            if (all || !state.isReplayed(clock.getAsLong(), IMPORT_PAUSE_MS)) {
+            if (all || !state.isReplaying(clock.getAsLong(), IMPORT_PAUSE_MS)) {
                 publish(state, outlet);
                 each.remove();
             }

@@ -12,7 +12,7 @@ final class ValueLifetime {
     private static final long DAY = 24 * HOUR;
     /** The possible lifetimes. They are far apart, so that a small change of the interval needs no new discovery message. */
     private static final long[] STEPS = {300_000, 900_000, HOUR, 4 * HOUR, DAY, 7 * DAY};
-    private static final int MISSED = 4;
+    private static final int INTERVALS = 4;
     /** The time that readings must span before the first estimate, since they may begin with a burst. */
     private static final long LONGEST_FIRST_BURST = 120_000;
 
@@ -21,29 +21,29 @@ final class ValueLifetime {
     /** The estimated lifetime in milliseconds, or 0 while it is unknown. */
     private long lifetime;
     /** The timestamp of the first reading, or of the first one since the sensor's clock was set back. */
-    private long steadySince;
+    private long observedSince;
     private long windowStart;
     private long longestInWindow;
 
     /** @param lifetime an earlier result of {@link #learned}, or 0 if unknown */
-    ValueLifetime(long lifetime, long steadySince, long lastReading) {
+    ValueLifetime(long lifetime, long observedSince, long lastReading) {
         this.lifetime = lifetime;
-        this.steadySince = steadySince;
+        this.observedSince = observedSince;
         this.windowStart = lastReading;
     }
 
     /** Updates the estimate from the timestamps of two successive readings. */
-    void gap(long from, long to) {
+    void addGap(long from, long to) {
         usual.pause(to - from);
         pauses++;
         if (lifetime == 0) {
-            lifetime = to - steadySince < LONGEST_FIRST_BURST ? 0 : step(to - from);
+            lifetime = to - observedSince < LONGEST_FIRST_BURST ? 0 : lifetimeFor(to - from);
         } else if (pauses > 2) { // The first pause after this bridge takes over may be an outage.
-            lifetime = Math.max(lifetime, step(usual.millis()));
+            lifetime = Math.max(lifetime, lifetimeFor(usual.millis()));
         }
         longestInWindow = Math.max(longestInWindow, Math.min(to - from, usual.millis()));
         if (to - windowStart >= DAY) { // Let the lifetime shrink once a day, in case the sensor reports more often.
-            lifetime = Math.min(lifetime, step(longestInWindow));
+            lifetime = Math.min(lifetime, lifetimeFor(longestInWindow));
             windowStart = to;
             longestInWindow = 0;
         }
@@ -51,12 +51,12 @@ final class ValueLifetime {
 
     /** Restarts the observation period after the sensor's clock was set back, since earlier times are not comparable. */
     void restart(long time) {
-        steadySince = time;
+        observedSince = time;
         windowStart = time;
     }
 
-    private static long step(long gap) {
-        return Arrays.stream(STEPS).filter(step -> step >= MISSED * gap).findFirst().orElse(STEPS[STEPS.length - 1]);
+    private static long lifetimeFor(long gap) {
+        return Arrays.stream(STEPS).filter(step -> step >= INTERVALS * gap).findFirst().orElse(STEPS[STEPS.length - 1]);
     }
 
     /** Returns the estimated lifetime, or one day while it is unknown. */
@@ -74,7 +74,7 @@ final class ValueLifetime {
         return lifetime;
     }
 
-    long steadySince() {
-        return steadySince;
+    long observedSince() {
+        return observedSince;
     }
 }

@@ -32,10 +32,10 @@ import sensornet.notify.delivery.SendProblem;
 
 /** The {@code alarm} command, which manages the group's rules and shows, acknowledges and snoozes its alarms. */
 public final class AlarmCommand implements Subcommand {
-    static final int ASK_MS = 10_000;
+    static final int TIMEOUT_MS = 10_000;
     /** The timeout for requests that make the peer read its history or logbook. */
-    private static final int READ_MS = 300_000;
-    private static final String WORDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
+    private static final int HISTORY_TIMEOUT_MS = 300_000;
+    private static final String SUBCOMMANDS = "add, edit, remove, list, history, ack, snooze, try, suggest and test";
     private static final String UNTIL_RECOVERED = "--until-recovered";
     private static final String SUBJECT = "A sensor's id or name, a pattern with *, a host, or \"group\".";
 
@@ -46,35 +46,35 @@ public final class AlarmCommand implements Subcommand {
                 "  java -jar peer.jar alarm add 'freezer* above -15 for 20m'",
                         "  java -jar peer.jar alarm ack freezer1 --comment 'door was open'",
                 "").footer(grammar());
-        add(spec, changing("add", "Adds a rule, and describes it in plain words."), "RULE",
+        add(spec, changeSpec("add", "Adds a rule, and describes it in plain words."), "RULE",
                 "The rule, in quotes.").usageMessage().footer(grammar());
-        add(spec, changing("edit", "Changes a rule. An open alarm continues if the new rule is violated too.")
+        add(spec, changeSpec("edit", "Changes a rule. An open alarm continues if the new rule is violated too.")
                 .addPositional(parameter(0, "RULE|N", "The rule in quotes, or its number in the list."))
                 .addPositional(parameter(1, "NEW_RULE", "The new rule, in quotes.")));
-        add(spec, reading("suggest", "Suggests rules with a margin around the last month's usual temperatures. Changes nothing.")
+        add(spec, querySpec("suggest", "Suggests rules with a margin around the last month's usual temperatures. Changes nothing.")
                 .addPositional(PositionalParamSpec.builder().index("0").arity("0..1").type(String.class).paramLabel("SENSOR")
                         .description("A sensor's id or name, or a pattern with *. Default: all.").build()));
-        add(spec, changing("remove", "Removes a rule, and ends its alarms."), "RULE|N", "The rule, or its number in the list.");
-        add(spec, reading("list", "Shows the rules and the alarms that have not cleared."));
-        add(spec, reading("history", "Shows past alarms, and who acknowledged them.").addOption(OptionSpec.builder("--last")
+        add(spec, changeSpec("remove", "Removes a rule, and ends its alarms."), "RULE|N", "The rule, or its number in the list.");
+        add(spec, querySpec("list", "Shows the rules and the alarms that have not cleared."));
+        add(spec, querySpec("history", "Shows past alarms, and who acknowledged them.").addOption(OptionSpec.builder("--last")
                 .type(Integer.class).paramLabel("N").description("How many alarms to show. Default: 100.").build()));
-        add(spec, changing("ack",
+        add(spec, changeSpec("ack",
                 "Acknowledges an alarm, which stops its reminders and escalations.").addOption(OptionSpec.builder("--comment")
                 .type(String.class).paramLabel("TEXT").description("A comment to store with the alarm.").build()), "SENSOR", SUBJECT);
-        add(spec, changing("snooze", "Mutes alarms and reminders for a while."), "SENSOR", SUBJECT)
+        add(spec, changeSpec("snooze", "Mutes alarms and reminders for a while."), "SENSOR", SUBJECT)
                 .addPositional(parameter(1, "D", "How long, such as 30m or 2d; 0 ends the snooze."))
                 .addOption(OptionSpec.builder("--comment").type(String.class).paramLabel("TEXT")
                         .description("The reason, which appears in the report.").build())
                 .addOption(OptionSpec.builder(UNTIL_RECOVERED)
                         .description("Start maintenance, such as a defrost:"
                                 + " the snooze ends early if the sensor leaves its range and recovers.").build());
-        add(spec, reading("try",
+        add(spec, querySpec("try",
                 "Tests a rule against the history, and shows when it would have raised an alarm.").addOption(OptionSpec.builder("--since")
                 .type(String.class).paramLabel("WHEN")
                         .description("Where to start: a date, a time, or a duration such as 7d (ago). Default: 30d.")
                 .build()), "RULE", "The rule, in quotes.")
                 .usageMessage().footer(grammar());
-        add(spec, changing("test", "Sends a test message through every channel, and checks that each host could take over sending."));
+        add(spec, changeSpec("test", "Sends a test message through every channel, and checks that each host could take over sending."));
         return spec;
     }
 
@@ -85,7 +85,7 @@ public final class AlarmCommand implements Subcommand {
             "SENSOR and HOST are an id, a \"name in quotes\", or a pattern with *. QUANTITY defaults to the temperature."};
     }
 
-    private static CommandSpec changing(String name, String purpose) {
+    private static CommandSpec changeSpec(String name, String purpose) {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name(name));
         spec.usageMessage().header(purpose);
         ChangeOptions.addTo(spec);
@@ -93,8 +93,8 @@ public final class AlarmCommand implements Subcommand {
     }
 
     /** Creates a read-only subcommand. It accepts the options for changes too, so that the same options work for all subcommands. */
-    private static CommandSpec reading(String name, String purpose) {
-        return changing(name, purpose).addOption(Format.option("table", "json"));
+    private static CommandSpec querySpec(String name, String purpose) {
+        return changeSpec(name, purpose).addOption(Format.option("table", "json"));
     }
 
     private static void add(CommandSpec parent, CommandSpec spec) {
@@ -117,7 +117,7 @@ public final class AlarmCommand implements Subcommand {
     @Override
     public int run(ParseResult all, PrintStream out, PrintStream err) throws UsageException, IOException {
         if (!all.hasSubcommand()) {
-            throw new UsageException("alarm needs a subcommand: choose from " + WORDS + "; see alarm --help");
+            throw new UsageException("alarm needs a subcommand: choose from " + SUBCOMMANDS + "; see alarm --help");
         }
         ParseResult line = all.subcommand();
         for (String word : line.originalArgs()) {
@@ -207,7 +207,7 @@ public final class AlarmCommand implements Subcommand {
 
     private static int show(ParseResult line, String path, Function<Map<?, ?>, String> table, PrintStream out)
             throws UsageException, IOException {
-        return GroupQuestion.show(line, path, path.equals("/alarms") ? ASK_MS : READ_MS, table, out);
+        return GroupQuestion.show(line, path, path.equals("/alarms") ? TIMEOUT_MS : HISTORY_TIMEOUT_MS, table, out);
     }
 
     private static int test(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {

@@ -22,8 +22,8 @@ import sensornet.internal.rules.RuleSuggestion;
 
 /** Formats a peer's alarm responses as text, in this host's time zone. A malformed response may cause a RuntimeException. */
 final class AlarmTables {
-    private static final int MOST_IN_STATUS = 20;
-    private static final int MOST_QUIET = 5;
+    private static final int MAX_IN_STATUS = 20;
+    private static final int MAX_QUIET = 5;
 
     private AlarmTables() {
     }
@@ -34,7 +34,7 @@ final class AlarmTables {
 
     /** Returns the alarm lines of the {@code status} command, or "" if there are none. */
     static String status(Map<?, ?> board) {
-        return state(board, MOST_IN_STATUS, alarm -> "")
+        return state(board, MAX_IN_STATUS, alarm -> "")
                 + (board.get("coverage") instanceof String sentence ? Table.printable(sentence) + "\n" : "");
     }
 
@@ -45,7 +45,7 @@ final class AlarmTables {
         return (objects(board, "rules").isEmpty() ? "The group has no rules. Add one, such as: alarm add 'freezer above -15 for 20m'\n"
                 : rules)
                 + "\n" + (objects(board, "alarms").isEmpty() ? "No alarm is open.\n" : "")
-                + state(board, Integer.MAX_VALUE, AlarmTables::told) + troubles(board) + silenceLimits(board) + coverage(board);
+                + state(board, Integer.MAX_VALUE, AlarmTables::details) + problems(board) + silenceLimits(board) + coverage(board);
     }
 
     /** Returns one line per silence limit, longest first, with the sensors that have that limit. */
@@ -70,8 +70,8 @@ final class AlarmTables {
         }
         String text = String.valueOf(board.get("coverage"));
         if (!ids.isEmpty()) {
-            String more = ids.size() > MOST_IN_STATUS ? " and more" : "";
-            text += ": " + ids.stream().limit(MOST_IN_STATUS).map(id -> name(id, board)).collect(Collectors.joining(", ")) + more;
+            String more = ids.size() > MAX_IN_STATUS ? " and more" : "";
+            text += ": " + ids.stream().limit(MAX_IN_STATUS).map(id -> name(id, board)).collect(Collectors.joining(", ")) + more;
         }
         return Table.printable(text) + "\n";
     }
@@ -82,16 +82,16 @@ final class AlarmTables {
     }
 
     /** Returns the lines under an open alarm: its instruction and each channel's delivery state, worded as on the dashboard. */
-    private static String told(Map<?, ?> alarm) {
+    private static String details(Map<?, ?> alarm) {
         return Stream.concat(Stream.ofNullable(alarm.get("instruction")).map(text -> "What to do: " + text),
-                objects(alarm, "told").stream().map(AlarmTables::toldSentence))
+                objects(alarm, "told").stream().map(AlarmTables::deliveryText))
                 .map(line -> "    " + Table.printable(line) + "\n").collect(Collectors.joining());
     }
 
-    private static String toldSentence(Map<?, ?> told) {
-        Object who = told.get("channel");
-        Object at = told.get("at");
-        return switch (String.valueOf(told.get("state"))) {
+    private static String deliveryText(Map<?, ?> delivery) {
+        Object who = delivery.get("channel");
+        Object at = delivery.get("at");
+        return switch (String.valueOf(delivery.get("state"))) {
             case "sent" -> "Sent to " + who + " at " + time(at) + ".";
             case "failing" -> "A message to " + who + " is waiting because sending fails.";
             case "due" -> Instant.parse((String) at).isAfter(Instant.now())
@@ -102,11 +102,11 @@ final class AlarmTables {
     }
 
     /** Formats the open alarms, silent sensors and snoozes. {@code below} supplies the lines under each alarm. */
-    private static String state(Map<?, ?> board, int most, Function<Map<?, ?>, String> below) {
+    private static String state(Map<?, ?> board, int maxAlarms, Function<Map<?, ?>, String> below) {
         StringBuilder text = new StringBuilder();
         List<Map<?, ?>> alarms = objects(board, "alarms").stream()
                 .sorted(Comparator.comparing(alarm -> alarm.get("acknowledgement") != null)).toList();
-        for (Map<?, ?> alarm : alarms.subList(0, Math.min(most, alarms.size()))) {
+        for (Map<?, ?> alarm : alarms.subList(0, Math.min(maxAlarms, alarms.size()))) {
             String held = whyHeldBack(alarm);
             String maintenance = Boolean.TRUE.equals(alarm.get("maintenance")) ? " (in maintenance)" : "";
             if (alarm.get("acknowledgement") instanceof Map<?, ?> ack) {
@@ -116,13 +116,13 @@ final class AlarmTables {
             }
             text.append(below.apply(alarm));
         }
-        if (alarms.size() > most) {
-            line(text, "and " + (alarms.size() - most) + " more alarms: see alarm list", false);
+        if (alarms.size() > maxAlarms) {
+            line(text, "and " + (alarms.size() - maxAlarms) + " more alarms: see alarm list", false);
         }
         List<Map<?, ?>> quiet = objects(board, "quiet");
         if (!quiet.isEmpty()) {
-            long more = ((Number) board.get("quiet_count")).longValue() - Math.min(MOST_QUIET, quiet.size());
-            line(text, "watched and quiet: " + quiet.stream().limit(MOST_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
+            long more = ((Number) board.get("quiet_count")).longValue() - Math.min(MAX_QUIET, quiet.size());
+            line(text, "watched and quiet: " + quiet.stream().limit(MAX_QUIET).map(sensor -> String.valueOf(sensor.get("name")))
                     .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "") + explainQuiet(quiet), false);
         }
         objects(board, "snoozes").forEach(s -> line(text, snoozed(s), false));
@@ -153,7 +153,7 @@ final class AlarmTables {
         return " (" + why + time(alarm.get("held_until")) + ")";
     }
 
-    private static String troubles(Map<?, ?> board) {
+    private static String problems(Map<?, ?> board) {
         StringBuilder text = new StringBuilder();
         objects(board, "troubles").forEach(t -> line(text, String.valueOf(t.get("text")), Boolean.TRUE.equals(t.get("serious"))));
         return text.toString();

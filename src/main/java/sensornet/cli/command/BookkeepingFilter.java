@@ -22,7 +22,7 @@ final class BookkeepingFilter implements LogbookText.Filter {
     private final Set<List<String>> failures = new HashSet<>();
 
     @Override
-    public boolean take(Map<?, ?> event, Map<?, ?> fields) {
+    public boolean accept(Map<?, ?> event, Map<?, ?> fields) {
         String kind = text(event, "kind");
         if (isBookkeeping(kind, fields)) {
             return false;
@@ -33,8 +33,8 @@ final class BookkeepingFilter implements LogbookText.Filter {
             return isNew && !problem.isEmpty();
         }
         if (text(event, "action").equals("remove")) {
-            boolean isOfAlarms = DELIVERY.contains(kind) || kind.startsWith("alarm.");
-            return hasSummary(fields) || !isOfAlarms;
+            boolean isAlarmEvent = DELIVERY.contains(kind) || kind.startsWith("alarm.");
+            return hasSummary(fields) || !isAlarmEvent;
         }
         if (kind.equals(Notice.KIND)) {
             return text(fields, "state").equals(Notice.State.TEST.word()); // Other notices repeat the text of an alarm event.

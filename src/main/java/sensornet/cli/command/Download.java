@@ -32,13 +32,13 @@ import sensornet.sensor.source.Texts;
 /** Sends the options of {@code export} or {@code report} to a peer as a query, and writes the response to a file or stdout. */
 final class Download {
     /** The response timeout. A peer may have to read or index years of rows before it sends the first byte. */
-    private static final int WAIT_MS = 15 * 60_000;
-    /** The timeout of the health check before the download, which keeps a hung peer from using up {@link #WAIT_MS}. */
-    private static final int ALIVE_MS = 10_000;
+    private static final int RESPONSE_TIMEOUT_MS = 15 * 60_000;
+    /** The timeout of the health check before the download, which keeps a hung peer from using up {@link #RESPONSE_TIMEOUT_MS}. */
+    private static final int HEALTH_TIMEOUT_MS = 10_000;
     private static final int ROUNDS_WHILE_BUSY = 6;
     private static final long PAUSE_MS = 2_000;
     private static final int BUFFER = 64 * 1_024;
-    private static final String OTHER_FORMATS = "(?is).*\\.(?:pdf|xlsx?|ods|docx?|json|gz|zip)";
+    private static final String UNSUPPORTED_FORMATS = "(?is).*\\.(?:pdf|xlsx?|ods|docx?|json|gz|zip)";
 
     private final ParseResult line;
     private final Map<String, List<String>> values = new LinkedHashMap<>();
@@ -68,14 +68,14 @@ final class Download {
         output = file.equals("-") ? null : PathText.of("--output " + file, file);
         formats.stream().filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format))
                 .forEach(format -> values.putIfAbsent("format", List.of(format)));
-        if (!values.containsKey("format") && file.matches(OTHER_FORMATS)) {
+        if (!values.containsKey("format") && file.matches(UNSUPPORTED_FORMATS)) {
             throw new UsageException("--output " + Texts.shown(file) + " has the extension of an unsupported format: use ."
                     + String.join(" or .", formats) + (formats.contains("html") ? ". For a PDF, print the HTML file from a browser" : ""));
         }
     }
 
     /** Adds the options that choose sensors and quantities. */
-    static void addChoice(CommandSpec spec) {
+    static void addSelection(CommandSpec spec) {
         spec.addOption(OptionSpec.builder("--sensor").type(List.class).auxiliaryTypes(String.class).paramLabel("ID")
                 .description("A sensor's id or name, or a pattern with *. Repeatable. Default: all that are not hidden.").build());
         spec.addOption(OptionSpec.builder("--quantity").type(List.class).auxiliaryTypes(String.class).paramLabel("NAME")
@@ -155,8 +155,8 @@ final class Download {
             List<String> busy = new ArrayList<>();
             for (String peer : peers) {
                 try {
-                    client.get(peer, "/healthz", ALIVE_MS, BUFFER);
-                    return client.open(peer, path, WAIT_MS);
+                    client.get(peer, "/healthz", HEALTH_TIMEOUT_MS, BUFFER);
+                    return client.open(peer, path, RESPONSE_TIMEOUT_MS);
                 } catch (HttpText.StatusException e) {
                     failure = explained(e, peer);
                     if (e.status() == 503) {

@@ -37,7 +37,7 @@ final class DrillCommand implements Subcommand {
         return switch (line.commandSpec().name()) {
             case "set" -> AlarmCommand.change(line, "/drill/set", body.member("schedule", schedule(line)), out);
             case "off" -> AlarmCommand.change(line, "/drill/off", body, out);
-            default -> GroupQuestion.show(line, "/drill", AlarmCommand.ASK_MS, json -> status(new Answer(json)), out);
+            default -> GroupQuestion.show(line, "/drill", AlarmCommand.TIMEOUT_MS, json -> status(new Answer(json)), out);
         };
     }
 

@@ -19,7 +19,7 @@ public final class ExportCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("export");
-        Download.addChoice(spec);
+        Download.addSelection(spec);
         Download.addText(spec, "--from", "T", "The start, such as 2026-11-01, 2026-11-01T08:00, or 7d (ago). Default: the first reading.");
         Download.addText(spec, "--to", "T", "The end (exclusive), in the same format as --from. Default: up to the last reading.");
         Download.addText(spec, "--every", "D",

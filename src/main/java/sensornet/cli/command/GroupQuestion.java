@@ -20,13 +20,13 @@ final class GroupQuestion {
     }
 
     /** Prints the response to a GET request: formatted by {@code table}, or as raw JSON with {@code --format json}. */
-    static int show(ParseResult line, String path, int limitMs, Function<Map<?, ?>, String> table, PrintStream out)
+    static int show(ParseResult line, String path, int timeoutMs, Function<Map<?, ?>, String> table, PrintStream out)
             throws UsageException, IOException {
         boolean json = Format.of(line, "table", "json").equals("json");
         try {
-            HttpText.Said said = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), limitMs).get(path);
-            String text = Answer.read(said, answer -> table.apply(answer.members()));
-            out.print(json ? said.text().strip() + "\n" : text);
+            HttpText.Said response = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), timeoutMs).get(path);
+            String text = Answer.read(response, answer -> table.apply(answer.members()));
+            out.print(json ? response.text().strip() + "\n" : text);
             return PeerCommand.OK;
         } catch (PeerClient.Refused e) {
             throw new UsageException(e.getMessage());

@@ -33,7 +33,7 @@ public final class ImportCommand implements Subcommand {
     private static final String DRY_RUN = "--dry-run";
     private static final String LIST = "--list";
     private static final String UNDO = "--undo";
-    private static final int LIMIT_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     /** Connects to the peer that will record the imported rows. */
     @FunctionalInterface
@@ -45,7 +45,7 @@ public final class ImportCommand implements Subcommand {
      * @param desk the connection to the peer, or null if no peer was found
      * @param failure why no peer could be reached, or null on success
      */
-    private record Reached(Transfer.Desk desk, ImportNames names, IOException failure) {
+    private record Connection(Transfer.Desk desk, ImportNames names, IOException failure) {
     }
 
     private final Connector connector;
@@ -67,7 +67,7 @@ public final class ImportCommand implements Subcommand {
         ChangeTarget target = ChangeOptions.target(line);
         return (path, body) -> {
             try {
-                return target.post(path, body, LIMIT_MS);
+                return target.post(path, body, TIMEOUT_MS);
             } catch (UsageException e) { // The command built this request, so a rejection is not a usage error.
                 throw new IOException(e.getMessage(), e);
             }
@@ -153,9 +153,9 @@ public final class ImportCommand implements Subcommand {
                 .map(BufferedReader::new)), err);
         try (ImportRun run = new ImportRun(line.matchedPositionalValue(0, List.of()), clock, out, err)) {
             // Planning needs a peer only to resolve --sensor. Otherwise connect later, so that a bad file fails immediately.
-            Reached early = line.hasMatchedOption(ImportOptions.SENSOR) ? reach(line) : null;
+            Connection early = line.hasMatchedOption(ImportOptions.SENSOR) ? tryConnect(line) : null;
             run.plan(options(line, early == null ? ImportNames.NONE : early.names()), prompt);
-            Reached peer = early == null ? reach(line) : early;
+            Connection peer = early == null ? tryConnect(line) : early;
             if (peer.failure() != null) {
                 if (!line.hasMatchedOption(DRY_RUN) || peer.desk() != null) {
                     throw peer.failure();
@@ -173,20 +173,20 @@ public final class ImportCommand implements Subcommand {
         }
     }
 
-    private Reached reach(ParseResult line) throws UsageException {
+    private Connection tryConnect(ParseResult line) throws UsageException {
         Transfer.Desk desk;
         try {
             desk = connector.connect(line);
         } catch (IOException e) {
-            return new Reached(null, ImportNames.NONE, e);
+            return new Connection(null, ImportNames.NONE, e);
         }
         try {
             String check = desk.post(ImportDesk.CHECK, new byte[0]);
             // The transfer starts with the same request. The response is large, so reuse it once; a retry asks the peer again.
             Queue<String> unused = new ArrayDeque<>(List.of(check));
-            return new Reached((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
+            return new Connection((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
         } catch (IOException e) {
-            return new Reached(desk, ImportNames.NONE, e);
+            return new Connection(desk, ImportNames.NONE, e);
         }
     }
 

@@ -16,14 +16,14 @@ import sensornet.imports.undo.ImportUndo;
 /** Fetches and formats the table of past imports for {@code peer import --list}. */
 final class ImportList {
     /** The response timeout. It is long because the peer scans its whole logbook for old imports. */
-    private static final int LIMIT_MS = 300_000;
-    private static final int MOST_SENSORS = 3;
+    private static final int TIMEOUT_MS = 300_000;
+    private static final int MAX_SENSORS = 3;
 
     private ImportList() {
     }
 
     static String fetch(ParseResult line) throws UsageException, IOException {
-        PeerClient peer = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), LIMIT_MS);
+        PeerClient peer = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), TIMEOUT_MS);
         List<ImportListing> imports = peer.get(ImportUndo.LIST, answer -> ImportListing.read(answer.members()));
         Map<String, String> names = new HashMap<>();
         peer.sensors().forEach(sensor -> sensor.ids().forEach(id -> names.put(id, sensor.name())));
@@ -33,9 +33,9 @@ final class ImportList {
     private static String table(List<ImportListing> imports, ImportNames names) {
         Table table = new Table("ID", "WHEN", "BY", "WHAT", "SENSORS", "FIRST", "LAST", "STATE");
         for (ImportListing each : imports) {
-            List<String> sensors = each.sensors().stream().map(names::shown).toList();
+            List<String> sensors = each.sensors().stream().map(names::label).toList();
             String what = each.summary().replaceFirst("^import of ", "");
-            String some = String.join(" ", sensors.stream().limit(MOST_SENSORS).toList()) + (sensors.size() > MOST_SENSORS ? " ..." : "");
+            String some = String.join(" ", sensors.stream().limit(MAX_SENSORS).toList()) + (sensors.size() > MAX_SENSORS ? " ..." : "");
             String state = each.undone().map(undone -> "undone by " + undone.by()).orElse(each.canUndo() ? "in use" : "in use, no undo");
             table.row(each.id(), each.made().at().truncatedTo(ChronoUnit.SECONDS), each.made().by(), what, some, each.from(), each.to(),
                     state);

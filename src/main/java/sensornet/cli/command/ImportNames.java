@@ -44,7 +44,7 @@ record ImportNames(Map<String, String> byId, List<String> recorded) {
         return ids.get(0);
     }
 
-    String shown(String id) {
+    String label(String id) {
         return byId.getOrDefault(id, id).equals(id) ? id : byId.get(id) + " (" + id + ")";
     }
 }

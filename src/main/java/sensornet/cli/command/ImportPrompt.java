@@ -14,7 +14,7 @@ import sensornet.imports.plan.OpenQuestions;
 
 /** Asks the user about an ambiguity in an import file, such as its time zone, and turns the answer into an option. */
 final class ImportPrompt {
-    private static final int MOST_ANSWERS = 30;
+    private static final int MAX_ANSWERS = 30;
 
     private final Optional<BufferedReader> terminal;
     private final PrintStream err;
@@ -28,7 +28,7 @@ final class ImportPrompt {
     /** @throws UsageException if no answer is available; the message names the options that resolve the questions */
     ImportOptions ask(String file, OpenQuestions open, ImportOptions options) throws UsageException, IOException {
         OpenQuestion question = open.first();
-        while (terminal.isPresent() && question.hasPrompt() && answers++ < MOST_ANSWERS) {
+        while (terminal.isPresent() && question.hasPrompt() && answers++ < MAX_ANSWERS) {
             show(file, question);
             String answer = terminal.get().readLine();
             if (answer == null) {

@@ -9,8 +9,8 @@ import sensornet.imports.send.Transfer;
 
 /** Formats an import's plan as text. */
 final class ImportReport {
-    private static final int LONGEST_TITLE = 44;
-    private static final int MOST_SENSORS = 200;
+    private static final int MAX_TITLE = 44;
+    private static final int MAX_SENSORS = 200;
 
     private ImportReport() {
     }
@@ -22,7 +22,7 @@ final class ImportReport {
     static String of(String file, TablePlan plan) {
         Table table = new Table(">#", "COLUMN", "BECOMES", ">LOWEST", ">HIGHEST", "LEFT OUT");
         for (TablePlan.Line line : plan.columns()) {
-            String title = line.title().length() > LONGEST_TITLE ? line.title().substring(0, LONGEST_TITLE - 3) + "..." : line.title();
+            String title = line.title().length() > MAX_TITLE ? line.title().substring(0, MAX_TITLE - 3) + "..." : line.title();
             table.row(line.number(), title, line.becomes(), line.lowest(), line.highest(), line.leftOut());
         }
         StringBuilder text = new StringBuilder(Table.printable(file + ": " + plan.source() + ", " + rows(plan.rows()))).append('\n');
@@ -34,17 +34,17 @@ final class ImportReport {
     /** @param isChecked whether a peer has reported which of the rows are already recorded */
     static String of(Transfer transfer, boolean isChecked, ImportNames names) {
         Table table = new Table("SENSOR", "FIRST", "LAST", isChecked ? ">NEW" : ">ROWS", ">KNOWN", ">REPEATED");
-        transfer.sensors().entrySet().stream().limit(MOST_SENSORS).forEach(each -> {
+        transfer.sensors().entrySet().stream().limit(MAX_SENSORS).forEach(each -> {
             SensorTally tally = each.getValue();
-            table.row(names.shown(each.getKey()), Instant.ofEpochMilli(tally.first()), Instant.ofEpochMilli(tally.last()),
+            table.row(names.label(each.getKey()), Instant.ofEpochMilli(tally.first()), Instant.ofEpochMilli(tally.last()),
                     tally.fresh(), isChecked ? String.valueOf(tally.known()) : "?", tally.repeated());
         });
         StringBuilder text = new StringBuilder(table.toString());
-        if (transfer.sensors().size() > MOST_SENSORS) {
-            text.append("... and ").append(transfer.sensors().size() - MOST_SENSORS).append(" more sensors\n");
+        if (transfer.sensors().size() > MAX_SENSORS) {
+            text.append("... and ").append(transfer.sensors().size() - MAX_SENSORS).append(" more sensors\n");
         }
-        transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MOST_SENSORS).forEach(each ->
-                text.append("Warning: ").append(Table.printable(names.shown(each.getKey())))
+        transfer.sensors().entrySet().stream().filter(each -> each.getValue().others() > 0).limit(MAX_SENSORS).forEach(each ->
+                text.append("Warning: ").append(Table.printable(names.label(each.getKey())))
                         .append(" already has other rows in the file's time range (count: ")
                         .append(each.getValue().others()).append("). If the file is from another sensor, give --sensor\n"));
         long clashing = transfer.sensors().values().stream().mapToLong(SensorTally::clashing).sum();

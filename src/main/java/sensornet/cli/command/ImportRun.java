@@ -34,7 +34,7 @@ final class ImportRun implements Closeable {
     private final PrintStream err;
     private final List<InputFile> files = new ArrayList<>();
     private final StringBuilder plans = new StringBuilder();
-    private final ProgressBar reading;
+    private final ProgressBar readProgress;
     private RowSpool spool = new RowSpool();
     private Transfer transfer;
 
@@ -43,13 +43,13 @@ final class ImportRun implements Closeable {
         this.clock = clock;
         this.out = out;
         this.err = err;
-        reading = new ProgressBar(err);
+        readProgress = new ProgressBar(err);
     }
 
     /** Converts the files, prompting the user where needed. An answer applies to all files, so each one restarts the conversion. */
     void plan(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
         for (String name : names) {
-            files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), reading::show));
+            files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), readProgress::show));
         }
         ImportOptions options = given;
         FilePlanner planner = new FilePlanner(options, spool, clock.instant());
@@ -88,13 +88,13 @@ final class ImportRun implements Closeable {
         } catch (FileSystemException e) {
             throw new IOException(Table.printable(Texts.reason(e)), e);
         } finally {
-            reading.clear();
+            readProgress.clear();
             file.release();
         }
     }
 
     private void showSoFar(FilePlanner planner, String name) {
-        reading.clear();
+        readProgress.clear();
         planner.planSoFar().ifPresent(plan -> out.println("Nothing was recorded. The import plan so far:\n" + ImportReport.of(name, plan)));
     }
 

@@ -17,7 +17,7 @@ import sensornet.client.PeerClient;
 
 /** The {@code link} command, which prints the dashboard's URL with its token, as text and as a QR code. */
 public final class LinkCommand implements Subcommand {
-    private static final int ASK_MS = 10_000;
+    private static final int TIMEOUT_MS = 10_000;
 
     @Override
     public CommandSpec spec() {
@@ -36,8 +36,8 @@ public final class LinkCommand implements Subcommand {
         boolean change = line.hasMatchedOption("--change");
         ChangeTarget target = target(line, change);
         // With a group key, the TLS port also serves plain HTTP, which the link uses.
-        String page = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
-        String link = byGroupName(page, target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
+        String url = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
+        String link = byGroupName(url, target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
                 + (change ? "#change=" + target.token() : "");
         out.println(link);
         QrPicture.print(link, out);
@@ -62,8 +62,8 @@ public final class LinkCommand implements Subcommand {
     }
 
     /** Replaces the URL's host with the group's {@code --mdns} name, if any, so that the link still works if that host fails. */
-    private static String byGroupName(String page, ChangeTarget target) throws IOException {
-        String name = new PeerClient(target.client(), target.page(), ASK_MS).get("/address", answer -> answer.text("name"));
-        return name.matches("[A-Za-z0-9._-]+") ? page.replaceFirst("//.*:", "//" + name + ":") : page;
+    private static String byGroupName(String url, ChangeTarget target) throws IOException {
+        String name = new PeerClient(target.client(), target.page(), TIMEOUT_MS).get("/address", answer -> answer.text("name"));
+        return name.matches("[A-Za-z0-9._-]+") ? url.replaceFirst("//.*:", "//" + name + ":") : url;
     }
 }

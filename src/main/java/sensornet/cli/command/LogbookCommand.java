@@ -24,7 +24,7 @@ import sensornet.http.LogbookHandler;
 /** {@code logbook}: prints every change and alarm event that a peer holds. */
 public final class LogbookCommand implements Subcommand {
     /** The response timeout. With a filter, the peer may read its whole logbook before it sends anything. */
-    private static final int WAIT_MS = 120_000;
+    private static final int TIMEOUT_MS = 120_000;
     /** The maximum line length in bytes. It fits the longest event, even with every character escaped. */
     private static final int MAX_LINE = 128 * 1_024;
 
@@ -91,7 +91,7 @@ public final class LogbookCommand implements Subcommand {
         IOException failure = null;
         for (String peer : peers) {
             try {
-                return client.open(peer, path, WAIT_MS);
+                return client.open(peer, path, TIMEOUT_MS);
             } catch (IOException e) {
                 failure = e;
             }

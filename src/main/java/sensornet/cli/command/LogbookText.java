@@ -21,7 +21,7 @@ final class LogbookText {
     @FunctionalInterface
     interface Filter {
         /** Returns whether the event is to be shown. */
-        boolean take(Map<?, ?> event, Map<?, ?> fields);
+        boolean accept(Map<?, ?> event, Map<?, ?> fields);
     }
 
     private LogbookText() {
@@ -35,14 +35,14 @@ final class LogbookText {
     static Optional<String> of(String json, ZoneId zone, Filter filter) throws IOException {
         try {
             if (JsonReader.read(json) instanceof Map<?, ?> event && event.get("fields") instanceof Map<?, ?> fields) {
-                boolean isShown = filter.take(event, fields);
+                boolean isShown = filter.accept(event, fields);
                 if (!isShown) {
                     return Optional.empty();
                 }
                 String time = TIME.format(Instant.parse(text(event, "time")).atZone(zone));
                 String who = text(event, "author").isEmpty() ? text(event, "host") : text(event, "author");
                 return Optional.of(escaped(String.format(Locale.ROOT, "%s  %-16s  %-14s  %s", time, who, text(event, "kind"),
-                        what(event, fields))));
+                        describe(event, fields))));
             }
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("the answer is not a logbook: is that a peer's HTTP port?", e);
@@ -50,7 +50,7 @@ final class LogbookText {
         throw new IOException("the answer is not a logbook: is that a peer's HTTP port?");
     }
 
-    private static String what(Map<?, ?> event, Map<?, ?> fields) {
+    private static String describe(Map<?, ?> event, Map<?, ?> fields) {
         if (!text(fields, Edit.SUMMARY).isEmpty()) {
             return text(fields, Edit.SUMMARY);
         }

@@ -17,17 +17,17 @@ final class NamedSensors {
     /**
      * Expands each name to the ids of all its probes. An id is kept unchanged, even if no sensor has it yet.
      *
-     * @param tell receives a warning for each unknown id, since it may be a misspelt name
+     * @param warn receives a warning for each unknown id, since it may be a misspelt name
      */
-    static List<String> ids(List<String> typed, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
+    static List<String> ids(List<String> typed, List<SensorStatus> known, Consumer<String> warn) throws UsageException {
         List<String> ids = new ArrayList<>();
         for (String word : typed) {
-            ids.addAll(ids(word, known, tell));
+            ids.addAll(ids(word, known, warn));
         }
         return ids;
     }
 
-    private static List<String> ids(String word, List<SensorStatus> known, Consumer<String> tell) throws UsageException {
+    private static List<String> ids(String word, List<SensorStatus> known, Consumer<String> warn) throws UsageException {
         if (known.stream().anyMatch(sensor -> sensor.ids().contains(word))) {
             return List.of(word);
         }
@@ -40,7 +40,7 @@ final class NamedSensors {
         if (!Ids.isId(word)) {
             throw new UsageException(unknown + ": 'peer status' lists the sensors");
         }
-        tell.accept(unknown + " so far: 'peer status' lists the sensors");
+        warn.accept(unknown + " so far: 'peer status' lists the sensors");
         return List.of(word);
     }
 }

@@ -69,7 +69,7 @@ final class PersonCommand implements Subcommand {
         }
         String word = line.commandSpec().name();
         if (word.equals("list")) {
-            return GroupQuestion.show(line, "/people", AlarmCommand.ASK_MS, json -> list(new Answer(json)), out);
+            return GroupQuestion.show(line, "/people", AlarmCommand.TIMEOUT_MS, json -> list(new Answer(json)), out);
         }
         if (word.equals("set") && !line.hasMatchedOption(NEW_CODE) && (line.hasMatchedOption(BASE) || !line.hasMatchedOption(AFTER))) {
             throw new UsageException("person set needs --after DURATION or --new-code; --base works only with --new-code");
@@ -90,8 +90,8 @@ final class PersonCommand implements Subcommand {
     }
 
     /** Posts the subcommand's request, then prints and returns the response. */
-    private static Answer post(ParseResult line, String word, PrintStream out) throws UsageException, IOException {
-        Answer answer = GroupQuestion.post(line, "/people/" + word, body(line), said -> said.require("text"));
+    private static Answer post(ParseResult line, String subcommand, PrintStream out) throws UsageException, IOException {
+        Answer answer = GroupQuestion.post(line, "/people/" + subcommand, body(line), reply -> reply.require("text"));
         answer.text("text").lines().map(Table::printable).forEach(out::println);
         if (!answer.text("topic").isEmpty()) {
             QrPicture.printTopic(new NtfyTopic(URI.create(answer.text("server") + "/" + answer.text("topic"))), out);

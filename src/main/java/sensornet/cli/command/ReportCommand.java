@@ -20,7 +20,7 @@ public final class ReportCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("report");
-        Download.addChoice(spec);
+        Download.addSelection(spec);
         Download.addText(spec, "--month", "YYYY-MM", "The month to report on. Default: last month.");
         Download.addText(spec, "--from", "T", "Instead of --month: the start, such as 2026-11-01, 2026-11-01T08:00, or 7d (ago).");
         Download.addText(spec, "--to", "T", "The end (exclusive), in the same format as --from. Default: now.");

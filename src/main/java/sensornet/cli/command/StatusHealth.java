@@ -15,7 +15,7 @@ import sensornet.internal.health.FindingList;
 
 /** Computes the findings and exit code of {@code status}. The peers may be in different views, or run older releases. */
 record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
 
     /** @param lists each peer's response from {@link FindingList#PATH}, in the same order as {@code peers} */
     FindingList findings(List<HttpText.Said> lists) {
@@ -63,12 +63,12 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
                 .filter(each -> board.isEmpty()
                         || (each.severity() != Finding.Severity.ALARM && !List.of(Finding.QUIET, Finding.SNOOZED).contains(each.kind())))
                 .toList();
-        rest.stream().limit(MOST_LINES).forEach(each -> {
+        rest.stream().limit(MAX_LINES).forEach(each -> {
             boolean isAdvice = each.severity() == Finding.Severity.ADVICE;
             AlarmTables.line(text, (isAdvice ? "advice: " : "") + each.line(), !isAdvice);
         });
-        if (rest.size() > MOST_LINES) {
-            AlarmTables.line(text, "and " + (rest.size() - MOST_LINES) + " more findings: see doctor", false);
+        if (rest.size() > MAX_LINES) {
+            AlarmTables.line(text, "and " + (rest.size() - MAX_LINES) + " more findings: see doctor", false);
         }
         return text.toString();
     }

@@ -26,7 +26,7 @@ import sensornet.summary.SummarySchedule;
 /** The {@code summary} command, which schedules regular summary messages and records a person's daily check. */
 final class SummaryCommand implements Subcommand {
     /** The response timeout. It is long because the peer reads a day of history to write a summary. */
-    private static final int READ_MS = 300_000;
+    private static final int TIMEOUT_MS = 300_000;
 
     @Override
     public CommandSpec spec() {
@@ -90,7 +90,7 @@ final class SummaryCommand implements Subcommand {
 
     private static int show(ParseResult line, String path, Function<Map<?, ?>, String> text, PrintStream out)
             throws UsageException, IOException {
-        return GroupQuestion.show(line, path, READ_MS,
+        return GroupQuestion.show(line, path, TIMEOUT_MS,
                 answer -> text.apply(answer).lines().map(each -> Table.printable(each) + "\n").collect(Collectors.joining()), out);
     }
 

@@ -14,14 +14,14 @@ import sensornet.client.PeerStatus;
  * quorum and reports no missing host. An instance serves one search, and queries a single peer once.
  */
 final class WholeGroup implements Predicate<List<Found>> {
-    private final HttpText asker;
-    private final int askMs;
+    private final HttpText client;
+    private final int timeoutMs;
     /** The view's sorted member ids. Null until a peer is queried; empty if the query failed or the group is incomplete. */
     private List<String> members;
 
-    WholeGroup(HttpText asker, int askMs) {
-        this.asker = asker;
-        this.askMs = askMs;
+    WholeGroup(HttpText client, int timeoutMs) {
+        this.client = client;
+        this.timeoutMs = timeoutMs;
     }
 
     @Override
@@ -32,9 +32,9 @@ final class WholeGroup implements Predicate<List<Found>> {
         return !found.isEmpty() && found.stream().map(peer -> peer.member().id()).sorted().toList().equals(members);
     }
 
-    private List<String> membersAt(String page) {
+    private List<String> membersAt(String address) {
         try {
-            PeerStatus status = new PeerClient(asker, page, askMs).status();
+            PeerStatus status = new PeerClient(client, address, timeoutMs).status();
             return status.missing().isEmpty() && status.view().isQuorate() ? status.view().ids().stream().sorted().toList() : List.of();
         } catch (IOException e) {
             return List.of(); // The command queries this peer again later, and reports the error then.

@@ -25,16 +25,16 @@ import sensornet.base.Internal;
  */
 @Internal
 public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
-    static final int MOST_WAITING = 1_000;
-    private static final long PATIENCE_MS = 200;
+    static final int MAX_QUEUED = 1_000;
+    private static final long WRITE_WAIT_MS = 200;
 
     private final OutputStream out;
     private final Charset charset;
     private final Function<ILoggingEvent, String> layout;
-    private final ExecutorService writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_WAITING),
+    private final ExecutorService writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED),
             TerminalAppender::daemon);
     private Future<?> lastWrite = CompletableFuture.completedFuture(null);
-    private long leftOut;
+    private long droppedLines;
 
     public TerminalAppender(OutputStream out, Charset charset, Function<ILoggingEvent, String> layout) {
         this.out = out;
@@ -50,7 +50,7 @@ public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        String gap = leftOut == 0 ? "" : String.format("The output stood still, so %d lines are left out here%n", leftOut);
+        String gap = droppedLines == 0 ? "" : String.format("The output stood still, so %d lines are left out here%n", droppedLines);
         byte[] text = (gap + layout.apply(event)).getBytes(charset);
         boolean keepsUp = lastWrite.isDone();
         try {
@@ -58,10 +58,10 @@ public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
                 out.write(text);
                 return null;
             });
-            leftOut = 0;
-            lastWrite.get(keepsUp ? PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
+            droppedLines = 0;
+            lastWrite.get(keepsUp ? WRITE_WAIT_MS : 0, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException full) {
-            leftOut++;
+            droppedLines++;
         } catch (TimeoutException | ExecutionException e) {
             // After a timeout, the line appears when the terminal resumes. After a write error, there is no reader left.
         } catch (InterruptedException e) {

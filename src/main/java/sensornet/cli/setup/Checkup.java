@@ -54,8 +54,8 @@ final class Checkup {
     private final Path sysfs;
     private final Path directory;
     /** The problems in this host's options, service and system that doctor finds itself, as opposed to those a peer reports. */
-    private final Set<String> found = new LinkedHashSet<>();
-    private FindingList group = new FindingList(List.of());
+    private final Set<String> localProblems = new LinkedHashSet<>();
+    private FindingList groupFindings = new FindingList(List.of());
 
     Checkup(ParseResult line, Path sysfs) throws UsageException {
         this.line = line;
@@ -67,7 +67,7 @@ final class Checkup {
         Map<String, String> variables = new HashMap<>(environment);
         Path file = directory.resolve("peer.env");
         if (!Files.exists(file) && !directory.equals(SystemService.CONFIG) && arguments().isEmpty()) {
-            found.add("there is no " + file + ": run peer setup, or give another --config-dir");
+            localProblems.add("there is no " + file + ": run peer setup, or give another --config-dir");
         }
         String id = HostOptions.hostName();
         try {
@@ -80,37 +80,39 @@ final class Checkup {
             SystemService service = new SystemService(id);
             boolean isService = Files.exists(file) && directory.equals(SystemService.CONFIG) && service.reads(file);
             if (isService) {
-                service(service, raw, file);
+                checkService(service, raw, file);
             }
-            List<Finding> unheard = ChannelFindings.ofLack("this host", true, !raw.values(Opt.NOTIFY).isEmpty(), raw.isGiven(Opt.PING)
+            List<Finding> missingChannels = ChannelFindings.ofMissingChannels("this host", true, !raw.values(Opt.NOTIFY).isEmpty(),
+                    raw.isGiven(Opt.PING)
                     || raw.values(Opt.NOTIFY).stream().anyMatch(url -> url.text().matches("(?is).*[?&]dark=.*")));
             PeerConfig config = usableOptions(raw, id, variables);
-            HostFindings.network(config.bind(), sysfs).ifPresent(found::add);
-            if (!group(config, peerDir, raw.isGiven(Opt.DATA_DIR) || isService)) {
-                found.add("no peer is running with the data directory " + peerDir + ", so this host measures nothing: " + (isService
+            HostFindings.network(config.bind(), sysfs).ifPresent(localProblems::add);
+            if (!checkGroup(config, peerDir, raw.isGiven(Opt.DATA_DIR) || isService)) {
+                localProblems.add("no peer is running with the data directory " + peerDir + ", so this host measures nothing: " + (isService
                         ? "sudo systemctl restart " + service.unit() + "; journalctl -u " + service.unit() + " shows why it stopped"
                         : "start it, or give its --data-dir"));
-                found.addAll(UnusedOptions.optionsForNoSensor(config, recorded(peerDir)));
-                HostFindings.disk(peerDir).ifPresent(found::add);
-                group = new FindingList(unheard);
+                localProblems.addAll(UnusedOptions.optionsForNoSensor(config, recordedIds(peerDir)));
+                HostFindings.disk(peerDir).ifPresent(localProblems::add);
+                groupFindings = new FindingList(missingChannels);
             }
-            config.sensors().stream().filter(SensorSpec::isBluetooth).forEach(spec -> bluetooth(config.peerId(), spec.id()));
+            config.sensors().stream().filter(SensorSpec::isBluetooth).forEach(spec -> checkBluetooth(config.peerId(), spec.id()));
         } catch (IOException e) {
-            found.add(e.getMessage());
+            localProblems.add(e.getMessage());
         }
-        HostFindings.timeZone().ifPresent(found::add);
-        return new FindingList(found.stream().map(text -> Finding.trouble("setup", "", text, "")).toList()).plus(group.all())
+        HostFindings.timeZone().ifPresent(localProblems::add);
+        return new FindingList(localProblems.stream().map(text -> Finding.trouble("setup", "", text, "")).toList())
+                .plus(groupFindings.all())
                 .plus(MachineFindings.clock(id, Instant.now(), BuildTime.get()).stream().toList())
                 .plus(MachineFindings.power(id, sysfs).stream().toList());
     }
 
     /** Adds all problems of the Bluetooth radio. They replace the running peer's finding, which names only the first problem. */
-    private void bluetooth(String host, String source) {
+    private void checkBluetooth(String host, String source) {
         BluetoothRadio.Check check = new BluetoothRadio(sysfs).check();
         List<Finding> problems = check.problems().stream().map(problem -> MemberFindings.deaf(host, source, problem)).toList();
-        group = new FindingList(problems).plus(group.all());
+        groupFindings = new FindingList(problems).plus(groupFindings.all());
         if (!check.remark().isEmpty()) {
-            group = group.plus(List.of(Finding.advice("setup", source, check.remark(), "")));
+            groupFindings = groupFindings.plus(List.of(Finding.advice("setup", source, check.remark(), "")));
         }
     }
 
@@ -121,25 +123,26 @@ final class Checkup {
 
     private void read(Path path, Map<String, String> variables) throws IOException {
         EnvFile file = EnvFile.read(path);
-        file.slips().forEach(slip -> found.add(path + ": " + slip));
+        file.warnings().forEach(warning -> localProblems.add(path + ": " + warning));
         variables.putAll(file.values());
         // Variables without the PEER_ prefix are for Java or other programs, so report only those that resemble an option.
         for (String name : file.values().keySet()) {
             String upper = name.toUpperCase(Locale.ROOT);
             if (!name.startsWith("PEER_") && upper.contains("_")) {
-                meant(upper).ifPresent(option -> found.add(name + " is not a known option and is ignored: did you mean " + option + "?"));
+                nearestVariable(upper).ifPresent(option ->
+                        localProblems.add(name + " is not a known option and is ignored: did you mean " + option + "?"));
             }
         }
     }
 
-    private static Optional<String> meant(String name) {
+    private static Optional<String> nearestVariable(String name) {
         return NearestWord.completing(name, Arrays.stream(Opt.values()).map(Opt::variable).toList());
     }
 
     private void dropUnknown(Map<String, String> variables) throws UsageException {
         for (String name : RawOptions.read(List.of(), variables).unknownVariables()) {
-            found.add(name + " is not a known option and is ignored: "
-                    + meant(name).map(option -> "did you mean " + option + "?").orElse("remove it, or see peer --help"));
+            localProblems.add(name + " is not a known option and is ignored: "
+                    + nearestVariable(name).map(option -> "did you mean " + option + "?").orElse("remove it, or see peer --help"));
             variables.remove(name);
         }
     }
@@ -148,7 +151,7 @@ final class Checkup {
         Path given = PathText.of(raw.value(Opt.DATA_DIR).shown(), raw.value(Opt.DATA_DIR).text());
         Path data = line.hasMatchedOption(Opt.DATA_DIR.flag) ? given : HostOptions.dataDir(directory, given);
         return data.resolve(raw.isGiven(Opt.PEER_ID) ? SensorIds.safe(raw.value(Opt.PEER_ID).text())
-                : HostOptions.recordIn(data).orElseGet(HostOptions::hostName));
+                : HostOptions.peerIdIn(data).orElseGet(HostOptions::hostName));
     }
 
     /** Parses the options, reporting and dropping each invalid one until the rest are valid. A peer would stop at the first. */
@@ -158,14 +161,14 @@ final class Checkup {
             try {
                 PeerConfig config = ConfigReader.read(raw, id);
                 config.warnings().stream().filter(warning -> wrong.stream().noneMatch(opt -> warning.contains("without " + opt.flag)))
-                        .forEach(found::add);
+                        .forEach(localProblems::add);
                 return config;
             } catch (UsageException | TlsException e) {
                 String finding = "the peer cannot start: " + Secrets.hide(e.getMessage(), arguments(), variables);
                 Opt named = Pattern.compile("--[a-z-]+|PEER_[A-Z_]+").matcher(e.getMessage()).results().map(MatchResult::group)
                         .flatMap(word -> Arrays.stream(Opt.values()).filter(opt -> word.equals(opt.flag) || word.equals(opt.variable())))
                         .filter(raw::isGiven).findFirst().orElseThrow(() -> new IOException(finding, e));
-                found.add(finding);
+                localProblems.add(finding);
                 wrong.add(named);
                 raw.forget(named);
                 if (named == Opt.SENSOR) {
@@ -175,22 +178,22 @@ final class Checkup {
         }
     }
 
-    private void service(SystemService service, RawOptions raw, Path file) {
+    private void checkService(SystemService service, RawOptions raw, Path file) {
         Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE).filter(raw::isGiven)
-                .forEach(opt -> HostFindings.readableByService(Path.of(raw.value(opt).text())).ifPresent(found::add));
+                .forEach(opt -> HostFindings.readableByService(Path.of(raw.value(opt).text())).ifPresent(localProblems::add));
         Stream.of(Opt.SENSOR, Opt.NOTIFY).flatMap(opt -> raw.values(opt).stream())
-                .forEach(value -> new ServicePaths(service, file).fault(value.text()).ifPresent(found::add));
+                .forEach(value -> new ServicePaths(service, file).problem(value.text()).ifPresent(localProblems::add));
         if (raw.isGiven(Opt.NOTIFY) && SecretFiles.isOpenToOthers(file)) {
-            found.add("every user of this machine can read the channels in " + file + ": sudo chmod o-rwx " + file);
+            localProblems.add("every user of this machine can read the channels in " + file + ": sudo chmod o-rwx " + file);
         }
         if (!service.startsAtBoot()) {
-            found.add("the peer will not restart after a power failure: sudo systemctl enable " + service.unit());
+            localProblems.add("the peer will not restart after a power failure: sudo systemctl enable " + service.unit());
         }
-        HostFindings.timeSource(sysfs).ifPresent(found::add);
+        HostFindings.timeSource(sysfs).ifPresent(localProblems::add);
     }
 
     /** Collects the group's findings from the peer that runs on this host. Returns false if no such peer is found. */
-    private boolean group(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
+    private boolean checkGroup(PeerConfig config, Path peerDir, boolean isDirectoryKnown) throws IOException {
         Optional<PeerClient> peer = RunningPeer.in(peerDir, config.isNamedByCertificate() ? config.tls() : null);
         if (peer.isEmpty() && DataDirectory.isInUse(peerDir)) {
             throw new IOException("the peer in " + peerDir + " cannot be queried: it is still starting, or has --http-port off;"
@@ -211,20 +214,21 @@ final class Checkup {
         Map<String, String> names = new HashMap<>();
         peer.sensors().forEach(sensor -> sensor.ids().forEach(each -> names.put(each, sensor.name())));
         try {
-            group = new FindingList(MemberFindings.withReasons(status, each -> names.getOrDefault(each, each)))
+            groupFindings = new FindingList(MemberFindings.withReasons(status, each -> names.getOrDefault(each, each)))
                     .plus(peer.get(FindingList.PATH, PeerClient::findings).all());
         } catch (PeerClient.TooOld e) {
-            group = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
+            groupFindings = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
         }
-        found.addAll(UnusedOptions.optionsForNoSensor(config, names.keySet()));
+        localProblems.addAll(UnusedOptions.optionsForNoSensor(config, names.keySet()));
         AlarmStatus alarms = peer.alarms();
-        group = ChannelFindings.withDifferences(group, status.view().ids(), alarms);
+        groupFindings = ChannelFindings.withDifferences(groupFindings, status.view().ids(), alarms);
         UnusedOptions.channelsNotInUse(config, id, alarms).forEach(
-                channel -> found.add("channel " + channel + " is in the options, but " + id + " runs without it: restart the peer"));
+                channel -> localProblems.add("channel " + channel + " is in the options, but " + id
+                        + " runs without it: restart the peer"));
         Instant now = Instant.now();
         List<ClockFindings.HostTime> clocks = new ArrayList<>(List.of(new ClockFindings.HostTime(id, now)));
         peer.clocks().forEach((host, ahead) -> clocks.add(new ClockFindings.HostTime(host, now.plusSeconds(ahead))));
-        group = group.plus(ClockFindings.of(clocks, now));
+        groupFindings = groupFindings.plus(ClockFindings.of(clocks, now));
     }
 
     /** Finds a peer on this host by broadcast, in case it was started manually in another directory. */
@@ -233,10 +237,10 @@ final class Checkup {
         List<PeerFinder.Found> onThisHost = PeerFinder.find(config.group(), config.broadcastPort(), FIND_MS,
                 member -> Hardware.isOwnAddress(member.host()), all -> all.stream().anyMatch(hasOurId));
         return onThisHost.stream().filter(peer -> peer.http() != null).min(Comparator.comparing(peer -> !hasOurId.test(peer)))
-                .map(peer -> new PeerClient(new HttpText(config.tls()), peer.http(), RunningPeer.ASK_MS));
+                .map(peer -> new PeerClient(new HttpText(config.tls()), peer.http(), RunningPeer.TIMEOUT_MS));
     }
 
-    private static List<String> recorded(Path peerDir) {
+    private static List<String> recordedIds(Path peerDir) {
         return Stream.ofNullable(peerDir.toFile().list()).flatMap(Arrays::stream).filter(name -> name.endsWith(".csv"))
                 .map(name -> name.replaceFirst("\\.csv$", "")).toList();
     }

@@ -47,7 +47,7 @@ final class ConfigFiles {
                 next.toFile().deleteOnExit();
                 staged.put(next, current);
                 Files.write(next, file.getValue(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-                share(next, current);
+                shareWithService(next, current);
             }
             for (Map.Entry<Path, Path> move : staged.entrySet()) {
                 current = move.getValue();
@@ -62,7 +62,7 @@ final class ConfigFiles {
         }
     }
 
-    private static void share(Path next, Path old) throws IOException {
+    private static void shareWithService(Path next, Path old) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
         if (view == null) {
             return;

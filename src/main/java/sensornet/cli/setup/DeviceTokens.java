@@ -33,7 +33,7 @@ final class DeviceTokens {
 
     private final HostOptions options;
     private final List<String> savedSensors;
-    private final Map<Path, List<String>> made = new LinkedHashMap<>();
+    private final Map<Path, List<String>> staged = new LinkedHashMap<>();
 
     DeviceTokens(HostOptions options) {
         this.options = options;
@@ -55,7 +55,7 @@ final class DeviceTokens {
     void guardListeners() {
         for (SensorSpec spec : listeners()) {
             if (option(spec, TOKEN_FILE).isEmpty() && !isThisMachineOnly()) {
-                options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + TOKEN_FILE + keepOrMake()));
+                options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + TOKEN_FILE + ensureGroupToken()));
             }
             if (option(spec, SHARED).isEmpty() && savedSensors.stream().noneMatch(value -> value.endsWith("listen:" + spec.argument()))) {
                 options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + SHARED + true));
@@ -64,28 +64,28 @@ final class DeviceTokens {
     }
 
     /** Returns the file of the group's token. If that is the default file and it is missing, generates a token to be written. */
-    Path keepOrMake() {
+    Path ensureGroupToken() {
         Path file = files().get(0);
-        if (!exists(file) && file.equals(usualFile())) {
-            made.put(file, List.of(SetupGroup.randomWord(TOKEN_LENGTH)));
+        if (!exists(file) && file.equals(defaultFile())) {
+            staged.put(file, List.of(SetupGroup.randomWord(TOKEN_LENGTH)));
         }
         return file;
     }
 
     /** Adopts the tokens of a join line. Tokens that this host's listeners already accept are kept, because devices use them. */
-    void adopt(List<String> theirs) throws IOException {
-        if (theirs.isEmpty()) {
+    void adopt(List<String> joinTokens) throws IOException {
+        if (joinTokens.isEmpty()) {
             return;
         }
-        List<String> both = Stream.concat(theirs.stream(), listeners().isEmpty() ? Stream.empty() : all().stream()).distinct()
+        List<String> both = Stream.concat(joinTokens.stream(), listeners().isEmpty() ? Stream.empty() : all().stream()).distinct()
                 .toList();
         for (SensorSpec spec : listeners()) {
             if (fileOf(spec).isPresent() && !of(spec).equals(both)) {
-                options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + TOKEN_FILE + usualFile()));
+                options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + TOKEN_FILE + defaultFile()));
             }
         }
-        if (files().contains(usualFile()) && !read(usualFile()).equals(both)) {
-            made.put(usualFile(), both);
+        if (files().contains(defaultFile()) && !read(defaultFile()).equals(both)) {
+            staged.put(defaultFile(), both);
         }
     }
 
@@ -125,20 +125,20 @@ final class DeviceTokens {
     /** Returns the token files that the listeners name, or the default file if they name none. */
     private List<Path> files() {
         List<Path> named = listeners().stream().flatMap(spec -> fileOf(spec).stream()).toList();
-        return named.isEmpty() ? List.of(usualFile()) : named;
+        return named.isEmpty() ? List.of(defaultFile()) : named;
     }
 
-    private Path usualFile() {
+    private Path defaultFile() {
         return options.path().resolveSibling("device-token");
     }
 
     private boolean exists(Path file) {
-        return made.containsKey(file) || Files.exists(file);
+        return staged.containsKey(file) || Files.exists(file);
     }
 
     private List<String> read(Path file) throws IOException {
-        if (made.containsKey(file)) {
-            return made.get(file);
+        if (staged.containsKey(file)) {
+            return staged.get(file);
         }
         return exists(file) ? SecretFiles.lines("token-file", file) : List.of();
     }
@@ -147,41 +147,41 @@ final class DeviceTokens {
      * Returns the sensor options with absolute token file paths, because the service has another working directory. The service cannot read
      * home directories or /tmp, so it gets a copy of any token file outside the configuration directory.
      */
-    List<String> placed(List<String> values) throws UsageException, IOException {
-        List<String> placed = new ArrayList<>();
+    List<String> resolveTokenFiles(List<String> values) throws UsageException, IOException {
+        List<String> resolved = new ArrayList<>();
         for (String value : values) {
             Matcher token = Pattern.compile("((?:[^=]*:)?" + TOKEN_FILE + ")(?!none$)(.+)").matcher(value);
             if (!token.matches()) {
-                placed.add(value);
+                resolved.add(value);
                 continue;
             }
             Path file = PathText.of(Opt.SENSOR_OPTION.flag + " " + value, token.group(2)).toAbsolutePath().normalize();
             boolean isCopied = !file.startsWith(options.path().resolveSibling("")) && Files.isRegularFile(file)
                     && new SystemService(options.peerId()).reads(options.path());
-            placed.add(token.group(1) + (!isCopied ? file
-                    : keep(SecretFiles.lines("token-file", file))));
+            resolved.add(token.group(1) + (!isCopied ? file
+                    : stageInNewFile(SecretFiles.lines("token-file", file))));
         }
-        return placed;
+        return resolved;
     }
 
     /** Stages the tokens for writing and returns their path. The path is always new, so no token in use is overwritten. */
-    private Path keep(List<String> tokens) {
-        Path free = IntStream.iterate(1, n -> n + 1).mapToObj(n -> Path.of(usualFile() + (n == 1 ? "" : "-" + n)))
+    private Path stageInNewFile(List<String> tokens) {
+        Path free = IntStream.iterate(1, n -> n + 1).mapToObj(n -> Path.of(defaultFile() + (n == 1 ? "" : "-" + n)))
                 .filter(path -> !exists(path)).findFirst().orElseThrow();
-        made.put(free, tokens);
+        staged.put(free, tokens);
         return free;
     }
 
     Map<Path, byte[]> unwritten() {
         Map<Path, byte[]> files = new LinkedHashMap<>();
-        made.forEach((file, tokens) -> files.put(file, (String.join("\n", tokens) + "\n").getBytes(StandardCharsets.UTF_8)));
+        staged.forEach((file, tokens) -> files.put(file, (String.join("\n", tokens) + "\n").getBytes(StandardCharsets.UTF_8)));
         return files;
     }
 
     /** Replaces each unwritten token file in the sensor options with "none", so that the options can be validated before saving. */
     String withoutUnwritten(String text) {
         String result = text;
-        for (Path file : made.keySet()) {
+        for (Path file : staged.keySet()) {
             result = result.replaceAll(Pattern.quote(TOKEN_FILE + file) + "(?![\\w-])", TOKEN_FILE + NONE);
         }
         return result;

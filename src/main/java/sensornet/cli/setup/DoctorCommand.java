@@ -15,7 +15,7 @@ import sensornet.internal.health.Finding;
 /** The {@code doctor} command, which checks whether an alarm would reach the user. It changes nothing and sends no message. */
 @Internal
 public final class DoctorCommand implements Subcommand {
-    private static final int FOUND = 3;
+    private static final int EXIT_FINDINGS = 3;
 
     private final Map<String, String> environment;
     private final Path sysfs;
@@ -58,6 +58,7 @@ public final class DoctorCommand implements Subcommand {
      * purpose, and an unnamed thermometer may belong to a neighbour.
      */
     static int exitCode(List<Finding> found) {
-        return found.stream().allMatch(finding -> List.of(Finding.CHANNELS_DIFFER, Finding.UNNAMED).contains(finding.kind())) ? OK : FOUND;
+        return found.stream().allMatch(finding -> List.of(Finding.CHANNELS_DIFFER, Finding.UNNAMED).contains(finding.kind()))
+                ? OK : EXIT_FINDINGS;
     }
 }

@@ -29,9 +29,9 @@ final class EnvFile {
     /** The file's content decoded as ISO 8859-1, so that each char is exactly one byte. */
     private final String text;
     private final List<Assignment> assignments = new ArrayList<>();
-    private final List<String> slips = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     /** The line number of the assignment whose quote is never closed, or 0 if all quotes are closed. */
-    private int openQuote;
+    private int unclosedQuoteLine;
 
     private EnvFile(String text) {
         this.text = text;
@@ -39,14 +39,14 @@ final class EnvFile {
         int line = 1;
         int at = 0;
         while (at < text.length()) {
-            int end = Math.min(text.length(), statement(at, line) + 1);
+            int end = Math.min(text.length(), parseStatement(at, line) + 1);
             line += (int) text.substring(at, end).chars().filter(c -> c == '\n').count();
             at = end;
         }
         for (Assignment each : assignments) {
             Integer before = seen.put(each.name(), each.line());
             if (before != null) {
-                slips.add(each.name() + " is given twice, in lines " + before + " and " + each.line()
+                warnings.add(each.name() + " is given twice, in lines " + before + " and " + each.line()
                         + ", and only the last counts: keep one line, with commas between several values");
             }
         }
@@ -74,14 +74,14 @@ final class EnvFile {
         if (read.text.indexOf(0) >= 0) {
             throw new IOException(file + " is not plain text, so the service cannot read it: save it as UTF-8");
         }
-        if (read.openQuote > 0) {
-            throw new IOException(file + ": the quote in line " + read.openQuote + " is never closed: add the closing quote");
+        if (read.unclosedQuoteLine > 0) {
+            throw new IOException(file + ": the quote in line " + read.unclosedQuoteLine + " is never closed: add the closing quote");
         }
         return read;
     }
 
     /** Parses one statement and returns its end offset. Warnings do not quote the line, because it may contain a password. */
-    private int statement(int start, int line) {
+    private int parseStatement(int start, int line) {
         int end = start;
         while (end < text.length() && !isAt(end, LINE_ENDS)) {
             end++;
@@ -92,13 +92,13 @@ final class EnvFile {
             return end;
         }
         StringBuilder value = new StringBuilder();
-        end = equals < 0 ? end : value(start + equals + 1, value, line);
+        end = equals < 0 ? end : parseValue(start + equals + 1, value, line);
         String name = first.substring(0, Math.max(0, equals)).strip();
         if (name.matches("[A-Za-z_]\\w*")) {
             String decoded = new String(value.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             assignments.add(new Assignment(name, decoded, line, start, end));
         } else {
-            slips.add("line " + line + " is ignored by the service: " + remedy(first, name));
+            warnings.add("line " + line + " is ignored by the service: " + remedy(first, name));
         }
         return end;
     }
@@ -117,10 +117,10 @@ final class EnvFile {
      * Parses a value into {@code value} and returns its end offset. Unlike in a shell, quotes are special only before the first unquoted
      * character, and # does not start a comment.
      */
-    private int value(int start, StringBuilder value, int line) {
+    private int parseValue(int start, StringBuilder value, int line) {
         int at = start;
         while (isAt(at, BLANKS + "'\"")) {
-            at = isAt(at, BLANKS) ? at + 1 : quoted(at, value, line);
+            at = isAt(at, BLANKS) ? at + 1 : parseQuoted(at, value, line);
         }
         int length = value.length();
         for (; at < text.length() && !isAt(at, LINE_ENDS); at++) {
@@ -135,7 +135,7 @@ final class EnvFile {
         return Math.min(at, text.length());
     }
 
-    private int quoted(int start, StringBuilder value, int line) {
+    private int parseQuoted(int start, StringBuilder value, int line) {
         char quote = text.charAt(start);
         for (int at = start + 1; at < text.length(); at++) {
             if (text.charAt(at) == quote) {
@@ -147,7 +147,7 @@ final class EnvFile {
                 value.append(text.charAt(at));
             }
         }
-        openQuote = line;
+        unclosedQuoteLine = line;
         return text.length();
     }
 
@@ -163,8 +163,8 @@ final class EnvFile {
     }
 
     /** Returns a warning, with a suggested fix, for each malformed line and each duplicate assignment. */
-    List<String> slips() {
-        return List.copyOf(slips);
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Returns this file with the variable set, by replacing its last assignment or appending a new one. */

@@ -54,9 +54,9 @@ final class FirstValues {
             return;
         }
         prompter.say("");
-        if (!haveAllCome() && !limit.isNegative()) {
+        if (!haveAllArrived() && !limit.isNegative()) {
             prompter.say("Waiting up to a minute for the first values ...");
-            ServicePeer.await(limit, this::haveAllCome);
+            ServicePeer.await(limit, this::haveAllArrived);
         }
         for (SourceProgress source : progress()) {
             prompter.say(recorded(source).map(values -> "The service has recorded " + source.sensor() + ": " + values)
@@ -68,7 +68,7 @@ final class FirstValues {
         return peer.client().sources().stream().filter(source -> awaited.contains(source.source())).toList();
     }
 
-    private boolean haveAllCome() throws IOException {
+    private boolean haveAllArrived() throws IOException {
         List<SourceProgress> sources = progress();
         for (SourceProgress source : sources) {
             if (!source.standsBy() && recorded(source).isEmpty()) {

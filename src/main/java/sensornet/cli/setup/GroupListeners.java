@@ -51,15 +51,15 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         Map<String, String> ids = new HashMap<>();
         List<SensorSpec> own = tokens.listeners();
         // Accept only listeners from the join line, because another type of source could run a command.
-        for (SensorSpec theirs : values(line, LISTENERS).stream().map(text -> SensorSpec.parse(text, line.host()))
+        for (SensorSpec remote : values(line, LISTENERS).stream().map(text -> SensorSpec.parse(text, line.host()))
                 .filter(ListenSettings::isListener).toList()) {
             // On loopback, keep the existing listener even if its port differs, because peers on one machine cannot share a port.
-            Optional<SensorSpec> same = own.stream().filter(spec -> spec.argument().equals(theirs.argument())).findFirst()
+            Optional<SensorSpec> same = own.stream().filter(spec -> spec.argument().equals(remote.argument())).findFirst()
                     .or(() -> own.stream().filter(spec -> tokens.isThisMachineOnly()).findFirst());
             boolean isTaken = options.sensors().stream()
-                    .anyMatch(spec -> spec.id().equalsIgnoreCase(theirs.id()) && !spec.source().equals("none"));
-            ids.put(theirs.id(), same.map(SensorSpec::id)
-                    .orElseGet(() -> options.addSensor((isTaken ? "" : theirs.id() + "=") + "listen:" + theirs.argument(), 0)));
+                    .anyMatch(spec -> spec.id().equalsIgnoreCase(remote.id()) && !spec.source().equals("none"));
+            ids.put(remote.id(), same.map(SensorSpec::id)
+                    .orElseGet(() -> options.addSensor((isTaken ? "" : remote.id() + "=") + "listen:" + remote.argument(), 0)));
         }
         List<String> taken = new ArrayList<>();
         for (String option : ids.isEmpty() ? List.<String>of() : values(line, OPTIONS)) {

@@ -25,7 +25,7 @@ final class HostChannels {
         return options.all(Opt.NOTIFY).stream().flatMap(channel -> destinations(channel).stream()).toList();
     }
 
-    static boolean tellAtOnce(HostOptions options) {
+    static boolean hasImmediateChannel(HostOptions options) {
         return all(options).stream().anyMatch(each -> each.spec().delayMs() == 0);
     }
 

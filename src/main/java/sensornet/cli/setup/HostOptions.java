@@ -41,21 +41,21 @@ final class HostOptions {
     private static final String CONFIG_DIR = "--config-dir";
 
     private final Path directory;
-    private final EnvFile saved;
-    private EnvFile file;
+    private final EnvFile savedPeerEnv;
+    private EnvFile peerEnv;
     /** The keys that {@link #save} will write, or empty if the key file is unchanged. */
     private List<GroupKey> newKeys = List.of();
     /** The contents of {@code HOST.env}. This file overrides {@code peer.env}, so any variable it defines is edited here. */
-    private EnvFile own = EnvFile.EMPTY;
-    private EnvFile savedOwn = EnvFile.EMPTY;
+    private EnvFile hostEnv = EnvFile.EMPTY;
+    private EnvFile savedHostEnv = EnvFile.EMPTY;
     private String id = "";
     private final DeviceTokens tokens;
-    private final Map<Path, byte[]> former = new LinkedHashMap<>();
+    private final Map<Path, byte[]> previousContents = new LinkedHashMap<>();
 
     HostOptions(Path directory) throws IOException {
         this.directory = directory;
-        saved = EnvFile.read(directory.resolve("peer.env"));
-        file = saved;
+        savedPeerEnv = EnvFile.read(directory.resolve("peer.env"));
+        peerEnv = savedPeerEnv;
         findId();
         tokens = new DeviceTokens(this);
     }
@@ -65,14 +65,14 @@ final class HostOptions {
         String found = savedId();
         if (!found.equals(id)) {
             id = found;
-            readOwn();
+            readHostEnv();
         }
     }
 
     /** Loads {@code HOST.env}. If the file is missing or empty, a renamed host keeps the lines from its previous file. */
-    private void readOwn() throws IOException {
-        savedOwn = ownPath().equals(path()) ? EnvFile.EMPTY : EnvFile.read(ownPath());
-        own = savedOwn.bytes().length > 0 ? savedOwn : own;
+    private void readHostEnv() throws IOException {
+        savedHostEnv = hostEnvPath().equals(path()) ? EnvFile.EMPTY : EnvFile.read(hostEnvPath());
+        hostEnv = savedHostEnv.bytes().length > 0 ? savedHostEnv : hostEnv;
     }
 
     void rename(String name) throws IOException {
@@ -106,36 +106,37 @@ final class HostOptions {
         return directory.resolve("peer.env");
     }
 
-    private Path ownPath() {
+    private Path hostEnvPath() {
         return directory.resolve(SensorIds.safe(id) + ".env");
     }
 
     /** Returns the option files in the order in which the service reads them. */
     List<Path> paths() {
-        return own.bytes().length == 0 ? List.of(path()) : List.of(path(), ownPath());
+        return hostEnv.bytes().length == 0 ? List.of(path()) : List.of(path(), hostEnvPath());
     }
 
-    List<String> slips() {
-        return Stream.concat(file.slips().stream(), own.slips().stream().map(slip -> ownPath() + ": " + slip)).toList();
+    List<String> warnings() {
+        return Stream.concat(peerEnv.warnings().stream(),
+                hostEnv.warnings().stream().map(warning -> hostEnvPath() + ": " + warning)).toList();
     }
 
     /** Returns the environment variables that the peer will see, with {@code HOST.env} overriding {@code peer.env}. */
     Map<String, String> variables() {
-        Map<String, String> variables = file.values();
-        variables.putAll(own.values());
+        Map<String, String> variables = peerEnv.values();
+        variables.putAll(hostEnv.values());
         variables.computeIfPresent(Opt.PEER_ID.variable(), (name, value) -> id); // The id in the systemd unit's name overrides both files.
         return variables;
     }
 
     /** Returns {@code HOST.env} if that file defines the variable, and otherwise {@code peer.env}. */
     Path pathOf(String variable) {
-        return own.values().containsKey(variable) ? ownPath() : path();
+        return hostEnv.values().containsKey(variable) ? hostEnvPath() : path();
     }
 
     void setVariable(String name, String value) {
-        boolean isOwn = own.values().containsKey(name);
-        own = isOwn ? own.with(name, value) : own;
-        file = isOwn && !name.equals(Opt.PEER_ID.variable()) ? file : file.with(name, value);
+        boolean isOwn = hostEnv.values().containsKey(name);
+        hostEnv = isOwn ? hostEnv.with(name, value) : hostEnv;
+        peerEnv = isOwn && !name.equals(Opt.PEER_ID.variable()) ? peerEnv : peerEnv.with(name, value);
     }
 
     boolean has(Opt opt) {
@@ -265,11 +266,11 @@ final class HostOptions {
 
     /** Returns the id in peer.env, else the peer directory's name (as on a manually configured host), else the host name. */
     private String savedId() {
-        String named = file.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
+        String named = peerEnv.values().getOrDefault(Opt.PEER_ID.variable(), "").strip();
         if (!named.isEmpty()) {
             return named;
         }
-        return dataDir().isAbsolute() ? recordIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
+        return dataDir().isAbsolute() ? peerIdIn(dataDir()).orElseGet(HostOptions::hostName) : hostName();
     }
 
     static String hostName() {
@@ -278,7 +279,7 @@ final class HostOptions {
     }
 
     /** Returns the id of a peer that has data in {@code dataDir}, preferring a running peer, or empty if there is none. */
-    static Optional<String> recordIn(Path dataDir) {
+    static Optional<String> peerIdIn(Path dataDir) {
         try {
             return PeerDirectories.in(dataDir).stream().min(Comparator.comparing(peer -> !DataDirectory.isInUse(peer)))
                     .map(peer -> String.valueOf(peer.getFileName()));
@@ -348,16 +349,16 @@ final class HostOptions {
 
     /** Makes a change, and takes it back if the peer would not start with it. */
     <T> T attempt(Supplier<T> change) throws IOException {
-        EnvFile before = file;
-        EnvFile ownBefore = own;
+        EnvFile before = peerEnv;
+        EnvFile ownBefore = hostEnv;
         try {
             T result = change.get();
             tokens.guardListeners();
             check();
             return result;
         } catch (IllegalArgumentException e) {
-            file = before;
-            own = ownBefore;
+            peerEnv = before;
+            hostEnv = ownBefore;
             throw e;
         }
     }
@@ -371,13 +372,13 @@ final class HostOptions {
             }
             files.put(keyFile(), JoinLine.keyFile(newKeys).getBytes(StandardCharsets.US_ASCII));
         }
-        if (paths().contains(ownPath()) && !ownPath().equals(path())) {
-            stage(files, ownPath(), savedOwn, own);
+        if (paths().contains(hostEnvPath()) && !hostEnvPath().equals(path())) {
+            stage(files, hostEnvPath(), savedHostEnv, hostEnv);
         }
-        stage(files, path(), saved, file);
+        stage(files, path(), savedPeerEnv, peerEnv);
         for (Path path : files.keySet()) {
             if (Files.exists(path)) {
-                former.put(path, Files.readAllBytes(path));
+                previousContents.put(path, Files.readAllBytes(path));
             }
         }
         ConfigFiles.replace(files);
@@ -394,7 +395,7 @@ final class HostOptions {
     }
 
     /** Returns the old contents of the files that {@link #save} replaced. New files are omitted, as no old option uses them. */
-    Map<Path, byte[]> former() {
-        return former;
+    Map<Path, byte[]> previousContents() {
+        return previousContents;
     }
 }

@@ -31,11 +31,11 @@ final class HostOverview {
             throw new IOException("there is no " + options.path() + ": run peer setup, or give another --config-dir");
         }
         Map<String, String> variables = options.variables();
-        List<String> ofUnit = !options.path().startsWith(SystemService.CONFIG) ? List.of("--peer-id=" + options.peerId())
+        List<String> unitArgs = !options.path().startsWith(SystemService.CONFIG) ? List.of("--peer-id=" + options.peerId())
                 : List.of("--peer-id=" + options.peerId(), "--keep-data", "--data-dir=" + options.dataDir(),
                         "--log-dir=/var/log/sensornet");
         try {
-            RawOptions raw = RawOptions.read(ofUnit, variables);
+            RawOptions raw = RawOptions.read(unitArgs, variables);
             String table = ConfigReader.table(raw, ConfigReader.read(raw)).replace(" command line\n", " the service\n");
             for (String name : variables.keySet()) {
                 table = table.replace(" environment " + name + "\n", " " + options.pathOf(name) + "\n");

@@ -52,12 +52,12 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         return reachesAll;
     }
 
-    void listWhatItLacks() throws IOException {
+    void warnAboutMissing() throws IOException {
         String host = peer.options().peerId();
         // With a long history this wait times out, but the logbook still lists the monitored sensors.
         ServicePeer.await(CATCH_UP, this::hasCaughtUp);
         SavedLogbook logbook = new SavedLogbook(peer.options().peerDir());
-        List<String> sensors = lackingSensors(host, logbook);
+        List<String> sensors = missingSensors(host, logbook);
         if (!sensors.isEmpty()) {
             prompter.say("Warning: " + host + " used to have these sensors, but has not read them since it rejoined: "
                     + String.join(", ", sensors)
@@ -79,7 +79,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
                 .noneMatch(finding -> finding.kind().equals(MemberFindings.CATCHING_UP));
     }
 
-    private List<String> lackingSensors(String host, SavedLogbook logbook) throws IOException {
+    private List<String> missingSensors(String host, SavedLogbook logbook) throws IOException {
         Map<String, String> hosts = logbook.hostsOfSensors();
         new RecordedIds(peer.options().peerDir()).list().stream().filter(id -> id.matches(Pattern.quote(host) + "(-\\d+)?"))
                 .forEach(id -> hosts.putIfAbsent(id, host));

@@ -52,13 +52,13 @@ final class Prompter {
         out.println(line.replaceAll("[\\p{Cc}&&[^\n]]", "?"));
     }
 
-    /** @param offered the answer to use if the user just presses Enter */
-    <T> T ask(String question, String offered, Parser<T> parser) throws IOException {
+    /** @param byDefault the answer to use if the user just presses Enter */
+    <T> T ask(String question, String byDefault, Parser<T> parser) throws IOException {
         if (!asks) {
-            return parser.parse(offered);
+            return parser.parse(byDefault);
         }
         for (int i = 0; i < MAX_TRIES; i++) {
-            out.print(question + (offered.isEmpty() ? "" : " [" + offered + "]") + ": ");
+            out.print(question + (byDefault.isEmpty() ? "" : " [" + byDefault + "]") + ": ");
             out.flush();
             String answer = line().orElseThrow(() -> new EOFException("the input ended before the last answer: run setup in a"
                     + " terminal, or give --yes and options")).strip();
@@ -66,7 +66,7 @@ final class Prompter {
                 if (answer.chars().anyMatch(c -> Character.isISOControl(c) || c == '\ufffd')) {
                     throw new IllegalArgumentException("the answer contains an arrow key or an invalid character: type it again");
                 }
-                return parser.parse(answer.isEmpty() ? offered : answer);
+                return parser.parse(answer.isEmpty() ? byDefault : answer);
             } catch (IllegalArgumentException e) {
                 say("  " + e.getMessage());
             }
@@ -74,17 +74,17 @@ final class Prompter {
         throw new IOException("no usable answer in " + MAX_TRIES + " tries: see peer setup --help");
     }
 
-    boolean agrees(String question, boolean offered) throws IOException {
-        return yesOrNo(question, offered ? "yes" : "no");
+    boolean agrees(String question, boolean byDefault) throws IOException {
+        return yesOrNo(question, byDefault ? "yes" : "no");
     }
 
     /** Asks a yes/no question with no default, so that a hasty Enter decides nothing. Without a terminal, the default is no. */
-    boolean decides(String question) throws IOException {
+    boolean agreesExplicitly(String question) throws IOException {
         return yesOrNo(question, isOnTerminal() ? "" : "no");
     }
 
-    private boolean yesOrNo(String question, String offered) throws IOException {
-        return ask(question + " (yes/no)", offered, answer -> switch (answer.toLowerCase(Locale.ROOT)) {
+    private boolean yesOrNo(String question, String byDefault) throws IOException {
+        return ask(question + " (yes/no)", byDefault, answer -> switch (answer.toLowerCase(Locale.ROOT)) {
             case "y", "yes" -> true;
             case "n", "no" -> false;
             default -> throw new IllegalArgumentException("type yes or no");

@@ -13,7 +13,7 @@ import sensornet.tls.Tls;
 
 /** Connects setup and doctor to the peer that runs on this host. */
 final class RunningPeer {
-    static final int ASK_MS = 30_000;
+    static final int TIMEOUT_MS = 30_000;
 
     private RunningPeer() {
     }
@@ -28,7 +28,8 @@ final class RunningPeer {
         try {
             ChangeAccess access = ChangeAccess.read(directory);
             return !DataDirectory.isInUse(directory) ? Optional.empty()
-                    : Optional.of(new PeerClient(new HttpText(keystore).withToken(access.page(), access.token()), access.page(), ASK_MS));
+                    : Optional.of(new PeerClient(new HttpText(keystore).withToken(access.page(), access.token()), access.page(),
+                            TIMEOUT_MS));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (AccessDeniedException e) {

@@ -84,7 +84,7 @@ final class SavedLogbook {
     }
 
     /** Returns whether any rule covers the id. This includes rules that were added under an earlier name of its sensor. */
-    boolean isWatched(String id) {
+    boolean isMonitored(String id) {
         Catalog names = names();
         List<String> ids = names.ids(id);
         return all(RULE).stream().anyMatch(event -> ids.contains(event.field("bearer")))
@@ -108,7 +108,7 @@ final class SavedLogbook {
         return all(Person.KIND).stream().flatMap(event -> Person.of(event).stream()).toList();
     }
 
-    List<String> channelNamesBeside(String host) {
+    List<String> channelNamesExceptOn(String host) {
         return all(ChannelOffer.KIND).stream().filter(offer -> !offer.key().equals(host)).flatMap(ChannelOffer::entries)
                 .map(channel -> channel.spec().name()).toList();
     }

@@ -25,10 +25,10 @@ import sensornet.internal.quantity.TemperatureScale;
  */
 record SensorSettings(String id, String name, String limits, boolean isChecked, boolean replaces) {
     /** The default alarm delay, which is long enough that opening a door does not raise an alarm. */
-    private static final String USUAL_DELAY = "20m";
+    private static final String DEFAULT_DELAY = "20m";
     /** The alarm delay for a self-defrosting freezer, which is longer than its heating and recovery phases together. */
     private static final String DEFROST_DELAY = "90m";
-    private static final String SOME_SENSOR = "sensor ";
+    private static final String PLACEHOLDER_SENSOR = "sensor ";
 
     /**
      * Asks for a sensor's name and limits.
@@ -56,7 +56,7 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
             return this;
         }
         String text = limits;
-        while (!text.isEmpty() && canHardlyRing(parse(text), celsius.doubleValue())
+        while (!text.isEmpty() && isUnlikelyToAlarm(parse(text), celsius.doubleValue())
                 && !prompter.agrees("'" + text + "' is unlikely to raise an alarm, since the sensor is at " + celsius + " °C. Keep it?",
                         false)) {
             text = askLimits(prompter, celsius);
@@ -64,32 +64,32 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         return new SensorSettings(id, name, text, true, replaces);
     }
 
-    private static boolean canHardlyRing(Rule rule, double celsius) {
+    private static boolean isUnlikelyToAlarm(Rule rule, double celsius) {
         return rule.quantity().equals(Rule.TEMPERATURE) && rule.condition() instanceof Condition.Limits limits
                 && limits.canHardlyRing(celsius);
     }
 
     private static String askLimits(Prompter prompter, Number celsius) throws IOException {
         String limits = prompter.ask("Alarm limit, such as 'above -15', 'outside 2..8' or 'above 46F' (Enter to skip)", "",
-                answer -> answer.isEmpty() ? "" : understood(answer.replaceAll("^'|'$", ""), celsius, prompter));
+                answer -> answer.isEmpty() ? "" : expandAndEcho(answer.replaceAll("^'|'$", ""), celsius, prompter));
         if (limits.isEmpty() || limits.contains(" for ")) {
             return limits;
         }
-        String delay = prompter.isOnTerminal() && isOfFreezer(parse(limits)) ? askForDefrosts(prompter) : USUAL_DELAY;
-        return prompter.ask("Alarm delay", delay, answer -> spelled(limits + " for " + answer));
+        String delay = prompter.isOnTerminal() && isFreezerRule(parse(limits)) ? askForDefrosts(prompter) : DEFAULT_DELAY;
+        return prompter.ask("Alarm delay", delay, answer -> normalized(limits + " for " + answer));
     }
 
     /** Returns the answer in rule syntax. A shorthand answer is also echoed in words, so that the user can spot a misreading. */
-    private static String understood(String answer, Number celsius, Prompter prompter) {
+    private static String expandAndEcho(String answer, Number celsius, Prompter prompter) {
         String limits = ShortLimits.expand(answer, celsius);
         if (!limits.equals(answer)) {
             TemperatureScale typed = limits.matches("(?i).*[\\d°]F.*") ? TemperatureScale.F : TemperatureScale.C;
             prompter.say("  " + Sentences.describe(parse(limits), "it", typed));
         }
-        return spelled(limits);
+        return normalized(limits);
     }
 
-    private static boolean isOfFreezer(Rule rule) {
+    private static boolean isFreezerRule(Rule rule) {
         return rule.quantity().equals(Rule.TEMPERATURE) && rule.condition() instanceof Condition.Limits limits && limits.high() <= 0;
     }
 
@@ -97,16 +97,16 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
     private static String askForDefrosts(Prompter prompter) throws IOException {
         prompter.say("A self-defrosting (no-frost) freezer needs an alarm delay of 90 minutes, or every defrost raises an alarm."
                 + "\nA real thaw is then reported 70 minutes later, and a failed probe after an hour instead of 20 minutes.");
-        return prompter.agrees("Does this freezer defrost itself?", false) ? DEFROST_DELAY : USUAL_DELAY;
+        return prompter.agrees("Does this freezer defrost itself?", false) ? DEFROST_DELAY : DEFAULT_DELAY;
     }
 
-    private static String spelled(String limits) {
-        return parse(limits).text().substring(SOME_SENSOR.length());
+    private static String normalized(String limits) {
+        return parse(limits).text().substring(PLACEHOLDER_SENSOR.length());
     }
 
     static Rule parse(String limits) {
         try {
-            return RuleParser.parse(SOME_SENSOR + limits);
+            return RuleParser.parse(PLACEHOLDER_SENSOR + limits);
         } catch (RuleException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -132,11 +132,11 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
     }
 
     /**
-     * Returns the commands for a sensor whose current name is {@code called}. The rule uses the name instead of the id, because people read
-     * it; the group binds that name to the sensor.
+     * Returns the commands for a sensor whose current name is {@code currentName}. The rule uses the name instead of the id, because people
+     * read it; the group binds that name to the sensor.
      */
-    List<List<String>> commands(String called) {
-        String sensor = name.isEmpty() ? called : name;
+    List<List<String>> commands(String currentName) {
+        String sensor = name.isEmpty() ? currentName : name;
         String rule = limits.isEmpty() ? "" : new Selector(sensor) + " " + limits;
         return Stream.of(List.of("name", id, name), List.of("alarm", "add", rule)).filter(words -> !words.contains("")).toList();
     }

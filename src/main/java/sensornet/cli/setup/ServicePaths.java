@@ -20,7 +20,7 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
     /** Matches a shell word: either quoted text, or text between whitespace and operators. */
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|[^\\s'\";|&<>()=?]+");
     /** Path prefixes that resolve differently for the service, which has its own working directory and home directory. */
-    private static final List<String> OF_THE_OWNER = List.of("./", "../", "~/", "$HOME/");
+    private static final List<String> RELATIVE_PREFIXES = List.of("./", "../", "~/", "$HOME/");
     private static final Pattern HOME = Pattern.compile("^(~|\\$HOME)/");
     /** Matches a redirection such as {@code >> ~/alarms.log}, which is fine because the service can write to its own home. */
     private static final Pattern OUTPUT_TO_HOME = Pattern.compile(">\\s*\"?(~|\\$HOME)/[^\\s;|&]*");
@@ -40,13 +40,13 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
 
     /** @throws IllegalArgumentException if the value names a file that the service cannot access */
     void check(String value) {
-        fault(value).ifPresent(fault -> {
-            throw new IllegalArgumentException(fault);
+        problem(value).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
         });
     }
 
     /** Returns a one-line problem and fix if the option value names a file that the service cannot access, or else empty. */
-    Optional<String> fault(String value) {
+    Optional<String> problem(String value) {
         Matcher argument = ARGUMENT.matcher(value);
         if (!argument.matches()) {
             return Optional.empty();
@@ -55,7 +55,7 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         String command = OUTPUT_TO_HOME.matcher(local).replaceAll("");
         List<String> words = WORD.matcher(command).results().map(word -> word.group().replaceAll("^['\"]|['\"]$", "")).toList();
         for (String word : words) {
-            Optional<String> obstacle = word.startsWith("/") ? ofWholePath(new File(word)) : ofOtherWord(word, words);
+            Optional<String> obstacle = word.startsWith("/") ? absolutePathProblem(new File(word)) : relativePathProblem(word, words);
             if (obstacle.isPresent()) {
                 return Optional.of("the service cannot reach " + Passwords.hide(word) + ", since " + obstacle.get() + ": " + remedy(word));
             }
@@ -63,14 +63,14 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         return Optional.empty();
     }
 
-    private Optional<String> ofOtherWord(String word, List<String> command) {
+    private Optional<String> relativePathProblem(String word, List<String> command) {
         boolean isInstalledProgram = word.equals(command.get(0)) && isOnPath(word);
         if (command.contains("cd") || isInstalledProgram || existsForService(word)) {
             return Optional.empty();
         }
         // A plain word such as "temp" is probably not meant as a path, even if a file of that name exists.
         boolean isFileHere = word.matches(".*[./].*") && new File(word).isFile();
-        boolean isRelative = isFileHere || OF_THE_OWNER.stream().anyMatch(word::startsWith);
+        boolean isRelative = isFileHere || RELATIVE_PREFIXES.stream().anyMatch(word::startsWith);
         return isRelative && isForService() ? Optional.of("its working directory is /, not your current directory") : Optional.empty();
     }
 
@@ -91,14 +91,14 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
      * Returns why the service cannot read the file, if it cannot. A missing or empty file is accepted, because the command may create it
      * itself, as with a lock file.
      */
-    private Optional<String> ofWholePath(File file) {
+    private Optional<String> absolutePathProblem(File file) {
         if (!file.isFile() || file.length() == 0 || !isForService()) {
             return Optional.empty();
         }
         if (file.getPath().matches("(/var)?/tmp/.*") && service.has("PrivateTmp", "yes")) {
             return Optional.of("it has its own private /tmp");
         }
-        return service.mayNotRead(file.getPath()) ? Optional.of("its user " + SystemService.USER + " has no permission to read the file")
+        return service.cannotRead(file.getPath()) ? Optional.of("its user " + SystemService.USER + " has no permission to read the file")
                 : Optional.empty();
     }
 

@@ -20,10 +20,10 @@ import sensornet.json.JsonWriter;
 
 /** Lets setup query, send commands to and wait for the peer that runs with the newly written options. */
 record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherCommands commands, PrintStream err) {
-    private static final long LOOK_MS = 500;
-    private static final Duration BETWEEN_NEWS = Duration.ofSeconds(10);
+    private static final long POLL_MS = 500;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
     /** The longest time that setup waits for the peer to fetch the history, even if the fetch is still making progress. */
-    private static final Duration LONGEST_FETCH = Duration.ofHours(12);
+    private static final Duration MAX_FETCH_TIME = Duration.ofHours(12);
 
     @FunctionalInterface
     interface Awaited {
@@ -41,7 +41,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
             List<String> args = new ArrayList<>();
             // Escape a leading @, which would otherwise name an argument file.
             command.stream().skip(1).forEach(word -> args.add(word.startsWith("@") ? "@" + word : word));
-            args.addAll(List.of("--peer=" + client().pages().get(0), "--data-dir=" + options.peerDir()));
+            args.addAll(List.of("--peer=" + client().addresses().get(0), "--data-dir=" + options.peerDir()));
             Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE).filter(options::has)
                     .forEach(opt -> args.add(opt.flag + "=" + options.get(opt, "")));
             return commands.run(command.get(0), args, to, err) == Subcommand.OK;
@@ -52,13 +52,14 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
     }
 
     /** Tests only these channels, since {@code alarm test} would notify everyone. Returns whether all test messages were sent. */
-    boolean ringOnly(List<String> channels, Prompter prompter) throws IOException {
+    boolean testChannels(List<String> channels, Prompter prompter) throws IOException {
         List<String> names = channels.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList();
-        String page = client().pages().get(0);
+        String page = client().addresses().get(0);
         try {
-            String said = new ChangeTarget(client().http(), page, ChangeAccess.read(options.peerDir()).token(), "setup@" + options.peerId())
+            String response = new ChangeTarget(client().http(), page, ChangeAccess.read(options.peerDir()).token(),
+                    "setup@" + options.peerId())
                     .post("/alarms/test", new JsonWriter().beginObject().member("to", String.join(",", names)).endObject().toString());
-            List<Answer> receipts = Answer.read(new HttpText.Said(page, said, null), answer -> answer.each("receipts", each -> each));
+            List<Answer> receipts = Answer.read(new HttpText.Said(page, response, null), answer -> answer.each("receipts", each -> each));
             receipts.forEach(each -> prompter.say(("Test of " + each.text("channel") + " from " + each.text("host") + ": "
                     + each.text("status") + " " + each.text("problem")).strip()));
             return !receipts.isEmpty() && receipts.stream().allMatch(each -> each.text("status").equals("sent"));
@@ -68,11 +69,11 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
     }
 
     /**
-     * Waits until the view has at least {@code least} hosts, and returns false on timeout. While the peer is fetching the history, this
+     * Waits until the view has at least {@code minHosts} hosts, and returns false on timeout. While the peer is fetching the history, this
      * prints the progress and restarts the timeout.
      */
-    boolean awaitHosts(int least, Duration limit, Prompter prompter) {
-        Awaited isThere = () -> client().status().view().ids().size() >= least;
+    boolean awaitHosts(int minHosts, Duration limit, Prompter prompter) {
+        Awaited hasEnoughHosts = () -> client().status().view().ids().size() >= minHosts;
         Awaited isFetching = () -> {
             String fetching = client().status().peer().fetching();
             if (!fetching.isEmpty()) {
@@ -80,9 +81,9 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
             }
             return !fetching.isEmpty();
         };
-        long giveUpAt = System.nanoTime() + LONGEST_FETCH.toNanos();
-        while (System.nanoTime() - giveUpAt < 0 && await(limit, () -> isThere.hasHappened() || isFetching.hasHappened())) {
-            if (await(BETWEEN_NEWS, isThere)) {
+        long giveUpAt = System.nanoTime() + MAX_FETCH_TIME.toNanos();
+        while (System.nanoTime() - giveUpAt < 0 && await(limit, () -> hasEnoughHosts.hasHappened() || isFetching.hasHappened())) {
+            if (await(PROGRESS_INTERVAL, hasEnoughHosts)) {
                 return true;
             }
         }
@@ -100,7 +101,7 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
             } catch (IOException e) {
                 // The peer is probably still starting, so retry. The caller handles the timeout.
             }
-        } while (System.nanoTime() - began < limit.toNanos() && Threads.sleep(LOOK_MS));
+        } while (System.nanoTime() - began < limit.toNanos() && Threads.sleep(POLL_MS));
         return false;
     }
 }

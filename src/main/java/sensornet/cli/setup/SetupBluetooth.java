@@ -9,7 +9,7 @@ import sensornet.sensor.program.BluetoothRadio;
 /** Offers the {@code bluetooth} source during setup, and passes it to other hosts through the join line. */
 record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio radio) {
     /** The join line variable that holds the Bluetooth source. Earlier releases ignore it. */
-    static final String ON_JOIN_LINE = "BLUETOOTH";
+    static final String JOIN_VARIABLE = "BLUETOOTH";
 
     /** Returns the host's Bluetooth source as {@code bluetooth[:ADDRESSES]}, or "" if it has none. */
     static String source(HostOptions host) {
@@ -21,8 +21,8 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
      * Returns whether the join line, which may be null, has a Bluetooth source. Any other source in that variable is ignored, because it
      * could run a command.
      */
-    static boolean isOn(JoinLine line) {
-        return line != null && line.options().getOrDefault(ON_JOIN_LINE, "").matches("bluetooth(:.*)?");
+    static boolean isInJoinLine(JoinLine line) {
+        return line != null && line.options().getOrDefault(JOIN_VARIABLE, "").matches("bluetooth(:.*)?");
     }
 
     /**
@@ -42,17 +42,17 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
      * Warns about problems with this host's Bluetooth source. Then adopts the source from the join line, which may be null, if this host
      * already uses Bluetooth or is able to.
      */
-    void settle(JoinLine pasted) throws IOException {
+    void configure(JoinLine pasted) throws IOException {
         boolean hasSource = !source(options).isEmpty();
         if (hasSource) {
             prepare().forEach(problem -> prompter.say("Warning: this host cannot hear Bluetooth thermometers: " + problem));
         }
-        if (!isOn(pasted)) {
+        if (!isInJoinLine(pasted)) {
             return;
         }
         List<String> problems = hasSource ? List.of() : prepare();
         if (problems.isEmpty()) {
-            options.addSensor(pasted.options().get(ON_JOIN_LINE), options.sensors().size());
+            options.addSensor(pasted.options().get(JOIN_VARIABLE), options.sensors().size());
         } else {
             prompter.say(pasted.host() + " listens to Bluetooth thermometers, but this host cannot."
                     + " To enable that, fix the following and join again:\n  " + String.join("\n  ", problems));

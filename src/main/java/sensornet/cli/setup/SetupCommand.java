@@ -83,15 +83,15 @@ public final class SetupCommand implements Subcommand {
         prompter.say("Messages use this host's time: " + now + ".\nFor another zone: sudo timedatectl set-timezone ZONE, and reboot.");
         SetupQuestions questions = new SetupQuestions(options, prompter, sysfs);
         boolean joins = line.hasMatchedOption("--join");
-        boolean rings;
+        boolean setsUpPhone;
         JoinLine pasted;
         try {
             pasted = joins ? prompter.joinLine() : null;
-            rings = ask(line, pasted, options, prompter, questions);
+            setsUpPhone = ask(line, pasted, options, prompter, questions);
             if (joins) {
                 new GroupListeners(options, prompter).takeListeners(pasted);
             }
-            new SetupBluetooth(options, prompter, new BluetoothRadio(sysfs)).settle(pasted);
+            new SetupBluetooth(options, prompter, new BluetoothRadio(sysfs)).configure(pasted);
             // Source ids depend on the host's name, which is not final before this point.
             if (!options.all(Opt.SENSOR).equals(before.all(Opt.SENSOR))) {
                 SourceIds.write(options, true);
@@ -111,10 +111,10 @@ public final class SetupCommand implements Subcommand {
                 : start.start(!written.isEmpty(), questions.answers(), joins);
         try {
             start.unschedule();
-            List<String> rung = rings ? options.all(Opt.NOTIFY) : start.newToGroup(SetupGroup.channels(pasted));
+            List<String> channelsToTest = setsUpPhone ? options.all(Opt.NOTIFY) : start.newToGroup(SetupGroup.channels(pasted));
             if (!runs) {
-                start.explain(questions.answers(), rung, joins);
-            } else if (!start.finish(questions.answers(), joins, rings, rung)) {
+                start.explain(questions.answers(), channelsToTest, joins);
+            } else if (!start.finish(questions.answers(), joins, setsUpPhone, channelsToTest)) {
                 throw new IOException("the peer is running, but a step above failed: see sudo peer doctor");
             }
         } finally {
@@ -153,14 +153,14 @@ public final class SetupCommand implements Subcommand {
         }
         prepareRename(line, options, hasRecorded);
         boolean hasOptions = takeOptions(line, options, prompter);
-        group.keepOrFound(hasRecorded);
+        group.keepOrCreate(hasRecorded);
         if (isFirst && !options.has(Opt.PEER_ID)) {
             questions.hostName(joins ? pasted.host() : "");
         }
         if (joins) {
             new GroupListeners(options, prompter).takeTokens(pasted);
         } else if (isFirst) {
-            options.tokens().keepOrMake();
+            options.tokens().ensureGroupToken();
         }
         options.tokens().guardListeners();
         if (isFirst) {
@@ -217,9 +217,9 @@ public final class SetupCommand implements Subcommand {
                 values.forEach(new ServicePaths(options)::check);
             }
             if (opt == Opt.SENSOR_OPTION) {
-                new MapCorrections(options, prompter).add(options.tokens().placed(values));
+                new MapCorrections(options, prompter).add(options.tokens().resolveTokenFiles(values));
             } else if (opt.isRepeatable()) {
-                options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::loud).toList() : values);
+                options.add(opt, opt == Opt.NOTIFY ? values.stream().map(SetupQuestions::withDefaultPriority).toList() : values);
             } else if (opt == Opt.PEER_ID) {
                 options.rename(last);
             } else if (opt == Opt.KEY_FILE) {
@@ -247,7 +247,7 @@ public final class SetupCommand implements Subcommand {
             SetupQuestions.Answers answers) throws IOException {
         prompter.say(written.isEmpty() ? "\nNo files were changed."
                 : "\nWrote " + written.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
-        Stream.concat(options.slips().stream(), options.check().warnings().stream())
+        Stream.concat(options.warnings().stream(), options.check().warnings().stream())
                 .forEach(line -> prompter.say("Warning: " + line));
         if (!options.has(Opt.NOTIFY) && prompter.isOnTerminal()) {
             prompter.say("This host has no channel, so it cannot notify anybody of an alarm. Run setup again and choose 'Add a channel'.");

@@ -10,30 +10,30 @@ import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 
 /** The summary that ends an interactive setup: which sensors are monitored, who is notified, and what to do next. */
-record SetupEnding(List<String> watched, List<String> told, List<Finding> findings) {
+record SetupEnding(List<String> monitored, List<String> notified, List<Finding> findings) {
     static SetupEnding of(PeerClient peer) throws IOException {
-        List<String> watched = peer.sensors().stream().filter(sensor -> List.of("ok", "past_limit", "alarm").contains(sensor.state()))
+        List<String> monitored = peer.sensors().stream().filter(sensor -> List.of("ok", "past_limit", "alarm").contains(sensor.state()))
                 .map(SensorStatus::name).toList();
-        List<String> told = peer.alarms().channels().stream().filter(each -> !each.kind().equals("ping") && !each.hosts().isEmpty())
+        List<String> notified = peer.alarms().channels().stream().filter(each -> !each.kind().equals("ping") && !each.hosts().isEmpty())
                 .map(AlarmStatus.Channel::name).toList();
-        return new SetupEnding(watched, told, peer.get(FindingList.PATH, PeerClient::findings).all());
+        return new SetupEnding(monitored, notified, peer.get(FindingList.PATH, PeerClient::findings).all());
     }
 
     String text(boolean needsPaste) {
-        return "The group monitors " + (watched.isEmpty() ? "no sensor" : String.join(", ", watched))
-                + ". Alarms go to " + (told.isEmpty() ? "nobody" : String.join(", ", told)) + ".\n"
+        return "The group monitors " + (monitored.isEmpty() ? "no sensor" : String.join(", ", monitored))
+                + ". Alarms go to " + (notified.isEmpty() ? "nobody" : String.join(", ", notified)) + ".\n"
                 + (needsPaste ? "Next: paste the join line into 'sudo peer setup --join' on each other host." : nextStep());
     }
 
     private String nextStep() {
-        if (told.isEmpty()) {
+        if (notified.isEmpty()) {
             return "Next: to get alarms on a phone, run 'sudo peer setup' and choose 'Add a channel'.";
         }
         if (findings.isEmpty()) {
             return "Setup is done. At any time, 'sudo peer doctor' checks whether alarms can reach you.";
         }
         Finding worst = findings.get(0);
-        if (watched.isEmpty() && worst.severity() == Finding.Severity.ADVICE) {
+        if (monitored.isEmpty() && worst.severity() == Finding.Severity.ADVICE) {
             return "Next: run 'sudo peer setup', and choose 'Add a sensor' or 'Names and limits'.";
         }
         return worst.kind().equals(MemberFindings.ALONE) ? "Next: run 'sudo peer setup --join' on a second host, in case this one fails."

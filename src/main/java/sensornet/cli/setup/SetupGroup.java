@@ -22,7 +22,7 @@ final class SetupGroup {
     private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
             Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
     /** The options that the handshake compares. If the join line leaves one unset, the joining host must unset it too. */
-    static final List<Opt> BINDING = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
+    static final List<Opt> MUST_MATCH = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
     /** The proxy variables. The join line carries them, because a joining host may need them to reach any channel. */
     private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy");
     /**
@@ -51,7 +51,7 @@ final class SetupGroup {
      *
      * @param hasRecorded whether the host has run with these options
      */
-    void keepOrFound(boolean hasRecorded) throws IOException {
+    void keepOrCreate(boolean hasRecorded) throws IOException {
         if (options.has(Opt.TLS_KEYSTORE) || (hasRecorded && !options.has(Opt.KEY_FILE))) {
             return;
         }
@@ -85,7 +85,7 @@ final class SetupGroup {
         }
         options.useKeys(line.keys());
         for (Opt opt : SHARED) {
-            if (BINDING.contains(opt) || line.options().containsKey(opt.variable())) {
+            if (MUST_MATCH.contains(opt) || line.options().containsKey(opt.variable())) {
                 options.set(opt, values(line, opt));
             }
         }
@@ -112,14 +112,14 @@ final class SetupGroup {
     /** Adopts the join line's proxy settings. A host with its own settings may keep them, since it may be in another network. */
     private void takeProxy(JoinLine line) throws IOException {
         Map<String, String> own = proxy(options.variables());
-        Map<String, String> theirs = proxy(line.options());
-        if (theirs.isEmpty() || theirs.equals(own)) {
+        Map<String, String> fromJoinLine = proxy(line.options());
+        if (fromJoinLine.isEmpty() || fromJoinLine.equals(own)) {
             return;
         }
         if (!own.isEmpty() && prompter.agrees(line.host() + " has different proxy settings. Keep this host's settings?", true)) {
             prompter.say("This host keeps its own proxy settings, which differ from those of " + line.host() + ".");
         } else {
-            PROXY.forEach(name -> options.setVariable(name, theirs.getOrDefault(name, "")));
+            PROXY.forEach(name -> options.setVariable(name, fromJoinLine.getOrDefault(name, "")));
             PROXY.forEach(name -> options.setVariable(name.toUpperCase(Locale.ROOT), ""));
         }
     }
@@ -179,7 +179,7 @@ final class SetupGroup {
         SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
         shared.putAll(proxy(options.variables()));
         shared.put(FORMER_KEYS, String.join(",", formerKeys()));
-        shared.put(SetupBluetooth.ON_JOIN_LINE, SetupBluetooth.source(options));
+        shared.put(SetupBluetooth.JOIN_VARIABLE, SetupBluetooth.source(options));
         shared.put(SourceIds.HOSTS_WITH_SEVERAL, SourceIds.hostsWithSeveral(options));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));

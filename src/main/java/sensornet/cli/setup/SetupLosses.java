@@ -37,9 +37,9 @@ import sensornet.tls.GroupKey;
  */
 final class SetupLosses {
     /** The number of expiring rows at which counting stops. Counting years of history would take minutes on a small host. */
-    private static final long MOST_COUNTED = 1_000_000;
+    private static final long MAX_COUNTED_ROWS = 1_000_000;
     /** Setup warns about a sensor interval this long or longer, because a freezer can thaw between two readings. */
-    private static final Duration RARE = Duration.ofHours(1);
+    private static final Duration LONG_INTERVAL = Duration.ofHours(1);
 
     private final HostOptions before;
     private final HostOptions after;
@@ -68,17 +68,17 @@ final class SetupLosses {
         SetupLosses found = new SetupLosses(before, after);
         if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
             if (!joins) { // A joining host must accept the group's retention period.
-                found.expiry();
+                found.checkExpiry();
             }
             return found.losses;
         }
-        found.expiry();
-        found.record();
-        found.sensors(replaced);
-        found.channels();
-        found.people();
+        found.checkExpiry();
+        found.checkHistory();
+        found.checkSensors(replaced);
+        found.checkChannels();
+        found.checkPeople();
         if (!joins) {
-            found.group();
+            found.checkGroup();
         }
         return found.losses;
     }
@@ -99,13 +99,13 @@ final class SetupLosses {
         return !before.get(opt, byDefault).equals(after.get(opt, byDefault));
     }
 
-    private void expiry() throws IOException {
+    private void checkExpiry() throws IOException {
         if (next.keepFor() == null || !changes(Opt.KEEP_FOR)) {
             return;
         }
         Instant limit = Instant.now().minus(next.keepFor());
-        Path record = PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir();
-        long rows = PeerDirectories.isOfPeer(record) ? rowsBefore(limit.toEpochMilli(), record) : 0;
+        Path peerDir = PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir();
+        long rows = PeerDirectories.isOfPeer(peerDir) ? rowsBefore(limit.toEpochMilli(), peerDir) : 0;
         boolean isShort = next.keepFor().toDays() == 0;
         if (rows > 0 || isShort) {
             losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
@@ -123,7 +123,7 @@ final class SetupLosses {
         if (rows == 0) {
             return "";
         }
-        return ", beginning with " + (rows >= MOST_COUNTED ? "at least " : "") + rows + " recorded before "
+        return ", beginning with " + (rows >= MAX_COUNTED_ROWS ? "at least " : "") + rows + " recorded before "
                 + limit.truncatedTo(ChronoUnit.SECONDS);
     }
 
@@ -137,7 +137,8 @@ final class SetupLosses {
             for (Path file : files) {
                 try (CsvBlocks blocks = new CsvBlocks(file, row -> row.time() >= limit)) {
                     long counted = -1;
-                    for (long at = blocks.headerLength; counted < old.getCount() && old.getCount() < MOST_COUNTED; at += blocks.length) {
+                    for (long at = blocks.headerLength;
+                            counted < old.getCount() && old.getCount() < MAX_COUNTED_ROWS; at += blocks.length) {
                         counted = old.getCount();
                         blocks.read(at, blocks.buf.length);
                         blocks.forEach(row -> old.accept(row.time()));
@@ -148,7 +149,7 @@ final class SetupLosses {
         return old.getCount();
     }
 
-    private void record() {
+    private void checkHistory() {
         Path old = before.peerDir().toAbsolutePath().normalize();
         if (PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize()) && others.isEmpty()) {
             losses.add("The history and all rules and names stay behind in " + old + ", and no other host is running to supply a copy."
@@ -166,7 +167,7 @@ final class SetupLosses {
         }
     }
 
-    private void sensors(Collection<String> replaced) throws IOException {
+    private void checkSensors(Collection<String> replaced) throws IOException {
         List<SensorSpec> known;
         try {
             known = before.sensors();
@@ -175,7 +176,7 @@ final class SetupLosses {
         }
         List<SensorSpec> kept = after.sensors();
         for (SensorSpec old : known) {
-            if (!mayBeWatched(old) || old.source().equals("none") || replaced.contains(old.id())) {
+            if (!mayBeMonitored(old) || old.source().equals("none") || replaced.contains(old.id())) {
                 continue;
             }
             String name = logbook.names().name(old.id());
@@ -183,11 +184,11 @@ final class SetupLosses {
             if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
                     && (!spec.isMock() || old.isMock()))) {
                 losses.add(name + " (" + old.source() + ") will no longer be measured. Its rules stay, and will raise a silence alarm.");
-            } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(RARE) >= 0) {
+            } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(LONG_INTERVAL) >= 0) {
                 losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");
             }
         }
-        thermometers(known, kept);
+        checkBluetooth(known, kept);
         after.all(Opt.SENSOR_OPTION).stream().filter(option -> option.matches("([^=]*:)?(only|drop|\\w+-range)=.*")
                 && !logbook.rules().isEmpty() && !before.all(Opt.SENSOR_OPTION).contains(option))
                 .filter(option -> FieldOption.parse(option).filter(FieldOption::dropsLabel).isEmpty())
@@ -198,12 +199,12 @@ final class SetupLosses {
      * Warns about monitored Bluetooth thermometers that the new address list omits. The list replaces the old one, so a user who gives only
      * a new address would lose the other thermometers.
      */
-    private void thermometers(List<SensorSpec> known, List<SensorSpec> kept) throws IOException {
+    private void checkBluetooth(List<SensorSpec> known, List<SensorSpec> kept) throws IOException {
         if (kept.stream().noneMatch(SensorSpec::isBluetooth) || !PeerDirectories.isOfPeer(before.peerDir())) {
             return;
         }
         for (String id : new RecordedIds(before.peerDir()).list()) {
-            if (hears(known, id) && !hears(kept, id) && logbook.isWatched(id)) {
+            if (hears(known, id) && !hears(kept, id) && logbook.isMonitored(id)) {
                 losses.add(logbook.names().name(id) + " is not in the new list of Bluetooth addresses,"
                         + " so this host no longer records it.");
             }
@@ -218,18 +219,18 @@ final class SetupLosses {
      * Returns whether a rule may cover one of the source's sensors. Any rule counts if the sensor ids are unknown, as for a stream or for a
      * program that has never reported under the source's id.
      */
-    private boolean mayBeWatched(SensorSpec spec) {
+    private boolean mayBeMonitored(SensorSpec spec) {
         boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())
                 || (spec.source().equals("exec") && !Files.exists(before.peerDir().resolve(CsvName.of(spec.id()))));
-        return hasOtherIds ? !logbook.rules().isEmpty() : probes.idsOf(spec).anyMatch(logbook::isWatched);
+        return hasOtherIds ? !logbook.rules().isEmpty() : probes.idsOf(spec).anyMatch(logbook::isMonitored);
     }
 
-    private void channels() {
+    private void checkChannels() {
         if (before.has(Opt.NOTIFY) && !after.has(Opt.NOTIFY)) {
             losses.add("This host has no channel left, so it cannot notify anybody of an alarm.");
             return;
         }
-        if (HostChannels.tellAtOnce(before) && !HostChannels.tellAtOnce(after)) {
+        if (HostChannels.hasImmediateChannel(before) && !HostChannels.hasImmediateChannel(after)) {
             losses.add("Every remaining channel has a delay (after=), so this host notifies nobody immediately.");
         }
         List<String> kept = Stream.concat(next.notifySettings().specs().stream().map(ChannelSpec::name),
@@ -244,7 +245,7 @@ final class SetupLosses {
         }
     }
 
-    private void people() {
+    private void checkPeople() {
         List<String> lost = before.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.lost(channel, after).stream())
                 .map(HostChannels::target).toList();
         List<String> names = logbook.people().stream().filter(person -> lost.contains(person.base())).map(Person::name).sorted().toList();
@@ -255,28 +256,28 @@ final class SetupLosses {
         }
     }
 
-    private void group() throws IOException {
+    private void checkGroup() throws IOException {
         // A stopped peer has no view, so assume that the other hosts in the logbook are still running.
-        List<String> parted = DataDirectory.isInUse(before.peerDir()) ? others
+        List<String> otherMembers = DataDirectory.isInUse(before.peerDir()) ? others
                 : logbook.hosts().stream().filter(host -> !host.equals(before.peerId())).toList();
-        if (parted.isEmpty()) {
+        if (otherMembers.isEmpty()) {
             return;
         }
         List<String> own = before.keys().stream().map(GroupKey::fingerprint).toList();
         boolean hasOtherKey = after.keys().stream().noneMatch(key -> own.contains(key.fingerprint())) && after.has(Opt.KEY_FILE);
-        List<String> causes = Stream.concat(SetupGroup.BINDING.stream().filter(this::changes).map(opt -> opt.flag),
+        List<String> causes = Stream.concat(SetupGroup.MUST_MATCH.stream().filter(this::changes).map(opt -> opt.flag),
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
         List<String> refused = Stream.of(Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR).filter(this::changes).map(opt -> opt.flag).toList();
         if (!refused.isEmpty() && refused.containsAll(causes)) {
             losses.add("With a different " + String.join(" and ", refused) + ", this host cannot start in a group with "
-                    + String.join(", ", parted)
+                    + String.join(", ", otherMembers)
                     + ". Stop the peer on every host first, and then make this change on each.");
         } else if (!causes.isEmpty()) {
-            losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", parted)
+            losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", otherMembers)
                     + " will record separately and report each other as missing, until you paste the new join line on the other hosts.");
         }
         if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.bind())) {
-            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", parted) + ".");
+            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", otherMembers) + ".");
         }
     }
 }

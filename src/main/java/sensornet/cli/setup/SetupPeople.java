@@ -84,7 +84,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
      */
     String askName(String question, String offered) throws IOException {
         List<String> taken = Stream.concat(options.check().notifySettings().specs().stream().map(ChannelSpec::name),
-                new SavedLogbook(options.peerDir()).channelNamesBeside(options.peerId()).stream()).toList();
+                new SavedLogbook(options.peerDir()).channelNamesExceptOn(options.peerId()).stream()).toList();
         List<String> people = namesInGroup();
         return prompter.ask(question, offered, answer -> {
             String name = PersonText.name(answer);
@@ -99,9 +99,9 @@ record SetupPeople(HostOptions options, Prompter prompter) {
         });
     }
 
-    void sayWhatSheMisses(Newcomer person) {
-        prompter.say("\n" + PersonText.whatSheMisses(person.name(), person.after().toMillis()));
-        if (!HostChannels.tellAtOnce(options)) {
+    void explainExclusions(Newcomer person) {
+        prompter.say("\n" + PersonText.limitations(person.name(), person.after().toMillis()));
+        if (!HostChannels.hasImmediateChannel(options)) {
             prompter.say("Warning: nobody is notified immediately, so every notification is delayed. Add a person without a delay.");
         }
     }

@@ -15,9 +15,9 @@ import sensornet.notify.channel.NtfyTopic;
  */
 record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String groupName) {
     /** How long to wait for a button tap to reach the peer through the ntfy server. */
-    private static final Duration TAP_LIMIT = Duration.ofSeconds(3);
+    private static final Duration TAP_TIMEOUT = Duration.ofSeconds(3);
 
-    boolean showTheWay(SetupQuestions.Answers answers, List<String> channels) throws IOException {
+    boolean showLinkAndTopics(SetupQuestions.Answers answers, List<String> channels) throws IOException {
         boolean hasLink = showLink(answers);
         boolean showedTopics = showTopics(channels);
         if (showedTopics && !answers.hasNewKey()) {
@@ -28,16 +28,16 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
 
     /** After {@code person add} has shown a QR code, tests that person's phone (at a terminal) and shows the dashboard link. */
     boolean welcome(SetupQuestions.Answers answers) throws IOException {
-        boolean hasRung = true;
+        boolean isTestOk = true;
         if (prompter.isOnTerminal()) {
             awaitSubscription();
             String name = answers.personOfGroup().orElseThrow();
-            hasRung = peer.run(List.of(SetupPeople.COMMAND, "test", name), out);
-            if (hasRung) {
+            isTestOk = peer.run(List.of(SetupPeople.COMMAND, "test", name), out);
+            if (isTestOk) {
                 askForTap(List.of(name));
             }
         }
-        return showLink(answers) && hasRung;
+        return showLink(answers) && isTestOk;
     }
 
     /** Asks the user to confirm the test just sent to these channels. Setup continues either way, as the phone may be elsewhere. */
@@ -46,8 +46,8 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
             return;
         }
         prompter.ask("Tap 'I hear it' in the test message, and press Enter. You can also continue without tapping", "", answer -> answer);
-        boolean isHeard = ServicePeer.await(TAP_LIMIT, () -> unconfirmed(ids).isEmpty());
-        prompter.say(isHeard ? "The phone has answered." : "Not confirmed yet: " + String.join(", ", unconfirmed(ids))
+        boolean isConfirmed = ServicePeer.await(TAP_TIMEOUT, () -> unconfirmed(ids).isEmpty());
+        prompter.say(isConfirmed ? "The phone has answered." : "Not confirmed yet: " + String.join(", ", unconfirmed(ids))
                 + ". You can still tap later, and check the result with 'sudo peer drill show'.");
     }
 
@@ -66,19 +66,19 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
             return peer.run(List.of("link"), out);
         }
         prompter.say("\nOpen the dashboard on a phone in this network. This link gives write access; 'peer link' shows a read-only link.");
-        return answers.hasNewKey() ? showLinkOfAll() : peer.run(List.of("link", "--change"), out);
+        return answers.hasNewKey() ? showGroupLink() : peer.run(List.of("link", "--change"), out);
     }
 
     /**
      * Shows the dashboard link with the group's original mDNS name. After a key change, hosts with the old key keep that name, so this host
      * uses a temporary name until they rejoin.
      */
-    private boolean showLinkOfAll() {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        if (!peer.run(List.of("link", "--change"), new PrintStream(said, true, StandardCharsets.UTF_8))) {
+    private boolean showGroupLink() {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        if (!peer.run(List.of("link", "--change"), new PrintStream(output, true, StandardCharsets.UTF_8))) {
             return false;
         }
-        String link = said.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("")
+        String link = output.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("")
                 .replaceFirst("//[^/:]+\\.local:", "//" + groupName + ":");
         prompter.say("The link works once all hosts have the new join line.\n" + link);
         QrPicture.print(link, out);

@@ -35,7 +35,7 @@ final class SetupQuestions {
     private final HostOptions options;
     private final Prompter prompter;
     private final Path sysfs;
-    private final List<SensorSettings> wishes = new ArrayList<>();
+    private final List<SensorSettings> sensorSettings = new ArrayList<>();
     private final List<String> replaced = new ArrayList<>();
     private final List<List<String>> commands = new ArrayList<>();
     private final SetupPeople people;
@@ -43,7 +43,7 @@ final class SetupQuestions {
     private boolean addsPerson;
     private boolean reviewsSensors;
     private boolean hasNewKey;
-    private boolean hadSeveral;
+    private boolean hadSeveralSensors;
     private boolean wantsJoinLine;
 
     /**
@@ -52,7 +52,8 @@ final class SetupQuestions {
      * @param commands the {@code peer} commands that set the group's title, add a summary or a drill, or add or remove a person
      * @param reviewsSensors whether to list the group's sensors so that the user can set names and limits
      */
-    record Answers(List<SensorSettings> wishes, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey, boolean addsPerson,
+    record Answers(List<SensorSettings> sensorSettings, List<List<String>> commands, boolean reviewsSensors, boolean hasNewKey,
+            boolean addsPerson,
             boolean wantsJoinLine) {
         /** Returns the name of the first person whom the commands add to or remove from the group, if any. */
         Optional<String> personOfGroup() {
@@ -73,7 +74,7 @@ final class SetupQuestions {
     }
 
     Answers answers() {
-        return new Answers(List.copyOf(wishes), List.copyOf(commands), reviewsSensors && prompter.asks(), hasNewKey, addsPerson,
+        return new Answers(List.copyOf(sensorSettings), List.copyOf(commands), reviewsSensors && prompter.asks(), hasNewKey, addsPerson,
                 wantsJoinLine);
     }
 
@@ -99,7 +100,7 @@ final class SetupQuestions {
 
     /** Asks the first-run questions that the options have not already answered. The join line is null on the first host. */
     void firstTime(JoinLine pasted) throws IOException {
-        hadSeveral = pasted != null
+        hadSeveralSensors = pasted != null
                 && List.of(pasted.options().getOrDefault(SourceIds.HOSTS_WITH_SEVERAL, "").split(",")).contains(options.peerId());
         if (pasted == null && prompter.isOnTerminal()) {
             title();
@@ -108,11 +109,11 @@ final class SetupQuestions {
             Hardware.askInterface(options, prompter, sysfs);
         }
         for (SensorSpec given : options.sensors()) {
-            wish(given, given.source(), null);
+            askSettings(given, given.source(), null);
         }
         if (!options.has(Opt.SENSOR)) {
             options.set(Opt.SENSOR, "none");
-            addSensors(!SetupBluetooth.isOn(pasted));
+            addSensors(!SetupBluetooth.isInJoinLine(pasted));
         }
         if (pasted == null && prompter.asks()) {
             for (String given : options.all(Opt.NOTIFY)) {
@@ -143,7 +144,7 @@ final class SetupQuestions {
             case REMOVE_SENSOR -> removeSensors();
             case REMOVE_CHANNEL -> removeChannels();
             case REPLACE_PROBE -> replaceProbe();
-            case LOCK_OUT -> lockOut();
+            case LOCK_OUT -> revokeAccess();
             case PING -> SetupPing.ask(options, prompter);
             case ADD_PERSON -> addPerson();
             case REMOVE_PERSON -> commands.addAll(people.remove());
@@ -173,7 +174,7 @@ final class SetupQuestions {
                 answer -> options.attempt(() -> addSensors(answer, found)));
         for (SensorSpec spec : options.sensors()) {
             if (added.containsKey(spec.id())) {
-                wish(spec, added.get(spec.id()).label(), added.get(spec.id()).celsius());
+                askSettings(spec, added.get(spec.id()).label(), added.get(spec.id()).celsius());
             }
         }
         if (offersBluetooth) {
@@ -203,12 +204,13 @@ final class SetupQuestions {
                 : Map.of(options.addSensor(answer, options.sensors().size()), new NewSensor(Opt.SENSOR.show(answer), null));
     }
 
-    private void wish(SensorSpec spec, String label, Double celsius) throws IOException {
-        String id = hadSeveral ? SourceIds.ask(spec, options, prompter) : spec.id();
+    private void askSettings(SensorSpec spec, String label, Double celsius) throws IOException {
+        String id = hadSeveralSensors ? SourceIds.ask(spec, options, prompter) : spec.id();
         if (STREAMS.contains(spec.source())) {
             reviewsSensors = true;
         } else if (prompter.asks() && !spec.source().equals("none")) {
-            wishes.add(SensorSettings.ask(prompter, id, label, wishes.stream().map(SensorSettings::name).toList(), celsius));
+            sensorSettings.add(SensorSettings.ask(prompter, id, label,
+                    sensorSettings.stream().map(SensorSettings::name).toList(), celsius));
         }
     }
 
@@ -245,7 +247,7 @@ final class SetupQuestions {
         if (!id.isEmpty()) {
             options.removeSensors(options.sensors().stream().filter(spec -> spec.id().equals(old.id())).toList());
             replaced.add(old.id());
-            wishes.add(new SensorSettings(id, names.name(old.id()), "", true, true));
+            sensorSettings.add(new SensorSettings(id, names.name(old.id()), "", true, true));
         }
     }
 
@@ -253,7 +255,7 @@ final class SetupQuestions {
      * Replaces the group key and offers to replace each ntfy topic. Both grant access: a dashboard link can allow changes, and anyone who
      * knows a topic can read and acknowledge alarms.
      */
-    private void lockOut() throws IOException {
+    private void revokeAccess() throws IOException {
         if (!options.has(Opt.KEY_FILE)) {
             throw new IllegalArgumentException("this group has no key that setup could change: see reference/security.md");
         }
@@ -305,10 +307,10 @@ final class SetupQuestions {
         }
         Optional<String> known = options.all(Opt.NOTIFY).stream().filter(channel -> !NtfyTopic.in(channel).isEmpty()).findFirst();
         String channel = known.isEmpty() ? askChannel(person::channel)
-                : addChannel(NtfyTopic.beside(known.get(), newTopic()), person::channel);
+                : addChannel(NtfyTopic.siblingUrl(known.get(), newTopic()), person::channel);
         addsPerson = !channel.isEmpty();
         if (addsPerson) {
-            people.sayWhatSheMisses(person);
+            people.explainExclusions(person);
         }
     }
 
@@ -316,23 +318,23 @@ final class SetupQuestions {
         offerExtras(askChannel(url -> url));
     }
 
-    /** Asks for a channel URL, passes it through {@code completed}, and adds the result. Returns the channel, or "" if declined. */
-    private String askChannel(UnaryOperator<String> completed) throws IOException {
+    /** Asks for a channel URL, passes it through {@code toChannel}, and adds the result. Returns the channel, or "" if declined. */
+    private String askChannel(UnaryOperator<String> toChannel) throws IOException {
         prompter.say("\nAlarms reach a phone through the ntfy app, without an account. Its public server, ntfy.sh, is an external"
                 + "\nservice: it would see the messages, with your sensors' names and values.");
-        if (prompter.decides("Send alarms through ntfy.sh?")) {
-            return addChannel("ntfy://" + newTopic(), completed);
+        if (prompter.agreesExplicitly("Send alarms through ntfy.sh?")) {
+            return addChannel("ntfy://" + newTopic(), toChannel);
         }
         prompter.say("A server that is only on this network cannot reach your phone when you are away. For iPhones, a server needs"
                 + "\nupstream-base-url, and its messages then count against the daily quota of ntfy.sh.");
         return prompter.ask("Your own ntfy server (http://HOST:PORT), a channel URL (see reference/notifications.md), or none", "none",
-                answer -> answer.equals("none") ? "" : addChannel(answer, completed));
+                answer -> answer.equals("none") ? "" : addChannel(answer, toChannel));
     }
 
     /** Adds and returns the channel for the answer. A server URL without a path gets a new random ntfy topic. */
-    private String addChannel(String answer, UnaryOperator<String> completed) throws IOException {
+    private String addChannel(String answer, UnaryOperator<String> toChannel) throws IOException {
         String url = answer.replaceFirst("^(?:http|ntfy(?=s?://.*[.:]))(s?://[^/?]+)/?$", "ntfy$1/" + newTopic());
-        String channel = completed.apply(loud(url));
+        String channel = toChannel.apply(withDefaultPriority(url));
         new ServicePaths(options).check(channel);
         return options.attempt(() -> {
             options.add(Opt.NOTIFY, List.of(channel));
@@ -341,7 +343,7 @@ final class SetupQuestions {
     }
 
     /** Adds {@code priority=5} to an ntfy URL that has no priority. Only that priority can override Do Not Disturb. */
-    static String loud(String channel) {
+    static String withDefaultPriority(String channel) {
         return channel.matches("(?is)\\s*([^=:/]*=)?ntfys?://.*") ? HostChannels.with(channel, "priority", "5") : channel;
     }
 

@@ -16,7 +16,7 @@ import sensornet.cli.PeerDirectories;
  * previously ran with, if any.
  */
 final class SetupRestart {
-    private static final long LAST_WORDS_MS = 10_000;
+    private static final long HOOK_WAIT_MS = 10_000;
 
     /** An action that may fail with an I/O error, such as querying the peer or reading files. */
     @FunctionalInterface
@@ -27,50 +27,50 @@ final class SetupRestart {
     private final HostOptions before;
     private final HostOptions options;
     private final Prompter prompter;
-    private final boolean canGoBack;
+    private final boolean canRollBack;
     private final boolean isRenamed;
-    private final Step wayForward;
+    private final Step showNextSteps;
     /** Backups of the old files, keyed by backup path. They let the user roll back manually if a power failure interrupts setup. */
-    private final Map<Path, byte[]> copies = new TreeMap<>();
+    private final Map<Path, byte[]> backups = new TreeMap<>();
     private volatile boolean isSettled;
     /** The failure to report, or null if there is none. Guarded by {@code this}. */
     private IOException outcome;
 
-    /** @param wayForward prints the remaining manual steps if the peer does not start and no rollback is possible */
-    SetupRestart(HostOptions before, HostOptions options, Prompter prompter, boolean hasChanged, Step wayForward) {
+    /** @param showNextSteps prints the remaining manual steps if the peer does not start and no rollback is possible */
+    SetupRestart(HostOptions before, HostOptions options, Prompter prompter, boolean hasChanged, Step showNextSteps) {
         this.before = before;
         this.options = options;
         this.prompter = prompter;
-        this.wayForward = wayForward;
-        boolean hasRecord = PeerDirectories.isOfPeer(before.peerDir());
-        canGoBack = hasChanged && hasRecord && (before.has(Opt.BIND) || before.has(Opt.SENSOR));
-        isRenamed = hasRecord && !before.peerId().equals(options.peerId());
-        if (canGoBack) {
-            options.former().forEach((path, bytes) -> copies.put(Path.of(path + ".before-setup"), bytes));
+        this.showNextSteps = showNextSteps;
+        boolean hasHistory = PeerDirectories.isOfPeer(before.peerDir());
+        canRollBack = hasChanged && hasHistory && (before.has(Opt.BIND) || before.has(Opt.SENSOR));
+        isRenamed = hasHistory && !before.peerId().equals(options.peerId());
+        if (canRollBack) {
+            options.previousContents().forEach((path, bytes) -> backups.put(Path.of(path + ".before-setup"), bytes));
         }
     }
 
-    /** @param proof a check that runs after the restart and throws if the peer is not working */
-    void run(Step proof, PrintStream err) throws IOException {
+    /** @param healthCheck a check that runs after the restart and throws if the peer is not working */
+    void run(Step healthCheck, PrintStream err) throws IOException {
         // The hook handles Ctrl-C or a lost terminal. Those also kill systemctl, so both this thread and the hook may call settle().
-        Thread stopped = new Thread(() -> {
+        Thread shutdownHook = new Thread(() -> {
             if (settle(new IOException("setup was stopped before the peer had started")) != null) {
                 err.println("peer: " + settle(null).getMessage());
             }
         }, "setup-stopped");
-        Runtime.getRuntime().addShutdownHook(stopped);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
         IOException failure = null;
         try {
             start();
-            proof.run();
+            healthCheck.run();
         } catch (IOException e) {
             failure = e;
         }
         failure = settle(failure);
         try {
-            Runtime.getRuntime().removeShutdownHook(stopped);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException e) {
-            Threads.sleep(LAST_WORDS_MS); // The JVM is shutting down, and exits once the hook has reported the outcome.
+            Threads.sleep(HOOK_WAIT_MS); // The JVM is shutting down, and exits once the hook has reported the outcome.
         }
         if (failure != null) {
             throw failure;
@@ -83,10 +83,10 @@ final class SetupRestart {
 
     private void start() throws IOException {
         SystemService service = new SystemService(options.peerId());
-        if (!copies.isEmpty()) {
-            ConfigFiles.replace(copies);
+        if (!backups.isEmpty()) {
+            ConfigFiles.replace(backups);
             prompter.say("Until the peer has started, the old options are kept in "
-                    + copies.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
+                    + backups.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
         }
         if (isRenamed) {
             new SystemService(before.peerId()).disable(); // The old unit would keep the ports and sensors in use.
@@ -106,7 +106,7 @@ final class SetupRestart {
             isSettled = true;
             try {
                 outcome = failure == null ? null : new IOException(giveUp() + failure.getMessage(), failure);
-                for (Path copy : copies.keySet()) {
+                for (Path copy : backups.keySet()) {
                     Files.deleteIfExists(copy);
                 }
             } catch (IOException e) {
@@ -118,11 +118,11 @@ final class SetupRestart {
 
     /** Restarts with the old options if possible, so that the host keeps measuring. Returns the start of the error message. */
     private String giveUp() throws IOException {
-        if (!canGoBack) {
-            wayForward.run();
+        if (!canRollBack) {
+            showNextSteps.run();
             return "the options are saved, but ";
         }
-        ConfigFiles.replace(options.former());
+        ConfigFiles.replace(options.previousContents());
         prompter.say("Restoring the old options.");
         try {
             if (isRenamed) {

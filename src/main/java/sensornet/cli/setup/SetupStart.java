@@ -36,9 +36,9 @@ import sensornet.store.DataDirectory;
  */
 @Internal
 public final class SetupStart {
-    private static final Duration PEER_LIMIT = Duration.ofMinutes(3);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     /** How long to wait for first readings, for other hosts, or for the group to list this host's channels. */
-    private static final Duration NEWS_LIMIT = Duration.ofMinutes(1);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(1);
 
     /** Runs another command of the program, and returns its exit code. */
     @FunctionalInterface
@@ -56,10 +56,10 @@ public final class SetupStart {
     private final PeerConfig config;
     private final SetupPhone phone;
     /** Maps each provisional probe id used in the questions to the probe's serial number. The group may assign a different id. */
-    private final Map<String, String> unsettled = new HashMap<>();
+    private final Map<String, String> provisionalIds = new HashMap<>();
     /** The deadline for first values, shared by all sensors, on the {@link System#nanoTime} clock. */
     private long valuesDueAt;
-    private final boolean isNewCard;
+    private final boolean isFreshInstall;
     private boolean hasStarted;
     private boolean hasFailed;
 
@@ -72,17 +72,17 @@ public final class SetupStart {
         this.err = err;
         config = options.check();
         peer = new ServicePeer(options, config, commands, err);
-        isNewCard = !PeerDirectories.isOfPeer(before.peerDir());
+        isFreshInstall = !PeerDirectories.isOfPeer(before.peerDir());
         firstValues = new FirstValues(before, peer);
         phone = new SetupPhone(peer, prompter, out, GroupName.kept(options.peerDir(), config.group()));
         options.sensors().stream().filter(spec -> KnownProbes.isProbe(spec) && spec.isIdByPlace())
-                .forEach(spec -> unsettled.put(spec.id(), spec.argument()));
+                .forEach(spec -> provisionalIds.put(spec.id(), spec.argument()));
     }
 
     /** Prints the commands that start the peer and apply the answers, for when setup does not start the peer itself. */
-    void explain(SetupQuestions.Answers answers, List<String> rung, boolean joins) {
+    void explain(SetupQuestions.Answers answers, List<String> toTest, boolean joins) {
         if (!joins) {
-            phone.showTopics(rung);
+            phone.showTopics(toTest);
         }
         String unit = new SystemService(options.peerId()).unit();
         prompter.say("\nStart or restart the peer yourself:\n  " + (options.path().startsWith(SystemService.CONFIG)
@@ -90,15 +90,15 @@ public final class SetupStart {
                 : "set -a; " + options.paths().stream().map(path -> ". " + EnvFile.quote(path.toString()) + "; ")
                         .collect(Collectors.joining()) + "set +a; peer &"
                         + "\nWithout the package, use 'java -jar peer.jar' instead of 'peer'."));
-        for (SensorSettings wish : answers.wishes()) {
-            if (joins && unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
+        for (SensorSettings settings : answers.sensorSettings()) {
+            if (joins && provisionalIds.containsKey(settings.id()) && !settings.commands().isEmpty()) {
                 prompter.say("Once the peer has started, run 'peer logbook --kind probe'. If it shows a different id for "
-                        + unsettled.get(wish.id()) + ", use that id instead of " + wish.id() + " in these commands:");
+                        + provisionalIds.get(settings.id()) + ", use that id instead of " + settings.id() + " in these commands:");
             }
-            wish.commands().forEach(this::show);
+            settings.commands().forEach(this::show);
         }
         answers.commands().forEach(this::show);
-        if (!rung.isEmpty()) {
+        if (!toTest.isEmpty()) {
             show(List.of("alarm", "test"));
         }
         show(answers.addsPerson() ? List.of("link") : List.of("link", "--change"));
@@ -123,7 +123,7 @@ public final class SetupStart {
             explain(answers, options.all(Opt.NOTIFY), joins);
             new SetupGroup(options, prompter).showJoinLine();
         }).run(() -> {
-            if (config.httpPort() >= 0 && !peer.awaitHosts(1, PEER_LIMIT, prompter)) {
+            if (config.httpPort() >= 0 && !peer.awaitHosts(1, START_TIMEOUT, prompter)) {
                 throw new IOException("the peer has started, but has not joined a group: see sudo peer doctor, and journalctl -u "
                         + new SystemService(options.peerId()).unit());
             }
@@ -189,10 +189,10 @@ public final class SetupStart {
     /**
      * Applies the answers to the running peer, and tests channels and new sources. Returns false if a step failed.
      *
-     * @param showsPage whether to help the user connect a phone, in which case all channels are tested
-     * @param rung the channels that need a test message
+     * @param setsUpPhone whether to help the user connect a phone, in which case all channels are tested
+     * @param toTest the channels that need a test message
      */
-    boolean finish(SetupQuestions.Answers answers, boolean joins, boolean showsPage, List<String> rung) throws IOException {
+    boolean finish(SetupQuestions.Answers answers, boolean joins, boolean setsUpPhone, List<String> toTest) throws IOException {
         if (config.httpPort() < 0) {
             prompter.say("With --http-port off this peer accepts no commands: see its values and set its limits on another host.");
             return true;
@@ -200,16 +200,17 @@ public final class SetupStart {
         if (joins) {
             awaitOtherHosts();
         }
-        if (joins && isNewCard) { // Do this before any more questions, because a rerun after Ctrl-C would no longer treat the host as new.
+        // Do this before any more questions, because a rerun after Ctrl-C would no longer treat the host as new.
+        if (joins && isFreshInstall) {
             hasFailed |= !new NewHost(peer, prompter).undoRetirement(out);
         }
         prompter.say("Hosts of the group " + config.group() + ": " + String.join(", ", peer.client().status().view().ids()));
-        valuesDueAt = System.nanoTime() + NEWS_LIMIT.toNanos();
-        for (SensorSettings wish : answers.wishes()) {
-            if (unsettled.containsKey(wish.id()) && !wish.commands().isEmpty()) {
-                grantToProbe(wish, unsettled.get(wish.id()), joins);
+        valuesDueAt = System.nanoTime() + WAIT_TIMEOUT.toNanos();
+        for (SensorSettings settings : answers.sensorSettings()) {
+            if (provisionalIds.containsKey(settings.id()) && !settings.commands().isEmpty()) {
+                applyToProbe(settings, provisionalIds.get(settings.id()), joins);
             } else {
-                grant(wish);
+                apply(settings);
             }
         }
         answers.commands().forEach(command -> hasFailed |= !run(command));
@@ -217,16 +218,17 @@ public final class SetupStart {
             reviewSensors();
         }
         if (!joins) {
-            showPhoneTheWay(answers, showsPage, rung);
+            setUpPhone(answers, setsUpPhone, toTest);
         }
         if (answers.hasNewKey()) { // A test would fail for the channels of hosts that still have the old key.
             prompter.say("\nWhen all hosts have the new join line and the phones have subscribed, send a test: sudo peer alarm test");
-        } else if (!rung.isEmpty()) {
-            ServicePeer.await(NEWS_LIMIT, () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer.client().alarms()).isEmpty());
-            ring(rung, showsPage);
+        } else if (!toTest.isEmpty()) {
+            ServicePeer.await(WAIT_TIMEOUT,
+                    () -> UnusedOptions.channelsNotInUse(config, config.peerId(), peer.client().alarms()).isEmpty());
+            testChannels(toTest, setsUpPhone);
         }
         if (hasStarted) {
-            prove(joins);
+            verifyHost(joins);
         }
         if (!prompter.isOnTerminal()) {
             prompter.say("\nWhen all hosts are set up, 'sudo peer doctor' checks whether alarms can reach you.");
@@ -234,11 +236,11 @@ public final class SetupStart {
         return !hasFailed;
     }
 
-    private void ring(List<String> rung, boolean ringsAll) throws IOException {
-        boolean hasRung = ringsAll ? run(List.of("alarm", "test")) : peer.ringOnly(rung, prompter);
-        hasFailed |= !hasRung;
-        if (hasRung) {
-            phone.askForTap(rung.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList());
+    private void testChannels(List<String> toTest, boolean testsAll) throws IOException {
+        boolean isSent = testsAll ? run(List.of("alarm", "test")) : peer.testChannels(toTest, prompter);
+        hasFailed |= !isSent;
+        if (isSent) {
+            phone.askForTap(toTest.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList());
         }
     }
 
@@ -256,12 +258,12 @@ public final class SetupStart {
         }
     }
 
-    private void prove(boolean joins) throws IOException {
+    private void verifyHost(boolean joins) throws IOException {
         firstValues.show(timeForValues(), prompter);
-        if (joins && isNewCard) {
+        if (joins && isFreshInstall) {
             NewHost host = new NewHost(peer, prompter);
             hasFailed |= !host.checkChannels();
-            host.listWhatItLacks();
+            host.warnAboutMissing();
         }
     }
 
@@ -270,7 +272,7 @@ public final class SetupStart {
     }
 
     private void awaitOtherHosts() throws IOException {
-        boolean hasFound = peer.awaitHosts(2, NEWS_LIMIT, prompter);
+        boolean hasFound = peer.awaitHosts(2, WAIT_TIMEOUT, prompter);
         if (!hasFound) {
             fail("this host is recording, but has not found the others yet: "
                     + peer.client().get(FindingList.PATH, PeerClient::findings).all()
@@ -279,11 +281,11 @@ public final class SetupStart {
         }
     }
 
-    private void showPhoneTheWay(SetupQuestions.Answers answers, boolean showsPage, List<String> rung) throws IOException {
+    private void setUpPhone(SetupQuestions.Answers answers, boolean setsUpPhone, List<String> toTest) throws IOException {
         if (answers.addsPerson() && answers.personOfGroup().isPresent() && !hasFailed) {
             hasFailed = !phone.welcome(answers);
-        } else if (showsPage || !rung.isEmpty()) {
-            hasFailed |= !phone.showTheWay(answers, rung);
+        } else if (setsUpPhone || !toTest.isEmpty()) {
+            hasFailed |= !phone.showLinkAndTopics(answers, toTest);
         }
     }
 
@@ -295,7 +297,7 @@ public final class SetupStart {
         prompter.list("Sensors of the group so far (run setup again if more appear):", sensors, SetupStart::label);
         for (SensorStatus sensor : prompter.ask("Sensors to name or set limits for (Enter for none)", "",
                 n -> Prompter.pickAll(n, sensors))) {
-            grant(SensorSettings.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
+            apply(SensorSettings.ask(prompter, sensor.ids().get(0), label(sensor), List.of(), sensor.temperature()));
         }
     }
 
@@ -308,7 +310,7 @@ public final class SetupStart {
      * Waits until the group has assigned the probe's id, and then applies the settings. A name or rule set for a guessed id could end up on
      * a different probe.
      */
-    private void grantToProbe(SensorSettings wish, String serial, boolean joins) throws IOException {
+    private void applyToProbe(SensorSettings settings, String serial, boolean joins) throws IOException {
         Supplier<Optional<ProbeClaim>> claim = () -> KnownProbes.in(options.peerDir()).group().ofProbe(serial)
                 .filter(held -> held.isSure() || !joins);
         if (!ServicePeer.await(timeForValues(), () -> claim.get().isPresent())) {
@@ -316,18 +318,18 @@ public final class SetupStart {
                     + " this host has found the others, run setup again and choose 'Names and limits'");
             return;
         }
-        String id = claim.get().map(ProbeClaim::id).orElse(wish.id());
-        if (!id.equals(wish.id())) {
-            prompter.say("In this group, probe " + serial + " has the id " + id + ", not " + wish.id() + ".");
+        String id = claim.get().map(ProbeClaim::id).orElse(settings.id());
+        if (!id.equals(settings.id())) {
+            prompter.say("In this group, probe " + serial + " has the id " + id + ", not " + settings.id() + ".");
         }
-        grant(wish.forId(id));
+        apply(settings.forId(id));
     }
 
     /**
      * Waits for the sensor's first value, and then applies its name and limits. Asks again if they are rejected, since only the running
      * peer knows the names on other hosts and the sensor's quantities.
      */
-    private void grant(SensorSettings first) throws IOException {
+    private void apply(SensorSettings first) throws IOException {
         String id = first.id();
         if (first.commands().isEmpty()) {
             return;
@@ -342,10 +344,10 @@ public final class SetupStart {
         SensorStatus own = sensors.stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElseThrow();
         List<String> taken = sensors.stream().filter(sensor -> !sensor.equals(own)).map(SensorStatus::name).toList();
         List<AlarmStatus.LimitRule> oldLimits = peer.client().alarms().limits();
-        SensorSettings wish = first.checked(prompter, own.temperature());
-        while ((taken.contains(wish.name()) && !wish.replaces() && !confirmsSameSensor(wish))
-                || !wish.commands(own.name()).stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
-            wish = SensorSettings.ask(prompter, id, label(own), List.of(), own.temperature());
+        SensorSettings settings = first.checked(prompter, own.temperature());
+        while ((taken.contains(settings.name()) && !settings.replaces() && !confirmsSameSensor(settings))
+                || !settings.commands(own.name()).stream().map(command -> forAllIds(command, own)).allMatch(this::run)) {
+            settings = SensorSettings.ask(prompter, id, label(own), List.of(), own.temperature());
         }
         boolean hasNewLimits = peer.client().alarms().limits().size() > oldLimits.size();
         SensorStatus named = peer.client().sensors().stream().filter(sensor -> sensor.ids().contains(id)).findFirst().orElse(own);
@@ -366,10 +368,10 @@ public final class SetupStart {
         }
     }
 
-    private boolean confirmsSameSensor(SensorSettings wish) throws IOException {
-        prompter.say("The group already has a sensor named " + wish.name() + ". If you use the same name, " + wish.id()
+    private boolean confirmsSameSensor(SensorSettings settings) throws IOException {
+        prompter.say("The group already has a sensor named " + settings.name() + ". If you use the same name, " + settings.id()
                 + " becomes that sensor's second probe, or replaces its failed probe.");
-        return prompter.agrees("Does " + wish.id() + " measure " + wish.name() + " too?", false);
+        return prompter.agrees("Does " + settings.id() + " measure " + settings.name() + " too?", false);
     }
 
     /** Makes a {@code name} command apply to all of the sensor's ids. Renaming only one id would split the sensor in two. */

@@ -7,7 +7,7 @@ import sensornet.alarm.Condition;
 /** Expands shorthand limits into rule syntax, such as "-15" into "above -15" or "2-8" into "outside 2..8". */
 final class ShortLimits {
     /** The highest bare limit, in °C, that by itself implies a freezer. A higher one could be a lower limit against frost. */
-    private static final double WARMEST_OF_FREEZER = -10;
+    private static final double MAX_FREEZER_LIMIT = -10;
     private static final String AMOUNT = "[-+]?\\d+(?:[.,]\\d+)?(?:°?[CF]|°)?";
     private static final Pattern RANGE = Pattern.compile(
             "(?i)(?:outside )?(?<from>" + AMOUNT + ")(?<between> ?(?:-|to|\\.\\.) ?)(?<to>" + AMOUNT + ")(?<delay> for .*|)");
@@ -44,7 +44,7 @@ final class ShortLimits {
     }
 
     private static String beyond(String side, String limit, Number celsius) {
-        if (side.isEmpty() && !isUpperOfFreezer(inCelsius(limit), celsius)) {
+        if (side.isEmpty() && !isFreezerUpperLimit(inCelsius(limit), celsius)) {
             throw new IllegalArgumentException(limit + " can be an upper or a lower limit: type 'above " + limit + "', 'below " + limit
                     + "', or a range such as 2-8");
         }
@@ -55,9 +55,9 @@ final class ShortLimits {
      * Returns whether a bare limit is evidently a freezer's upper limit. A reading of 0 °C or more is ignored, because the probe is often
      * still on the desk during setup.
      */
-    private static boolean isUpperOfFreezer(double limit, Number celsius) {
+    private static boolean isFreezerUpperLimit(double limit, Number celsius) {
         if (celsius == null || celsius.doubleValue() >= 0) {
-            return limit <= WARMEST_OF_FREEZER;
+            return limit <= MAX_FREEZER_LIMIT;
         }
         return celsius.doubleValue() < limit && limit < 0;
     }

@@ -28,7 +28,7 @@ final class SourceIds {
      * Limits the hosts listed in the join line, because terminals truncate long input. Shorter names are kept first, since longer ones tend
      * to come from radio sensors, whose ids can also end in a number.
      */
-    private static final int MOST_HOSTS = 30;
+    private static final int MAX_HOSTS = 30;
 
     private SourceIds() {
     }
@@ -37,7 +37,7 @@ final class SourceIds {
     static String hostsWithSeveral(HostOptions options) throws IOException {
         return !Files.isReadable(options.peerDir()) ? "" : new RecordedIds(options.peerDir()).list().stream()
                 .filter(id -> id.matches(".+-[2-9]")).map(id -> id.substring(0, id.length() - 2)).distinct().sorted()
-                .sorted(Comparator.comparingInt(String::length)).limit(MOST_HOSTS).collect(Collectors.joining(","));
+                .sorted(Comparator.comparingInt(String::length)).limit(MAX_HOSTS).collect(Collectors.joining(","));
     }
 
     /** Returns a sensor's id on a host that previously had several sensors. Asks the user if only the option order determines it. */
@@ -66,8 +66,8 @@ final class SourceIds {
         return id;
     }
 
-    /** @param isWritten true to write position-based ids explicitly; false to remove them, so that they follow a host rename */
-    static void write(HostOptions options, boolean isWritten) {
+    /** @param isExplicit true to write position-based ids explicitly; false to remove them, so that they follow a host rename */
+    static void write(HostOptions options, boolean isExplicit) {
         List<String> values = options.all(Opt.SENSOR);
         options.set(Opt.SENSOR, IntStream.range(0, values.size()).mapToObj(i -> {
             String id = options.idByPlace(i + 1) + '=';
@@ -75,7 +75,7 @@ final class SourceIds {
             if (!source.matches(UNNAMED)) {
                 return values.get(i);
             }
-            return isWritten ? id + source : source;
+            return isExplicit ? id + source : source;
         }).toList());
     }
 }

@@ -10,7 +10,7 @@ record SystemService(String peerId) {
     static final Path CONFIG = Path.of("/etc/sensornet");
     static final String USER = "sensornet";
     /** The timeout for controlling the unit. At startup a peer may repair its history, which takes minutes on a slow host. */
-    private static final Duration START = Duration.ofMinutes(15);
+    private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(15);
 
     String unit() {
         return "sensornet-peer@" + peerId;
@@ -28,7 +28,7 @@ record SystemService(String peerId) {
     }
 
     /** Returns true if the service's user cannot read the file. Returns false if that cannot be tested, such as without root. */
-    boolean mayNotRead(String file) {
+    boolean cannotRead(String file) {
         return !ToolOutput.of("runuser", "-u", USER, "--", "test", "-r", file).succeeded()
                 && ToolOutput.of("runuser", "-u", USER, "--", "true").succeeded() && has("User", USER);
     }
@@ -49,7 +49,7 @@ record SystemService(String peerId) {
     }
 
     private void control(String verb) throws IOException {
-        ToolOutput output = ToolOutput.of(START, "systemctl", verb, unit());
+        ToolOutput output = ToolOutput.of(CONTROL_TIMEOUT, "systemctl", verb, unit());
         if (!output.succeeded()) {
             throw new IOException("systemctl " + verb + " " + unit() + " failed ("
                     + output.text().lines().findFirst().orElse("no reason given") + "): see sudo peer doctor, and journalctl -u " + unit());

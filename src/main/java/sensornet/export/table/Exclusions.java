@@ -5,13 +5,13 @@ import sensornet.catalog.Note;
 
 /** Checks whether a time lies in a period that one of a sensor's notes excludes. The queried times must never decrease. */
 public final class Exclusions {
-    private final List<Note> stretches;
+    private final List<Note> periods;
     private int next;
     /** The latest end time of the excluded periods that began at or before the last queried time. */
     private long until = Long.MIN_VALUE;
 
     public Exclusions(NamedSensor sensor) {
-        stretches = sensor.notes().stream().filter(Note::excludes).toList();
+        periods = sensor.notes().stream().filter(Note::excludes).toList();
     }
 
     public boolean contains(long time) {
@@ -21,8 +21,8 @@ public final class Exclusions {
 
     /** Consumes the periods that begin at or before {@code time}, so that later queries need not search them again. */
     private void advanceTo(long time) {
-        while (next < stretches.size() && stretches.get(next).from() <= time) {
-            until = Math.max(until, stretches.get(next++).to());
+        while (next < periods.size() && periods.get(next).from() <= time) {
+            until = Math.max(until, periods.get(next++).to());
         }
     }
 
@@ -32,6 +32,6 @@ public final class Exclusions {
         if (time < until) {
             return until;
         }
-        return next < stretches.size() ? stretches.get(next).from() : Long.MAX_VALUE;
+        return next < periods.size() ? periods.get(next).from() : Long.MAX_VALUE;
     }
 }

@@ -28,7 +28,7 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
         if (changed < start) {
             return start;
         }
-        return begins(changed) ? changed : start(changed - 1);
+        return startsInterval(changed) ? changed : start(changed - 1);
     }
 
     /** The end of the interval that holds this time, exclusive. */
@@ -38,23 +38,23 @@ public record Intervals(long length, ZoneId zone, LocalDate firstDay) {
             // The next boundary may already have passed if the clocks were set back across midnight.
             return midnight(next) > time ? midnight(next) : midnight(next.plusDays(length / DAY));
         }
-        long end = time + toNextRound(local(time));
+        long end = time + toNextBoundary(local(time));
         ZoneOffsetTransition change = zone.getRules().nextTransition(Instant.ofEpochMilli(time));
         long changed = change == null ? Long.MAX_VALUE : change.getInstant().toEpochMilli();
         if (changed > end) {
             return end;
         }
-        return begins(changed) ? changed : end(changed);
+        return startsInterval(changed) ? changed : end(changed);
     }
 
     /** Returns whether the clock change at {@code changed} starts an interval, by landing on a boundary or skipping over one. */
-    private boolean begins(long changed) {
+    private boolean startsInterval(long changed) {
         long before = local(changed - 1);
         long after = local(changed);
-        return Math.floorMod(after, DAY) % length == 0 || before + toNextRound(before) <= after;
+        return Math.floorMod(after, DAY) % length == 0 || before + toNextBoundary(before) <= after;
     }
 
-    private long toNextRound(long local) {
+    private long toNextBoundary(long local) {
         long ofDay = Math.floorMod(local, DAY);
         return Math.min(DAY, ofDay - ofDay % length + length) - ofDay;
     }

@@ -31,7 +31,7 @@ import sensornet.query.TimeOrderedRows;
 /** A view of the history up to one sequence number, grouped by sensor instead of by id. Each export or report uses its own view. */
 public record RecordView(SensorHistory history, long lastSequence, Catalog catalog, Heartbeat heartbeat) {
     /** The memory budget for rows that are buffered to be returned in time order, shared by all sensors. */
-    private static final int MEMORY = 6 << 20;
+    private static final int BUFFER_BYTES = 6 << 20;
     /** How far beyond a period to read: NEAR_MS for very fast sensors, up to FAR_MS for others, and STATE_MS for an unchanged state. */
     private static final long NEAR_MS = 12 * 3_600_000L;
     private static final long FAR_MS = 10 * Intervals.DAY;
@@ -68,16 +68,16 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                         + " is not reported by these sensors: give the name of a column, such as temperature_c");
             }
         }
-        List<NamedSensor> then = new ArrayList<>();
+        List<NamedSensor> inPeriod = new ArrayList<>();
         for (NamedSensor sensor : sensors) {
             List<String> quantities = sensor.quantities().stream().filter(sensor.life().columns(to)::contains).toList();
             if (isNamed.get(sensor.life())) {
-                then.add(sensor);
+                inPeriod.add(sensor);
             } else if (!quantities.isEmpty()) {
-                then.add(sensor.with(quantities));
+                inPeriod.add(sensor.with(quantities));
             }
         }
-        return then;
+        return inPeriod;
     }
 
     /** Returns the selected sensors in order. Each maps to true if selected by exact name or id, or false if only a pattern matches. */
@@ -90,8 +90,9 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
             boolean takesHidden = isNamed || choice.withHidden();
             List<SensorLife> found = new ArrayList<>();
             for (SensorLife life : all) {
-                boolean isMeant = matches(selector, life, Long.MIN_VALUE, Long.MAX_VALUE) && (takesHidden || !life.isHiddenFrom(from, to));
-                if (isMeant && !life.readings().isEmpty()) {
+                boolean isSelected = matches(selector, life, Long.MIN_VALUE, Long.MAX_VALUE)
+                        && (takesHidden || !life.isHiddenFrom(from, to));
+                if (isSelected && !life.readings().isEmpty()) {
                     found.add(life);
                 }
             }
@@ -99,10 +100,10 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
                 throw new RequestRefused("--sensor " + RequestRefused.shown(wanted)
                         + " matches no sensor with readings: peer status lists the sensors");
             }
-            List<SensorLife> then = found.stream().filter(life -> matches(selector, life, from, to)).toList();
+            List<SensorLife> inPeriod = found.stream().filter(life -> matches(selector, life, from, to)).toList();
             // If no sensor had this exact name or id in the period, fall back to the sensors that had it at another time.
-            List<SensorLife> meant = then.isEmpty() && isNamed ? found : then;
-            meant.forEach(life -> chosen.merge(life, isNamed, Boolean::logicalOr));
+            List<SensorLife> selected = inPeriod.isEmpty() && isNamed ? found : inPeriod;
+            selected.forEach(life -> chosen.merge(life, isNamed, Boolean::logicalOr));
         }
         return chosen;
     }
@@ -153,11 +154,11 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
     /** @param onOpen applied to each stint's reader before any rows are read */
     @Internal
     public SensorRows rowsAround(NamedSensor sensor, long from, long to, UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
-        return open(sensor, from, to, TemperatureScale.C, true, MEMORY / Math.max(1, sensor.ids().size()), onOpen);
+        return open(sensor, from, to, TemperatureScale.C, true, BUFFER_BYTES / Math.max(1, sensor.ids().size()), onOpen);
     }
 
     List<SensorRows> rows(List<NamedSensor> sensors, long from, long to, TemperatureScale scale, boolean around) throws IOException {
-        int memory = MEMORY / Math.max(1, sensors.stream().mapToInt(sensor -> sensor.ids().size()).sum());
+        int memory = BUFFER_BYTES / Math.max(1, sensors.stream().mapToInt(sensor -> sensor.ids().size()).sum());
         List<SensorRows> rows = new ArrayList<>();
         for (NamedSensor sensor : sensors) {
             rows.add(open(sensor, from, to, scale, around, memory, UnaryOperator.identity()));
@@ -167,7 +168,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
 
     private SensorRows open(NamedSensor sensor, long from, long to, TemperatureScale scale, boolean around, int memory,
             UnaryOperator<TimeOrderedRows> onOpen) throws IOException {
-        long start = around && from > sensor.earliest() ? from - lead(sensor, from) : from;
+        long start = around && from > sensor.earliest() ? from - lookbackMs(sensor, from) : from;
         long end = around ? Math.min(to, Long.MAX_VALUE - FAR_MS) + FAR_MS : to;
         return new SensorRows(sensor, catalog.titles(sensor.ids()), scale, (stint, quantities) -> onOpen.apply(new TimeOrderedRows(history,
                 new TimeOrderedRows.Question(stint.id(), quantities, Math.max(start, stint.from()), Math.min(end, stint.to()),
@@ -178,17 +179,17 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
      * Returns how many milliseconds before {@code from} to start reading. The earlier readings determine the silence limit, and the initial
      * state of a contact that reports only changes.
      */
-    private long lead(NamedSensor sensor, long from) throws IOException {
+    private long lookbackMs(NamedSensor sensor, long from) throws IOException {
         List<String> states = sensor.quantities().stream().filter(column -> ColumnMeaning.of(column).kind() == ValueKind.STATE).toList();
-        if (!states.isEmpty() && from - sensor.earliest() > FAR_MS && fewest(sensor.with(states), from - FAR_MS, from) == 0) {
+        if (!states.isEmpty() && from - sensor.earliest() > FAR_MS && minReadingCount(sensor.with(states), from - FAR_MS, from) == 0) {
             return STATE_MS;
         }
         return Math.max(NEAR_MS,
-                Math.min(FAR_MS, NEAR_MS * IntervalEstimator.MOST_ROWS / Math.max(1, fewest(sensor, from - NEAR_MS, from))));
+                Math.min(FAR_MS, NEAR_MS * IntervalEstimator.MAX_ROWS / Math.max(1, minReadingCount(sensor, from - NEAR_MS, from))));
     }
 
     /** Returns the number of readings in the period for the sensor's least frequently reported quantity. */
-    private long fewest(NamedSensor sensor, long from, long to) throws IOException {
+    private long minReadingCount(NamedSensor sensor, long from, long to) throws IOException {
         long[] counts = new long[sensor.quantities().size()];
         for (SensorRows rows = rows(List.of(sensor), from, to).get(0); !rows.isDone(); rows.advance()) {
             for (int q = 0; q < counts.length; q++) {

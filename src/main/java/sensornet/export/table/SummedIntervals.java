@@ -15,7 +15,7 @@ final class SummedIntervals {
     /** The limit on totals in memory across all sensors. There is one per interval and quantity, of about 70 bytes. */
     private static final int MAX_TOTALS = 120_000;
     /** The sums are used only if some interval has this many readings. With fewer, most index blocks straddle two intervals. */
-    private static final int LEAST_READINGS = 100;
+    private static final int MIN_READINGS = 100;
 
     private final long[] edges;
     private final List<List<Totals>> totals;
@@ -49,7 +49,7 @@ final class SummedIntervals {
                 long[] edges = LongStream.concat(LongStream.iterate(from, edge -> edge < to, intervals::end), LongStream.of(to)).toArray();
                 List<List<Totals>> totals =
                         record.history().totals(sensor.ids().get(0), sensor.quantities(), edges, record.lastSequence(), record.heartbeat());
-                if (totals.stream().flatMap(List::stream).anyMatch(each -> each.count() >= LEAST_READINGS)) {
+                if (totals.stream().flatMap(List::stream).anyMatch(each -> each.count() >= MIN_READINGS)) {
                     summed.put(sensor, new SummedIntervals(edges, totals));
                     room -= needed;
                 }
@@ -82,11 +82,11 @@ final class SummedIntervals {
         }
         List<Totals> taken = totals.get(next++);
         skipEmpty();
-        return taken.stream().allMatch(SummedIntervals::roundsSurely) ? Optional.of(taken) : Optional.empty();
+        return taken.stream().allMatch(SummedIntervals::hasStableRounding) ? Optional.of(taken) : Optional.empty();
     }
 
     /** Returns whether the rounded mean is independent of the summation order. If not, its last digit could differ from a report's. */
-    private static boolean roundsSurely(Totals of) {
+    private static boolean hasStableRounding(Totals of) {
         double error = of.count() * Math.ulp(Math.max(-of.min(), of.max()));
         return of.count() == 0 || (Double.isFinite(of.mean())
                 && CellText.mean(of.mean() - error, of.decimals()).equals(CellText.mean(of.mean() + error, of.decimals())));

@@ -19,14 +19,14 @@ final class TimeWeights {
     /** The limit on time-mean columns in one export. Each column takes about 15 kB of memory. */
     static final int MAX_COLUMNS = 600;
 
-    private record Stood(long from, long until, double value) {
+    private record HeldSpan(long from, long until, double value) {
     }
 
     private final SensorRows rows;
     private final Exclusions excludedTime;
-    private final Deque<Stood> waiting = new ArrayDeque<>();
+    private final Deque<HeldSpan> waiting = new ArrayDeque<>();
     private final HeldValues held;
-    private final LatestProbeValues standing;
+    private final LatestProbeValues latestValues;
     private final Exclusions excludedRows;
 
     private TimeWeights(SensorRows rows, long to) throws IOException {
@@ -35,10 +35,10 @@ final class TimeWeights {
         Exclusions excludedReadings = new Exclusions(rows.sensor());
         excludedRows = new Exclusions(rows.sensor());
         String column = rows.sensor().quantities().get(0);
-        standing = new LatestProbeValues(ColumnMeaning.of(column), rows.sensor().ids().size());
+        latestValues = new LatestProbeValues(ColumnMeaning.of(column), rows.sensor().ids().size());
         held = new HeldValues(ColumnMeaning.of(column), rows.sensor().life().rules().silence(column, to), (reading, until) -> {
             if (!excludedReadings.contains(reading.time())) {
-                waiting.add(new Stood(reading.time(), until, reading.mean()));
+                waiting.add(new HeldSpan(reading.time(), until, reading.mean()));
             }
         });
     }
@@ -60,7 +60,7 @@ final class TimeWeights {
     /** Adds the values in effect during the interval to {@code figures}, with their durations. Returns their highest decimal count. */
     int addTo(Figures figures, long start, long end) throws IOException {
         int decimals = 0;
-        for (Stood next = peek(); next != null && next.from < end; next = peek()) {
+        for (HeldSpan next = peek(); next != null && next.from < end; next = peek()) {
             long until = Math.min(end, next.until);
             long from = Math.max(start, next.from);
             while (from < until) {
@@ -79,11 +79,11 @@ final class TimeWeights {
         return decimals;
     }
 
-    private Stood peek() throws IOException {
+    private HeldSpan peek() throws IOException {
         while (waiting.isEmpty() && !rows.isDone()) {
             long time = rows.time();
             double value = rows.value(0);
-            held.add(time, value, standing.take(rows.stint(), time, value, excludedRows.contains(time)));
+            held.add(time, value, latestValues.take(rows.stint(), time, value, excludedRows.contains(time)));
             rows.advance();
             if (rows.isDone()) {
                 held.finish(System.currentTimeMillis(), false);

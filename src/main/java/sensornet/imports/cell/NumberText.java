@@ -27,8 +27,8 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
     private static final String GROUPING = " '\u00a0\u202f\u2019";
     private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([.," + GROUPING + "])\\d{3}(?:\\1\\d{3})*(?:(?!\\1)[.,]\\d+)?");
     private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
-    private static final int MOST_UNITS = 1_000;
-    private static final int LONGEST = 48;
+    private static final int MAX_CACHED_UNITS = 1_000;
+    private static final int MAX_CELL_LENGTH = 48;
     /** Caches whether a text is a unit. That check costs more than the rest of the parsing, and a file has few distinct units. */
     private static final Map<String, Boolean> UNITS = new ConcurrentHashMap<>();
 
@@ -38,12 +38,12 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
 
     /** Returns the cell's number, or null if it is not a number. */
     public static NumberText parse(String cell) {
-        NumberText usual = usual(cell);
-        return usual != null ? usual : any(cell);
+        NumberText plain = parsePlain(cell);
+        return plain != null ? plain : parseGeneral(cell);
     }
 
     /** The fast path for plain numbers such as -21.5, which covers nearly all cells. Returns null for anything else. */
-    private static NumberText usual(String cell) {
+    private static NumberText parsePlain(String cell) {
         int length = cell.length();
         if (length == 0 || length >= POWERS.length) {
             return null;
@@ -66,14 +66,14 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
             return length == from ? null : new NumberText(cell, Mark.NONE, "", signed);
         }
         double value = signed / POWERS[length - point - 1]; // Both operands are exact, so the result is rounded as in Double.parseDouble.
-        return new NumberText(cell, onlyMark(cell, from, point), "", value);
+        return new NumberText(cell, classifyMark(cell, from, point), "", value);
     }
 
     /** Classifies a number's only point or comma, at index {@code at}. The number runs from {@code from} to the end of the text. */
-    private static Mark onlyMark(String text, int from, int at) {
+    private static Mark classifyMark(String text, int from, int at) {
         int digitsBefore = at - from;
-        int digitsBehind = text.length() - at - 1;
-        boolean mayGroup = digitsBehind == 3 && digitsBefore >= 1 && digitsBefore <= 3 && text.charAt(from) != '0';
+        int digitsAfter = text.length() - at - 1;
+        boolean mayGroup = digitsAfter == 3 && digitsBefore >= 1 && digitsBefore <= 3 && text.charAt(from) != '0';
         if (text.charAt(at) == '.') {
             return mayGroup ? Mark.POINT_OR_THOUSANDS : Mark.POINT;
         }
@@ -81,8 +81,8 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
     }
 
     /** The slow path: parses digits with an optional sign, separators, exponent and unit. Returns null if the cell is not a number. */
-    private static NumberText any(String cell) {
-        if (cell.isEmpty() || cell.length() > LONGEST) {
+    private static NumberText parseGeneral(String cell) {
+        if (cell.isEmpty() || cell.length() > MAX_CELL_LENGTH) {
             return null;
         }
         char first = cell.charAt(0);
@@ -98,7 +98,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         int after = afterExponent(cell, end);
         String unit = after == cell.length() ? "" : cell.substring(after).replace('\u00a0', ' ').replace('\u202f', ' ').strip();
         NumberText plain = unsigned(cell.substring(from, end), unit);
-        return plain == null ? null : plain.completed(negative, cell.substring(end, after));
+        return plain == null ? null : plain.withSignAndExponent(negative, cell.substring(end, after));
     }
 
     /** Returns whether a separator is at {@code at}. A space or apostrophe counts only inside a number and before a digit: 1'013. */
@@ -131,7 +131,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
             return new NumberText(text, Mark.NONE, unit);
         }
         if (marks == 1 && isPointOrComma(text.charAt(last))) {
-            return new NumberText(withPoint(text, last), onlyMark(text, 0, last), unit);
+            return new NumberText(withPoint(text, last), classifyMark(text, 0, last), unit);
         }
         return grouped(text, last, unit);
     }
@@ -159,7 +159,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
     }
 
     /** Returns this number with the sign and exponent applied, or null if the history cannot store the result. */
-    private NumberText completed(boolean negative, String exponent) {
+    private NumberText withSignAndExponent(boolean negative, String exponent) {
         if (exponent.isEmpty()) {
             if (digits.length() >= Numbers.MAX_LENGTH) {
                 return null;
@@ -167,12 +167,12 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
             return negative ? new NumberText('-' + digits, mark, unit) : this;
         }
         String all = (negative ? "-" : "") + digits + exponent;
-        Mark sure = switch (mark) { // A number with an exponent has no thousands separators.
+        Mark decimalMark = switch (mark) { // A number with an exponent has no thousands separators.
             case POINT_OR_THOUSANDS -> Mark.POINT;
             case COMMA_OR_THOUSANDS -> Mark.COMMA;
             default -> mark;
         };
-        return Numbers.isNumber(all) && Double.isFinite(valueOf(all)) ? new NumberText(all, sure, unit) : null;
+        return Numbers.isNumber(all) && Double.isFinite(valueOf(all)) ? new NumberText(all, decimalMark, unit) : null;
     }
 
     private static int afterExponent(String cell, int at) {
@@ -191,7 +191,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         if ("-/:+".indexOf(text.charAt(0)) >= 0) {
             return false;
         }
-        if (UNITS.size() > MOST_UNITS) {
+        if (UNITS.size() > MAX_CACHED_UNITS) {
             UNITS.clear();
         }
         return UNITS.computeIfAbsent(text, UnitText::isUnit);

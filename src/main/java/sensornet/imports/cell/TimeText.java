@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
  * can show whether it is a time.
  */
 public final class TimeText {
-    private static final int LONGEST = 80;
-    private static final int MOST_NUMBERS = 10;
-    private static final int MOST_DIGITS = 14;
+    private static final int MAX_CELL_LENGTH = 80;
+    private static final int MAX_NUMBERS = 10;
+    private static final int MAX_DIGITS = 14;
     private static final String MARKS = " -/.:,_+@()[]\u00a0\u202f\u2212";
     private static final Map<String, Integer> MONTHS = months();
     private static final Set<String> FILLERS = Set.of("t", "at", "um", "uhr", "de", "of", "st", "nd", "rd", "th", "h", "m", "s", "min",
@@ -29,13 +29,14 @@ public final class TimeText {
     private static final Set<String> AFTERNOON = Set.of("pm", "p", "nachm", "\u4e0b\u5348", "\u5348\u5f8c", "\uc624\ud6c4");
     private static final Pattern ZONE = Pattern.compile("[A-Z]{2,4}[TZ]|MSK|WIB");
     /** Matches a trailing zone id such as Europe/Berlin, or the long zone name in parentheses that JavaScript adds after an offset. */
-    private static final Pattern NAMED = Pattern.compile("[ \\[]([A-Z][a-z]+(?:/[A-Z][A-Za-z_-]+){1,2})]?$|(?<=\\d{4}) \\(\\D{6,}\\)$");
+    private static final Pattern ZONE_SUFFIX =
+            Pattern.compile("[ \\[]([A-Z][a-z]+(?:/[A-Z][A-Za-z_-]+){1,2})]?$|(?<=\\d{4}) \\(\\D{6,}\\)$");
 
     private final String text;
     /** The numbers in the text, with their start and end positions. The methods below refer to a number by its index in these arrays. */
-    private final long[] numbers = new long[MOST_NUMBERS];
-    private final int[] starts = new int[MOST_NUMBERS];
-    private final int[] ends = new int[MOST_NUMBERS];
+    private final long[] numbers = new long[MAX_NUMBERS];
+    private final int[] starts = new int[MAX_NUMBERS];
+    private final int[] ends = new int[MAX_NUMBERS];
     private int count;
     /** The month from 1 to 12 if the text contains a month name, otherwise 0. */
     private int month;
@@ -69,7 +70,7 @@ public final class TimeText {
 
     /** Returns the cell's date or time of day, or null if it has neither. {@link Stamp#date} checks whether the day exists. */
     public static Stamp parse(String cell) {
-        if (cell.length() < "0:00".length() || cell.length() > LONGEST || cell.endsWith(",") || !hasThreeDigits(cell)) {
+        if (cell.length() < "0:00".length() || cell.length() > MAX_CELL_LENGTH || cell.endsWith(",") || !hasThreeDigits(cell)) {
             return null;
         }
         TimeText time = of(cell);
@@ -82,7 +83,7 @@ public final class TimeText {
         // This check skips the slow regex for most cells.
         boolean mayEndWithName = last == ']' || last == ')' || (last >= 'a' && last <= 'z');
         if (mayEndWithName) {
-            Matcher named = NAMED.matcher(cell);
+            Matcher named = ZONE_SUFFIX.matcher(cell);
             if (named.find()) {
                 return new TimeText(cell.substring(0, named.start()), Objects.requireNonNullElse(named.group(1), ""));
             }
@@ -116,7 +117,7 @@ public final class TimeText {
                 for (; at < chars.length && chars[at] >= '0' && chars[at] <= '9'; at++) {
                     value = value * 10 + chars[at] - '0';
                 }
-                if (count == MOST_NUMBERS || at - from > MOST_DIGITS) {
+                if (count == MAX_NUMBERS || at - from > MAX_DIGITS) {
                     return false;
                 }
                 numbers[count] = value;
@@ -195,7 +196,7 @@ public final class TimeText {
 
     /** Returns whether the number at this index looks like a minute, such as the 30 in 9:30 or 9h30. */
     private boolean isMinute(int index) {
-        return isJoined(index) && (before(index) == ':' || before(index) == 'h');
+        return isJoined(index) && (charBefore(index) == ':' || charBefore(index) == 'h');
     }
 
     private int numbersOfDate() {
@@ -217,8 +218,8 @@ public final class TimeText {
      * hour. The UTC offset in 09:30-05 is therefore not mistaken for seconds.
      */
     private boolean isClockPart(int index, int hour) {
-        char mark = before(index);
-        return isJoined(index) && (Character.isLetter(mark) || (":.-_".indexOf(mark) >= 0 && mark == before(hour + 1)));
+        char mark = charBefore(index);
+        return isJoined(index) && (Character.isLetter(mark) || (":.-_".indexOf(mark) >= 0 && mark == charBefore(hour + 1)));
     }
 
     private long clockBetween(int hour, int end) {
@@ -233,7 +234,7 @@ public final class TimeText {
     }
 
     private boolean isFraction(int index) {
-        return index < count && isJoined(index) && ".,:".indexOf(before(index)) >= 0;
+        return index < count && isJoined(index) && ".,:".indexOf(charBefore(index)) >= 0;
     }
 
     /** @param end the index of the first number after the time of day and its UTC offset, where a date may begin */
@@ -249,23 +250,23 @@ public final class TimeText {
         if (end == count) {
             return date(0, 1, hour, nanos);
         }
-        boolean isYearBehindClock = month > 0 && hour == 1 && end + 1 == count; // as in Mon Jan 13 09:00:00 CET 2025
-        return isYearBehindClock ? date(0, end, 2, nanos) : null;
+        boolean isYearAfterClock = month > 0 && hour == 1 && end + 1 == count; // as in Mon Jan 13 09:00:00 CET 2025
+        return isYearAfterClock ? date(0, end, 2, nanos) : null;
     }
 
     /** Parses a timestamp whose date has no separators, such as 20250113T090000Z or 20250113 09:00. Returns null on failure. */
     private Stamp compact() {
         if (digits(0) != "yyyymmdd".length()) {
-            boolean hasMinutes = digits(0) == "yyyymmddhh".length() && count == 2 && before(1) == ':';
+            boolean hasMinutes = digits(0) == "yyyymmddhh".length() && count == 2 && charBefore(1) == ':';
             return hasMinutes ? NumericTime.compact(text.replace(":", "")) : null;
         }
-        if (before(1) == '.' || before(1) == ',') {
+        if (charBefore(1) == '.' || charBefore(1) == ',') {
             return null; // This is a decimal number, not a timestamp.
         }
         int end = 2;
         long all = numbers[1];
         int length = digits(1);
-        for (; end < count && length < 6 && before(end) == ':'; end++) {
+        for (; end < count && length < 6 && charBefore(end) == ':'; end++) {
             all = all * 100 + numbers[end];
             length = 2 * end;
         }
@@ -273,7 +274,7 @@ public final class TimeText {
         if (nanos == Stamp.NO_CLOCK) {
             return null;
         }
-        if (end < count && before(end) == '.') {
+        if (end < count && charBefore(end) == '.') {
             nanos += fraction(end++);
         }
         end = takeOffset(end);
@@ -317,11 +318,11 @@ public final class TimeText {
 
     /** If a UTC offset starts at the number with this index, stores it as the zone. Returns the index of the next unread number. */
     private int takeOffset(int index) {
-        if (index == count || "+-\u2212".indexOf(before(index)) < 0 || digits(index) > 4) {
+        if (index == count || "+-\u2212".indexOf(charBefore(index)) < 0 || digits(index) > 4) {
             return index;
         }
-        int end = index + 1 < count && before(index + 1) == ':' ? index + 2 : index + 1;
-        zone = (before(index) == '+' ? '+' : '-') + text.substring(starts[index], ends[end - 1]);
+        int end = index + 1 < count && charBefore(index + 1) == ':' ? index + 2 : index + 1;
+        zone = (charBefore(index) == '+' ? '+' : '-') + text.substring(starts[index], ends[end - 1]);
         return end;
     }
 
@@ -383,7 +384,7 @@ public final class TimeText {
         return ends[index] - starts[index];
     }
 
-    private char before(int index) {
+    private char charBefore(int index) {
         return starts[index] == 0 ? ' ' : text.charAt(starts[index] - 1);
     }
 

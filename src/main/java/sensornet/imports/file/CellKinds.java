@@ -47,16 +47,16 @@ final class CellKinds {
         return Character.isDigit(cell.charAt(0)) && (Character.isDigit(last) || last == 'Z');
     }
 
-    static int values(TextRecord record) {
+    static int countValues(TextRecord record) {
         return (int) record.cells().stream().filter(CellKinds::isValue).count();
     }
 
     /** Counts the values in a possible header line. A length such as "10 cm" does not count, since it may name a probe's depth. */
-    static int valuesAmongTitles(TextRecord line) {
+    static int countHeaderValues(TextRecord line) {
         return (int) line.cells().stream().filter(cell -> isValue(cell) && !cell.matches("(?i)-?[\\d.,]+ ?(?:[cm]?m|in|ft)")).count();
     }
 
-    static int filled(TextRecord record) {
+    static int countFilled(TextRecord record) {
         return (int) record.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }
 }

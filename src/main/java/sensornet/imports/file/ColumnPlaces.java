@@ -16,27 +16,27 @@ import sensornet.imports.file.PlacedCells.Placed;
  */
 record ColumnPlaces(List<Placed> columns) {
     /** The maximum number of words or cells in a line, because matching titles to cells takes quadratic time. */
-    private static final int WIDEST = 200;
+    private static final int MAX_WIDTH = 200;
 
     /** Matches the header's titles to the row's cells. Returns empty if their positions do not determine the match. */
     static Optional<ColumnPlaces> of(TextRecord header, TextRecord row) {
         List<Placed> words = PlacedCells.of(header);
         List<Placed> cells = PlacedCells.of(row);
-        if (words.isEmpty() || cells.size() != row.width() || Math.max(words.size(), cells.size()) > WIDEST) {
+        if (words.isEmpty() || cells.size() != row.width() || Math.max(words.size(), cells.size()) > MAX_WIDTH) {
             return Optional.empty();
         }
         List<Placed> phrases = phrases(words);
         if (phrases.size() == 1 && phrases(cells).size() == 1) {
             return Optional.empty(); // Both lines use only single spaces, so the table is not aligned.
         }
-        return inOrder(phrases, cells).or(() -> words.size() == cells.size() ? inOrder(words, cells) : byPlace(words, phrases, cells))
+        return inOrder(phrases, cells).or(() -> words.size() == cells.size() ? inOrder(words, cells) : byPosition(words, phrases, cells))
                 .map(ColumnPlaces::new);
     }
 
     /** Takes the columns from a divider line with one run of dashes per cell. Returns empty if the header or the row does not fit. */
-    static Optional<ColumnPlaces> ruled(TextRecord header, TextRecord rule, TextRecord row) {
-        List<Placed> runs = PlacedCells.of(rule);
-        if (runs.size() != row.width() || runs.size() > WIDEST) {
+    static Optional<ColumnPlaces> fromDivider(TextRecord header, TextRecord divider, TextRecord row) {
+        List<Placed> runs = PlacedCells.of(divider);
+        if (runs.size() != row.width() || runs.size() > MAX_WIDTH) {
             return Optional.empty();
         }
         List<Placed> columns = new ArrayList<>(runs.stream().map(run -> titled(run, "")).toList());
@@ -76,7 +76,7 @@ record ColumnPlaces(List<Placed> columns) {
     }
 
     /** Assigns each word of the header to the cell below it. Returns empty if the layout is ambiguous. */
-    private static Optional<List<Placed>> byPlace(List<Placed> words, List<Placed> phrases, List<Placed> cells) {
+    private static Optional<List<Placed>> byPosition(List<Placed> words, List<Placed> phrases, List<Placed> cells) {
         List<String> titles = new ArrayList<>(Collections.nCopies(cells.size(), ""));
         List<Placed> columns = new ArrayList<>();
         for (Placed phrase : phrases) {

@@ -14,27 +14,27 @@ import java.util.regex.Pattern;
 final class DelimitedText {
     static final char BLANKS = ' ';
     /** A quote that is still open after this many lines is treated as a stray character. */
-    private static final int MOST_LINES = 50;
+    private static final int MAX_QUOTED_LINES = 50;
     private static final Pattern GAP = Pattern.compile("\\s+(?![(\\[]|(?:[AP]M|[\u00b0%]\\S*|hPa)(?:\\s|$))");
 
     private final char separator;
     private final ICSVParser parser;
-    private final Pattern opening;
-    private final Deque<String> ahead = new ArrayDeque<>();
+    private final Pattern openQuote;
+    private final Deque<String> lookahead = new ArrayDeque<>();
 
     DelimitedText(char separator) {
         this.separator = separator;
         parser = new CSVParserBuilder().withSeparator(separator).withEscapeChar(ICSVParser.NULL_CHARACTER).build();
-        opening = Pattern.compile("(?:^|" + Pattern.quote(String.valueOf(separator)) + ") *\"(?:[^\"]|\"\")*+$");
+        openQuote = Pattern.compile("(?:^|" + Pattern.quote(String.valueOf(separator)) + ") *\"(?:[^\"]|\"\")*+$");
     }
 
     void read(TextFile.LineSource lines, RecordSource.Sink sink) throws IOException {
         long number = 0;
         for (String line = next(lines); line != null; line = next(lines)) {
             long first = ++number;
-            List<String> cells = separator == BLANKS ? null : usual(line);
+            List<String> cells = separator == BLANKS ? null : splitSimple(line);
             if (cells == null && hasOddQuotes(line)) {
-                List<String> rest = opening.matcher(line).find() ? restOfRecord(lines, line.length()) : List.of();
+                List<String> rest = openQuote.matcher(line).find() ? restOfRecord(lines, line.length()) : List.of();
                 number += rest.size();
                 line = rest.isEmpty() ? line.replace("\"", "") : line + ' ' + String.join(" ", rest);
             }
@@ -45,7 +45,7 @@ final class DelimitedText {
     }
 
     private String next(TextFile.LineSource lines) throws IOException {
-        return ahead.isEmpty() ? lines.next() : ahead.remove();
+        return lookahead.isEmpty() ? lines.next() : lookahead.remove();
     }
 
     /** Returns the following lines up to the closing quote. If none is found, pushes the lines back and returns an empty list. */
@@ -58,12 +58,12 @@ final class DelimitedText {
             if (closesQuote(line)) {
                 return rest;
             }
-            if (rest.size() == MOST_LINES || size > FileLimits.LINE) {
+            if (rest.size() == MAX_QUOTED_LINES || size > FileLimits.LINE) {
                 break;
             }
         }
         for (int i = rest.size() - 1; i >= 0; i--) {
-            ahead.addFirst(rest.get(i));
+            lookahead.addFirst(rest.get(i));
         }
         return List.of();
     }
@@ -73,7 +73,7 @@ final class DelimitedText {
         if (!hasOddQuotes(line)) {
             return false;
         }
-        return line.startsWith("\"") || line.endsWith("\"") || !opening.matcher(line).find();
+        return line.startsWith("\"") || line.endsWith("\"") || !openQuote.matcher(line).find();
     }
 
     private static boolean hasOddQuotes(String line) {
@@ -86,16 +86,16 @@ final class DelimitedText {
 
     private List<String> split(String line) throws IOException {
         if (separator != BLANKS || line.indexOf('"') >= 0) {
-            List<String> cells = quoted(line);
+            List<String> cells = splitQuoted(line);
             // A spreadsheet that took the whole line for one cell saves it in quotes.
             boolean isWrapped = cells.size() == 1 && separator != BLANKS && !hasOddQuotes(cells.get(0));
-            return isWrapped ? quoted(cells.get(0)) : cells;
+            return isWrapped ? splitQuoted(cells.get(0)) : cells;
         }
         return Arrays.asList(GAP.split(line.startsWith("# ") ? '#' + line.substring(1).strip() : line.strip()));
     }
 
     /** The fast path: splits a line whose quotes, if any, only enclose whole cells. Returns null if the line needs the full parser. */
-    private List<String> usual(String line) {
+    private List<String> splitSimple(String line) {
         List<String> cells = new ArrayList<>();
         int quote = line.indexOf('"');
         int to = -1;
@@ -122,7 +122,7 @@ final class DelimitedText {
         return cells;
     }
 
-    private List<String> quoted(String line) throws IOException {
+    private List<String> splitQuoted(String line) throws IOException {
         List<String> cells = new ArrayList<>(Arrays.asList(parser.parseLineMulti(line)));
         if (parser.isPending()) {
             cells.addAll(Arrays.asList(parser.parseLineMulti("\"")));

@@ -66,7 +66,7 @@ final class FalseHeaders {
         if (isMostlyAssignments || (Title.of(line.cell(0)).is(TIME_SETTING) && CellKinds.isValue(row.cell(0)))) {
             return true;
         }
-        boolean hasValues = CellKinds.valuesAmongTitles(line) > 0;
+        boolean hasValues = CellKinds.countHeaderValues(line) > 0;
         if (namesTime) {
             return hasValues && isOneOfSeveral(lines, index);
         }
@@ -97,14 +97,14 @@ final class FalseHeaders {
     private static boolean hasSettingAboveTime(TextRecord line, TextRecord row) {
         boolean isAsWide = line.width() >= row.width();
         return IntStream.range(0, row.width()).filter(i -> CellKinds.isTime(row.cell(i))).mapToObj(line::cell)
-                .anyMatch(cell -> Title.of(cell).is(SETTING) || (isAsWide && isNoTitleOfTime(cell)));
+                .anyMatch(cell -> Title.of(cell).is(SETTING) || (isAsWide && cannotBeTimeTitle(cell)));
     }
 
     private static String key(TextRecord line) {
         return line.cell(0).replaceAll("\\d", "");
     }
 
-    private static boolean isNoTitleOfTime(String cell) {
+    private static boolean cannotBeTimeTitle(String cell) {
         return !Title.of(cell).namesTime() && (!UnitText.temperature(cell).isEmpty() || cell.matches(".*: \\D.*"));
     }
 }

@@ -9,9 +9,9 @@ public final class FileLimits {
     public static final int LINE = 64 << 10;
     public static final int COLUMNS = 1024;
     /** The maximum uncompressed size of a file, in bytes. */
-    static final long SIZE = 4L << 30;
+    static final long MAX_SIZE = 4L << 30;
     /** The maximum compression ratio. Real tables of readings compress by a factor of 5 to 20. */
-    private static final int RATIO = 200;
+    private static final int MAX_RATIO = 200;
     private static final long ANY_RATIO_BELOW = 16 << 20;
 
     private FileLimits() {
@@ -28,11 +28,11 @@ public final class FileLimits {
     }
 
     static void checkSize(long unpacked, long packed) throws UnreadableFile {
-        if (unpacked > SIZE) {
-            throw new UnreadableFile("it is larger than " + (SIZE >> 30) + " GiB: split it");
+        if (unpacked > MAX_SIZE) {
+            throw new UnreadableFile("it is larger than " + (MAX_SIZE >> 30) + " GiB: split it");
         }
-        if (unpacked > ANY_RATIO_BELOW && unpacked / RATIO > packed) {
-            throw new UnreadableFile("it unpacks to more than " + RATIO + " times its size: if it really is a table,"
+        if (unpacked > ANY_RATIO_BELOW && unpacked / MAX_RATIO > packed) {
+            throw new UnreadableFile("it unpacks to more than " + MAX_RATIO + " times its size: if it really is a table,"
                     + " unpack it before you import it");
         }
     }

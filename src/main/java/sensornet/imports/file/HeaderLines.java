@@ -22,11 +22,11 @@ import sensornet.internal.quantity.TitleMeaning;
 record HeaderLines(List<String> titles, int from, long line, int to, Optional<ColumnPlaces> places) {
     static final String TIME_OF_DAY = "time of day";
     /** The maximum number of header lines below the titles. Campbell loggers write two, and some others write a line of dashes. */
-    private static final int MOST_BELOW = 4;
+    private static final int MAX_LINES_BELOW = 4;
     private static final Pattern STATISTIC = Pattern.compile("(?i)avg|average|mean|min(?:imum)?|max(?:imum)?|std|tot(?:al)?");
     private static final Pattern UNITS_LABEL = Pattern.compile("(?i)#? ?(?:units?|einheit(?:en)?):?");
     private static final Pattern FACTOR = Pattern.compile("(?:0[.,]0*1|1/10+|tenths(?: of)?) ?| ?[x*/\u00d7] ?10+");
-    private static final Pattern RULE = Pattern.compile("[-=_*#]*");
+    private static final Pattern DIVIDER = Pattern.compile("[-=_*#]*");
 
     /** The role of the line just above the titles. */
     private enum UpperLine {
@@ -53,7 +53,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
      * those lines may be the header.
      */
     private static boolean isHeaderOfRest(TextRecord header, List<TextRecord> rest, TextRecord row) {
-        if (CellKinds.values(header) > 0 || header.width() < row.width() - 1) {
+        if (CellKinds.countValues(header) > 0 || header.width() < row.width() - 1) {
             return false;
         }
         boolean isRestTitled = rest.size() == 1 && namesTime(rest.get(0), row);
@@ -66,10 +66,10 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         return chosen < 0 ? null : of(lines.subList(0, beforeRows(lines, chosen + 1, row)), chosen, row);
     }
 
-    /** Returns the index where the trailing messages and rows without a timestamp begin, but not less than {@code least}. */
-    private static int beforeRows(List<TextRecord> lines, int least, TextRecord row) {
+    /** Returns the index where the trailing messages and rows without a timestamp begin, but not less than {@code minIndex}. */
+    private static int beforeRows(List<TextRecord> lines, int minIndex, TextRecord row) {
         int end = lines.size();
-        while (end > least && (FalseHeaders.isLikeRow(lines.get(end - 1), row) || FalseHeaders.isMessage(lines, end - 1))) {
+        while (end > minIndex && (FalseHeaders.isLikeRow(lines.get(end - 1), row) || FalseHeaders.isMessage(lines, end - 1))) {
             end--;
         }
         return end;
@@ -78,7 +78,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     /** The index of the line with the titles; -1 if there is none. */
     private static int choose(List<TextRecord> lines, TextRecord row) {
         int chosen = -1;
-        for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 1 - MOST_BELOW); i--) {
+        for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - 1 - MAX_LINES_BELOW); i--) {
             TextRecord line = lines.get(i);
             if (fits(line, row) && !FalseHeaders.isSetting(lines, i, row, namesTime(line, row))
                     && (chosen < 0 || isAboveItsUnits(line, lines.get(chosen)))) {
@@ -90,8 +90,8 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
 
     private static HeaderLines of(List<TextRecord> lines, int chosen, TextRecord row) {
         TextRecord header = lines.get(chosen);
-        Optional<ColumnPlaces> places = lines.stream().skip(chosen + 1L).filter(HeaderLines::isRule).findFirst()
-                .flatMap(rule -> ColumnPlaces.ruled(header, rule, row)).or(() -> ColumnPlaces.of(header, row));
+        Optional<ColumnPlaces> places = lines.stream().skip(chosen + 1L).filter(HeaderLines::isDivider).findFirst()
+                .flatMap(divider -> ColumnPlaces.fromDivider(header, divider, row)).or(() -> ColumnPlaces.of(header, row));
         UnaryOperator<TextRecord> spread = line -> places.map(own -> own.spread(line)).orElse(line);
         List<String> titles = new ArrayList<>(places.map(ColumnPlaces::titles).orElse(header.cells()));
         titles.set(0, titles.get(0).replaceFirst("^(?:#|//) ?(?=.)", ""));
@@ -108,21 +108,21 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
             from = kind == UpperLine.REMARK ? chosen : chosen - 1;
         }
         align(titles, spread.apply(row));
-        titles.addAll(Collections.nCopies(header.written() - header.width(), ""));
+        titles.addAll(Collections.nCopies(header.rawWidth() - header.width(), ""));
         return new HeaderLines(titles, from, header.line(), lines.size(), places);
     }
 
     /** Returns whether the line contains only dashes or similar divider characters. */
-    private static boolean isRule(TextRecord line) {
-        return line.cells().stream().allMatch(cell -> RULE.matcher(cell).matches());
+    private static boolean isDivider(TextRecord line) {
+        return line.cells().stream().allMatch(cell -> DIVIDER.matcher(cell).matches());
     }
 
     /** Returns whether the line has enough words and columns to be the header of {@code row}. */
     private static boolean fits(TextRecord line, TextRecord row) {
-        int filled = CellKinds.filled(line);
-        int values = CellKinds.valuesAmongTitles(line);
+        int filled = CellKinds.countFilled(line);
+        int values = CellKinds.countHeaderValues(line);
         int words = filled - values;
-        if (words == 0 || isRule(line) || line.width() < Math.min(2, row.width())) {
+        if (words == 0 || isDivider(line) || line.width() < Math.min(2, row.width())) {
             return false;
         }
         if (line.cell(0).endsWith(":") || line.cells().stream().anyMatch(CellKinds::isDate)) {
@@ -131,7 +131,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         if (namesTime(line, row) && (words > 1 || line.width() >= row.width())) {
             return true;
         }
-        boolean isAboutAsWide = line.width() >= row.width() - 1 && 2 * filled >= CellKinds.filled(row);
+        boolean isAboutAsWide = line.width() >= row.width() - 1 && 2 * filled >= CellKinds.countFilled(row);
         return words > values && isAboutAsWide;
     }
 
@@ -150,11 +150,11 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
 
     /** Given two candidate header lines, returns whether the upper one has the titles, and the lower one only adds units or details. */
     private static boolean isAboveItsUnits(TextRecord upper, TextRecord lower) {
-        if (upper.written() < lower.width() || upper.cells().equals(lower.cells())) {
+        if (upper.rawWidth() < lower.width() || upper.cells().equals(lower.cells())) {
             return false;
         }
         long units = lower.cells().stream().filter(cell -> UnitText.isUnit(cell) || STATISTIC.matcher(cell).matches()).count();
-        boolean isUnits = units > 0 && 2 * units >= CellKinds.filled(lower) - 1;
+        boolean isUnits = units > 0 && 2 * units >= CellKinds.countFilled(lower) - 1;
         boolean upperIsTimed = upper.cells().stream().anyMatch(cell -> Title.of(cell).namesTime());
         boolean lowerIsTimed = lower.cells().stream().anyMatch(cell -> Title.of(cell).namesTime() && !cell.matches("(?i).*yy.*"));
         if (lowerIsTimed) {
@@ -169,7 +169,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
                 && below.cells().stream().noneMatch(cell -> cell.equals("Smp") || cell.equals("Avg"));
         for (int i = 0; i < Math.min(titles.size(), below.width()); i++) {
             String cell = UnitText.bare(below.cell(i).replaceFirst("^#", ""));
-            if (RULE.matcher(cell).matches() || cell.equals("TS") || cell.equals("RN")) {
+            if (DIVIDER.matcher(cell).matches() || cell.equals("TS") || cell.equals("RN")) {
                 continue;
             }
             if (isUnits) {
@@ -190,7 +190,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         if (upper.cells().stream().allMatch(cell -> cell.isEmpty() || UnitText.isUnit(cell))) {
             return UpperLine.UNITS;
         }
-        if (CellKinds.filled(upper) < 2 || upper.cells().stream().anyMatch(cell -> cell.endsWith(":") || CellKinds.isDate(cell))) {
+        if (CellKinds.countFilled(upper) < 2 || upper.cells().stream().anyMatch(cell -> cell.endsWith(":") || CellKinds.isDate(cell))) {
             return UpperLine.REMARK;
         }
         return UpperLine.FIRST_HALVES;
@@ -204,7 +204,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
 
     private static void addFirstHalves(List<String> titles, TextRecord upper) {
         // A sparse line above repeated titles consists of merged cells, each of which spans a group of columns.
-        boolean isGroups = 2 * CellKinds.filled(upper) <= titles.size() && titles.stream().distinct().count() < titles.size();
+        boolean isGroups = 2 * CellKinds.countFilled(upper) <= titles.size() && titles.stream().distinct().count() < titles.size();
         String word = "";
         for (int i = 0; i < titles.size(); i++) {
             word = isGroups && upper.cell(i).isEmpty() ? word : upper.cell(i);

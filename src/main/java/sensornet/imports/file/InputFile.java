@@ -118,7 +118,7 @@ public final class InputFile implements Closeable {
             byte[] buffer = new byte[BUFFER];
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 copy.out().write(buffer, 0, n);
-                FileLimits.checkSize(copy.end(), FileLimits.SIZE);
+                FileLimits.checkSize(copy.end(), FileLimits.MAX_SIZE);
             }
         }
         return copy.end();

@@ -22,7 +22,7 @@ final class JsonRows {
     private final TextFile text;
     private final CellFile rows;
     /** The JSON text outside the row objects, up to {@link FileLimits#LINE} characters. Its members become the table's remarks. */
-    private final StringBuilder around = new StringBuilder();
+    private final StringBuilder envelope = new StringBuilder();
 
     JsonRows(TextFile text, CellFile rows) {
         this.text = text;
@@ -62,14 +62,14 @@ final class JsonRows {
                 addObjects(new Pass(all), isList);
             }
         }
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> metadata = new HashMap<>();
         List<String> remarks = new ArrayList<>();
-        for (Matcher member = MEMBER.matcher(text.decode(around.toString())); member.find();) {
-            said.put(member.group(1), member.group(2));
+        for (Matcher member = MEMBER.matcher(text.decode(envelope.toString())); member.find();) {
+            metadata.put(member.group(1), member.group(2));
             remarks.add(member.group(1) + ": " + member.group(2));
         }
         // ThingSpeak gives the names of field1, field2 and so on before the array.
-        List<String> titles = rows.titles().stream().map(key -> key.matches("field\\d") ? said.getOrDefault(key, key) : key).toList();
+        List<String> titles = rows.titles().stream().map(key -> key.matches("field\\d") ? metadata.getOrDefault(key, key) : key).toList();
         return Sheet.titled(() -> text.encoding() + ", JSON", rows, titles, remarks);
     }
 
@@ -94,23 +94,23 @@ final class JsonRows {
 
     /** @param inList whether only array elements become rows, and not the objects that enclose the array */
     private void addObjects(Pass pass, boolean inList) throws IOException {
-        int before = ' '; // the last non-whitespace character
+        int previous = ' '; // the last non-whitespace character
         boolean quoted = false;
         for (int c = pass.next(); c >= 0; c = pass.next()) {
-            boolean mayBeginRow = !inList || before == '[' || before == ',';
+            boolean mayBeginRow = !inList || previous == '[' || previous == ',';
             if (c == '{' && !quoted && mayBeginRow) {
                 addObject(pass);
-                before = '}';
+                previous = '}';
                 continue;
             }
-            if (around.length() < FileLimits.LINE) {
-                around.append((char) c);
+            if (envelope.length() < FileLimits.LINE) {
+                envelope.append((char) c);
             }
-            quoted ^= c == '"' && before != '\\';
-            if (c == '\\' && before == '\\') {
-                before = '/'; // An escaped backslash must not escape the next character.
+            quoted ^= c == '"' && previous != '\\';
+            if (c == '\\' && previous == '\\') {
+                previous = '/'; // An escaped backslash must not escape the next character.
             } else if (!Character.isWhitespace(c)) {
-                before = c;
+                previous = c;
             }
         }
     }

@@ -54,7 +54,7 @@ final class LabelledLines {
             rows.add(first, row);
         }
         List<String> remarks = text.sample().stream().takeWhile(line -> values(line).isEmpty())
-                .filter(line -> line.length() <= TableFinder.LONGEST_REMARK).toList();
+                .filter(line -> line.length() <= TableFinder.MAX_REMARK_LENGTH).toList();
         return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks);
     }
 

@@ -66,7 +66,7 @@ final class PlainWorkbook {
 
     private void readTexts(InputStream in) throws IOException, XMLStreamException {
         XMLStreamReader xml = parsers.createXMLStreamReader(in);
-        IntStream.Builder places = IntStream.builder();
+        IntStream.Builder offsets = IntStream.builder();
         StringBuilder text = new StringBuilder();
         boolean isPhonetic = false;
         while (xml.hasNext()) {
@@ -77,13 +77,13 @@ final class PlainWorkbook {
             } else if (name.equals("t") && isStart && !isPhonetic && text.length() < FileLimits.LINE) {
                 text.append(xml.getElementText());
             } else if (name.equals("si") && !isStart) {
-                places.add(texts.out().size());
+                offsets.add(texts.out().size());
                 texts.write(text.toString());
                 text.setLength(0);
             }
         }
         texts.end();
-        starts = places.build().toArray();
+        starts = offsets.build().toArray();
     }
 
     private void copySheet(InputStream in, OutputStream out) throws IOException, XMLStreamException {

@@ -17,12 +17,12 @@ import sensornet.internal.quantity.TitleMeaning;
 final class TableFinder {
     /** The header line number that means "detect the header automatically". */
     static final long ANY_LINE = -1;
-    private static final int MOST_TABLES = 100;
+    private static final int MAX_TABLES = 100;
     /** The maximum number of lines above a table that are kept in memory. */
-    private static final int MOST_LINES = 200;
+    private static final int MAX_KEPT_LINES = 200;
     /** The last line number at which a file's first table may begin. */
-    private static final int LATEST_START = 10_000;
-    static final int LONGEST_REMARK = 300;
+    private static final int MAX_START_LINE = 10_000;
+    static final int MAX_REMARK_LENGTH = 300;
     private static final Pattern SUMMARY = Pattern.compile(
             "(?i).*:|(?:min(?:imum)?|max(?:imum)?|avg|average|mean|total|sum(?:me)?|mittel(?:wert)?|highest|lowest|mkt"
             + "|start(?:ed)?|stop(?:ped)?|end|first|last|export(?:ed)?|created|printed)\\b.*");
@@ -32,9 +32,9 @@ final class TableFinder {
      *
      * @param header the table's header, or null if it has none
      * @param anchor the index of the column that identifies a row, usually the time column; see {@link TableHead}
-     * @param hasTitleOfTime whether the anchor column's title names a date or time
+     * @param hasTimeTitle whether the anchor column's title names a date or time
      */
-    private record Start(HeaderLines header, int anchor, boolean hasTitleOfTime) {
+    private record Start(HeaderLines header, int anchor, boolean hasTimeTitle) {
         List<String> titles() {
             return header == null ? List.of() : header.titles();
         }
@@ -57,7 +57,7 @@ final class TableFinder {
     /** Whether the first row of the current table has a value in its first cell. */
     private boolean beginsWithValue;
     /** Whether the current table has a title such as "Time". Without one, it may be a block of remarks that only looks like a table. */
-    private boolean isSure;
+    private boolean isConfirmedTable;
 
     /** @param headerLine the header's line number, 0 for no header, or {@link #ANY_LINE} to detect it */
     TableFinder(boolean timed, long headerLine, Sheet.Visitor visitor) {
@@ -86,8 +86,8 @@ final class TableFinder {
             pending.clear();
             visitor.row(current, places.isPresent() ? places.get().spread(record) : record);
         } else {
-            if (pending.size() == MOST_LINES) {
-                visitor.other(pending.remove(toForget(record)));
+            if (pending.size() == MAX_KEPT_LINES) {
+                visitor.other(pending.remove(indexToEvict(record)));
             }
             pending.add(record);
         }
@@ -97,15 +97,15 @@ final class TableFinder {
     }
 
     private boolean collectsPreamble() {
-        return !isSure && preamble.size() < MOST_LINES;
+        return !isConfirmedTable && preamble.size() < MAX_KEPT_LINES;
     }
 
     /**
      * Returns the index of the pending line to drop: the newest if it looks like a row, otherwise the oldest. This keeps hundreds of rows
      * without a timestamp from evicting the header above them.
      */
-    private int toForget(TextRecord next) {
-        return FalseHeaders.isLikeRow(pending.get(MOST_LINES - 1), next) ? MOST_LINES - 1 : 0;
+    private int indexToEvict(TextRecord next) {
+        return FalseHeaders.isLikeRow(pending.get(MAX_KEPT_LINES - 1), next) ? MAX_KEPT_LINES - 1 : 0;
     }
 
     /** Detects a summary line such as "Maximum,2025-01-13 09:00,8.5", which has a label where the rows have their row number. */
@@ -124,7 +124,7 @@ final class TableFinder {
      */
     private Start startAt(TextRecord row, boolean continues) {
         boolean isRemark = row.cell(0).endsWith(":") || row.cell(0).startsWith("#");
-        if (isRemark || !mayBeginIn(row.line()) || CellKinds.values(row) == 0) {
+        if (isRemark || !mayBeginIn(row.line()) || CellKinds.countValues(row) == 0) {
             return null;
         }
         HeaderLines header = headerLine == ANY_LINE ? HeaderLines.above(pending, row) : HeaderLines.at(headerLine, pending, row);
@@ -133,11 +133,11 @@ final class TableFinder {
         if (anchor < 0) {
             return null;
         }
-        boolean hasTitleOfTime = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
-        if (timed && !hasTitleOfTime && CellKinds.values(row) < 2) {
+        boolean hasTimeTitle = anchor < titles.size() && Title.of(titles.get(anchor)).namesTime();
+        if (timed && !hasTimeTitle && CellKinds.countValues(row) < 2) {
             return null; // A lone date, such as the export date, does not start a table.
         }
-        Start start = new Start(header, anchor, hasTitleOfTime);
+        Start start = new Start(header, anchor, hasTimeTitle);
         return current == null || endsCurrentTable(start, continues) ? start : null;
     }
 
@@ -147,19 +147,19 @@ final class TableFinder {
             return false;
         }
         boolean isHeaderGiven = headerLine > 0;
-        return current == null ? line <= LATEST_START : !isHeaderGiven;
+        return current == null ? line <= MAX_START_LINE : !isHeaderGiven;
     }
 
     /** Returns whether {@code next} starts a new table, or false if the lines since the last row only interrupt the current table. */
     private boolean endsCurrentTable(Start next, boolean continues) {
         List<String> titles = next.titles();
-        if (continues && isSure && !isFurtherHeader(titles)) {
+        if (continues && isConfirmedTable && !isNewHeader(titles)) {
             return false;
         }
         if (next.header() == null) {
             return !current.hasTitles() && !continues;
         }
-        if (next.hasTitleOfTime() || !current.hasTitles()) {
+        if (next.hasTimeTitle() || !current.hasTitles()) {
             return true;
         }
         boolean beginsAlike = titles.get(0).equals(current.title(0));
@@ -171,7 +171,7 @@ final class TableFinder {
      * Returns whether a line between similar rows is a new header, rather than a faulty row such as "time lost,19.5,70". A header either
      * shares a title with the current header, or has no numbers and at least one recognized column title.
      */
-    private boolean isFurtherHeader(List<String> titles) {
+    private boolean isNewHeader(List<String> titles) {
         if (titles.stream().anyMatch(title -> !title.isEmpty() && current.titles().contains(title))) {
             return true;
         }
@@ -199,10 +199,10 @@ final class TableFinder {
         long line = header == null ? 0 : header.line();
         current = tables.computeIfAbsent(List.of(start.titles(), currentSettings),
                 key -> new TableHead(start.titles(), inForce, line, start.anchor()));
-        if (tables.size() > MOST_TABLES) {
-            throw new UnreadableFile("it has more than " + MOST_TABLES + " different headers: split it");
+        if (tables.size() > MAX_TABLES) {
+            throw new UnreadableFile("it has more than " + MAX_TABLES + " different headers: split it");
         }
-        isSure = start.hasTitleOfTime();
+        isConfirmedTable = start.hasTimeTitle();
         beginsWithValue = CellKinds.isValue(row.cell(0));
         places = header == null ? Optional.empty() : header.places();
         if (header != null) {
@@ -256,7 +256,7 @@ final class TableFinder {
         while (!CellKinds.isValue(row.cell(first))) {
             first++;
         }
-        return first == 0 || 2 * CellKinds.values(row) > CellKinds.filled(row) ? first : -1;
+        return first == 0 || 2 * CellKinds.countValues(row) > CellKinds.countFilled(row) ? first : -1;
     }
 
     /** Converts each line to a remark. A line of names above a line of values instead gives one "name: value" remark per column. */
@@ -274,7 +274,7 @@ final class TableFinder {
                 remarks.add(String.join(" ", line.cells()).strip());
             }
         }
-        remarks.replaceAll(remark -> remark.substring(0, Math.min(remark.length(), LONGEST_REMARK)));
+        remarks.replaceAll(remark -> remark.substring(0, Math.min(remark.length(), MAX_REMARK_LENGTH)));
         return remarks;
     }
 
@@ -283,7 +283,7 @@ final class TableFinder {
         if (upper.width() <= 2 || lower.width() != upper.width() || upper.cell(0).endsWith(":")) {
             return false;
         }
-        boolean hasOnlyNames = CellKinds.values(upper) == 0 && CellKinds.filled(upper) == upper.width();
-        return hasOnlyNames && CellKinds.values(lower) > 0;
+        boolean hasOnlyNames = CellKinds.countValues(upper) == 0 && CellKinds.countFilled(upper) == upper.width();
+        return hasOnlyNames && CellKinds.countValues(lower) > 0;
     }
 }

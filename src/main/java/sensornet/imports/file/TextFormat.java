@@ -13,7 +13,7 @@ final class TextFormat {
     private static final Map<Character, String> NAMES = Map.of('\t', "tabs", ';', "semicolons", '|', "bars", ',', "commas",
             DelimitedText.BLANKS, "blanks");
     /** The score bonus for a table with a title such as "Time". It outweighs any number of lines that only look like a table. */
-    private static final long SURE = 1L << 32;
+    private static final long TIME_TITLE_BONUS = 1L << 32;
 
     private record Trial(char separator, long score) {
     }
@@ -30,12 +30,12 @@ final class TextFormat {
             return LabelledLines.read(text, new CellFile(scratch.get()));
         }
         Trial best = best(sample, SEPARATORS, true);
-        if (best.score() < SURE) {
+        if (best.score() < TIME_TITLE_BONUS) {
             Trial blanks = best(sample, String.valueOf(DelimitedText.BLANKS), true);
-            if (blanks.score() < SURE && LabelledLines.fit(sample)) {
+            if (blanks.score() < TIME_TITLE_BONUS && LabelledLines.fit(sample)) {
                 return LabelledLines.read(text, new CellFile(scratch.get()));
             }
-            best = blanks.score() >= SURE || best.score() == 0 ? blanks : best;
+            best = blanks.score() >= TIME_TITLE_BONUS || best.score() == 0 ? blanks : best;
         }
         if (best.score() == 0) { // No table has timestamps, so fall back to a table of plain numbers.
             best = best(sample, SEPARATORS + DelimitedText.BLANKS, false);
@@ -74,14 +74,14 @@ final class TextFormat {
         Iterator<String> lines = sample.iterator();
         new TableFinder(timed, TableFinder.ANY_LINE, score)
                 .walk(sink -> new DelimitedText(separator).read(() -> lines.hasNext() ? lines.next() : null, sink));
-        return score.values + (score.hasTitleOfTime ? SURE : 0);
+        return score.values + (score.hasTimeTitle ? TIME_TITLE_BONUS : 0);
     }
 
     /** Scores one separator by counting the values that it yields in the sample's rows. */
     private static final class Score implements Sheet.Visitor {
         private final char separator;
         private long values;
-        private boolean hasTitleOfTime;
+        private boolean hasTimeTitle;
         private TableHead last;
 
         Score(char separator) {
@@ -91,13 +91,13 @@ final class TextFormat {
         @Override
         public void row(TableHead table, TextRecord row) {
             long withOtherSeparator = row.cells().stream().filter(cell -> cell.indexOf(';') >= 0 || cell.indexOf('\t') >= 0).count();
-            values += Math.max(0, CellKinds.values(row) - withOtherSeparator);
-            if (separator == DelimitedText.BLANKS && CellKinds.values(row) < 2 && row.cell(row.width() - 1).contains(",")) {
+            values += Math.max(0, CellKinds.countValues(row) - withOtherSeparator);
+            if (separator == DelimitedText.BLANKS && CellKinds.countValues(row) < 2 && row.cell(row.width() - 1).contains(",")) {
                 return; // This is a comma-separated row that was split only at the space between date and time.
             }
             boolean isFirstRow = table != last;
             if (isFirstRow && row.width() <= table.titles().size() && Title.of(table.title(table.anchor())).namesTime()) {
-                hasTitleOfTime = true;
+                hasTimeTitle = true;
             }
             last = table;
         }

@@ -15,11 +15,11 @@ public record TextRecord(long line, List<String> cells) {
     /** A list of cells whose trailing empty cells were removed. It remembers the original count. */
     private static final class Trimmed extends AbstractList<String> {
         private final List<String> cells;
-        private final int written;
+        private final int rawWidth;
 
-        Trimmed(List<String> cells, int written) {
+        Trimmed(List<String> cells, int rawWidth) {
             this.cells = cells;
-            this.written = written;
+            this.rawWidth = rawWidth;
         }
 
         @Override
@@ -72,9 +72,9 @@ public record TextRecord(long line, List<String> cells) {
 
     /** Returns a copy that keeps the cells from {@code from} to {@code to} (exclusive), and empties all others. */
     TextRecord only(int from, int to) throws UnreadableFile {
-        List<String> some = new ArrayList<>(cells.subList(0, Math.min(to, cells.size())));
-        Collections.fill(some.subList(0, Math.min(from, some.size())), "");
-        return of(line, some);
+        List<String> kept = new ArrayList<>(cells.subList(0, Math.min(to, cells.size())));
+        Collections.fill(kept.subList(0, Math.min(from, kept.size())), "");
+        return of(line, kept);
     }
 
     /** Returns whether the line was split at spaces and has no quotes or tabs, so a title of several words may span several cells. */
@@ -83,8 +83,8 @@ public record TextRecord(long line, List<String> cells) {
     }
 
     /** Returns the number of cells including trailing empty ones, which in a header are untitled columns. */
-    int written() {
-        return cells instanceof Trimmed trimmed ? trimmed.written : cells.size();
+    int rawWidth() {
+        return cells instanceof Trimmed trimmed ? trimmed.rawWidth : cells.size();
     }
 
     public int width() {

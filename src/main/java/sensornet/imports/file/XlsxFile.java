@@ -34,10 +34,10 @@ import sensornet.imports.cell.UnitText;
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
 final class XlsxFile {
     /** The size limit in bytes for the shared strings and other parts that the library keeps in memory. Sheets are streamed. */
-    private static final long MOST_KEPT = 40 << 20;
+    private static final long MAX_IN_MEMORY = 40 << 20;
     /** Shared strings take several times their size in memory, so above this many bytes {@link PlainWorkbook} inlines them. */
-    private static final long MOST_SHARED = 4 << 20;
-    private static final long LONGEST_TEXT = 4L * FileLimits.LINE;
+    private static final long MAX_SHARED_STRINGS = 4 << 20;
+    private static final long MAX_TEXT_BYTES = 4L * FileLimits.LINE;
     /** A spreadsheet stores 21.4 as 21.399999999999999, and shows 15 digits. */
     private static final MathContext SHOWN = new MathContext(15);
     private static final int DAYS_1904 = 1462;
@@ -63,7 +63,7 @@ final class XlsxFile {
     private final Map<Integer, Style> styles = new HashMap<>();
     private boolean from1904;
     /** Whether {@code peer export} wrote the workbook. If so, its milliseconds are exact and must not be rounded. */
-    private boolean isOwn;
+    private boolean isOwnExport;
     private boolean hasManyTexts;
 
     List<Sheet> read(Path path, ScratchFile scratch) throws IOException {
@@ -122,19 +122,19 @@ final class XlsxFile {
                 throw new UnreadableFile("it is an archive or a document, not an XLSX workbook: unpack it, or save it as XLSX or CSV");
             }
             long all = 0;
-            long kept = 0;
+            long inMemory = 0;
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 FileLimits.checkSize(all + entry.getSize(), Files.size(path));
                 if (entry.getName().endsWith(".xml") || entry.getName().endsWith(".rels")) {
                     long size = measure(zip, entry, all, Files.size(path));
                     all += size;
-                    hasManyTexts |= PlainWorkbook.isSharedTexts(entry) && size > MOST_SHARED;
-                    isOwn |= entry.getName().equals("docProps/app.xml") && namesSensornet(zip, entry);
-                    kept += entry.getName().matches("xl/(?:worksheets|charts|drawings)/.*|xl/calcChain.xml") ? 0 : size;
+                    hasManyTexts |= PlainWorkbook.isSharedTexts(entry) && size > MAX_SHARED_STRINGS;
+                    isOwnExport |= entry.getName().equals("docProps/app.xml") && namesSensornet(zip, entry);
+                    inMemory += entry.getName().matches("xl/(?:worksheets|charts|drawings)/.*|xl/calcChain.xml") ? 0 : size;
                 }
             }
-            if (kept > MOST_KEPT) {
-                throw new UnreadableFile("the workbook has more than " + (MOST_KEPT >> 20) + " MiB of text: save it as CSV");
+            if (inMemory > MAX_IN_MEMORY) {
+                throw new UnreadableFile("the workbook has more than " + (MAX_IN_MEMORY >> 20) + " MiB of text: save it as CSV");
             }
         } catch (ZipException | IllegalArgumentException e) {
             throw damaged(e);
@@ -160,7 +160,7 @@ final class XlsxFile {
                 lastTag = at < 0 ? lastTag : size + at;
                 size += n;
                 FileLimits.checkSize(before + size, packed);
-                if (size - lastTag > LONGEST_TEXT) {
+                if (size - lastTag > MAX_TEXT_BYTES) {
                     throw new UnreadableFile("a cell is longer than " + FileLimits.LINE + " characters: remove it");
                 }
             }
@@ -204,7 +204,7 @@ final class XlsxFile {
     private LocalDateTime time(double days) {
         LocalDateTime exact = NumericTime.ofSerial(days, 1);
         boolean isNearSecond = exact.getNano() <= 5_000_000 || exact.getNano() >= 995_000_000;
-        return isNearSecond && !isOwn ? NumericTime.ofSerial(days, 1000) : exact;
+        return isNearSecond && !isOwnExport ? NumericTime.ofSerial(days, 1000) : exact;
     }
 
     private static String numberText(BigDecimal number, Style style) {

@@ -22,7 +22,7 @@ final class Channels {
                 char letter = found.group().charAt(0);
                 String second = found.replaceFirst(Character.isUpperCase(letter) ? "B" : "b");
                 if (titles.contains(second)) {
-                    column.measures(Measure.of(second, "").renamed("b", String.valueOf(Character.toLowerCase(letter))));
+                    column.setMeasure(Measure.of(second, "").renamed("b", String.valueOf(Character.toLowerCase(letter))));
                 }
             }
         }
@@ -34,7 +34,7 @@ final class Channels {
             Measure own = column.measure();
             boolean hasTwin = columns.stream().anyMatch(other -> other != column && other.measure().unit().equals(own.unit())
                     && other.measure().qualifiers().equals(own.qualifiers()));
-            column.belongsTo(hasTwin ? "column-" + column.handle() : String.join("-", own.qualifiers()));
+            column.setChannel(hasTwin ? "column-" + column.handle() : String.join("-", own.qualifiers()));
         }
     }
 }

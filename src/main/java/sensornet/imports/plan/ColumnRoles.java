@@ -26,9 +26,9 @@ final class ColumnRoles {
             givenRule(column.title().text(), column.index()).ifPresent(used::add);
             Optional<ColumnRule> rule = rule(column);
             if (rule.isPresent() && rule.get().name().equals(ColumnRule.SKIP)) {
-                give(column, isOwnFile && column.index() == 0 ? "numbers the rows" : "left out by --map");
+                assign(column, isOwnFile && column.index() == 0 ? "numbers the rows" : "left out by --map");
             } else if (rule.isEmpty() && !table.naming().role(column.index()).isEmpty()) {
-                give(column, table.naming().role(column.index()));
+                assign(column, table.naming().role(column.index()));
             }
         }
     }
@@ -39,7 +39,7 @@ final class ColumnRoles {
     }
 
     Optional<ColumnRule> rule(ColumnSurvey column) {
-        return givenRule(column.title().text(), column.index()).or(() -> isOwnFile ? own(column) : Optional.empty());
+        return givenRule(column.title().text(), column.index()).or(() -> isOwnFile ? ownFileRule(column) : Optional.empty());
     }
 
     private Optional<ColumnRule> givenRule(String title, int column) {
@@ -53,7 +53,7 @@ final class ColumnRoles {
         return rule;
     }
 
-    private static Optional<ColumnRule> own(ColumnSurvey column) {
+    private static Optional<ColumnRule> ownFileRule(ColumnSurvey column) {
         String title = column.title().text();
         List<String> first = List.of(ColumnRule.SKIP, ColumnRule.TIME, ColumnRule.SENSOR);
         return column.index() < first.size() ? Optional.of(new ColumnRule(title, "", first.get(column.index()))) : Optional.empty();
@@ -70,12 +70,12 @@ final class ColumnRoles {
     }
 
     /** Returns the non-empty columns without a role or a rule. Returns none for Sensornet's own files, where these are all values. */
-    List<ColumnSurvey> free() {
+    List<ColumnSurvey> unassigned() {
         return table.columns().stream().filter(column -> !isOwnFile && !has(column) && rule(column).isEmpty() && column.filled() > 0)
                 .toList();
     }
 
-    void give(ColumnSurvey column, String role) {
+    void assign(ColumnSurvey column, String role) {
         roles.putIfAbsent(column.index(), role);
     }
 

@@ -47,10 +47,10 @@ public record ColumnRule(String title, String sensor, String name) {
      * spelling of the title, or by the title without its unit.
      */
     static Optional<ColumnRule> of(List<ColumnRule> rules, String title, int column, List<String> allTitles) {
-        return rules.stream().filter(rule -> rule.names(title, column, allTitles)).reduce((earlier, later) -> later);
+        return rules.stream().filter(rule -> rule.matches(title, column, allTitles)).reduce((earlier, later) -> later);
     }
 
-    boolean names(String other, int column, List<String> allTitles) {
+    boolean matches(String other, int column, List<String> allTitles) {
         return title.equals(other) || (!allTitles.contains(title) && (title.equals(String.valueOf(column + 1)) || resembles(other)));
     }
 

@@ -23,9 +23,9 @@ import sensornet.sensor.source.Texts;
 /** What the first pass learns about one column, in bounded memory: how many numbers, dates and words it has, and how it changes. */
 final class ColumnSurvey {
     /** How many distinct values are counted in a column whose title suggests an id. Other columns use {@link #FEW}. */
-    static final int MOST_IDS = 20_000;
+    static final int MAX_IDS = 20_000;
     static final int FEW = 100;
-    private static final int MOST_CHANGES = 12;
+    private static final int MAX_STEPS = 12;
     static final Pattern TIME_OR_VALUE = Pattern.compile("(?:dat[ao]|datum|measured|observed|recorded)(?:value)?");
     private static final NumberText TRUE = NumberText.parse("1");
     private static final NumberText FALSE = NumberText.parse("0");
@@ -36,7 +36,7 @@ final class ColumnSurvey {
 
     private final int index;
     private final Title title;
-    private final int mostDistinct;
+    private final int maxDistinct;
     /** The field name for parsing states such as "open". Null unless the sample has only states, so "off" among numbers is not 0. */
     private final String stateName;
     private final DateEvidence evidence = new DateEvidence();
@@ -54,7 +54,7 @@ final class ColumnSurvey {
     private long beforeDates;
     private long clocks;
     private long changes;
-    private long countsOn;
+    private long stepsOfOne;
     private boolean hasTimeOfDay;
     private boolean hasFractions;
     private double previousNumber = Double.NaN;
@@ -68,12 +68,12 @@ final class ColumnSurvey {
         this.index = index;
         this.title = Title.of(title);
         Title leaf = this.title.leaf();
-        mostDistinct = leaf.is(Vocabulary.SURE_ID) || leaf.is(Vocabulary.ID) || leaf.is(Vocabulary.PART_OF_ID) ? MOST_IDS : FEW;
+        maxDistinct = leaf.is(Vocabulary.SURE_ID) || leaf.is(Vocabulary.ID) || leaf.is(Vocabulary.PART_OF_ID) ? MAX_IDS : FEW;
         String name = FieldNames.of(title);
         List<String> cells = sample.stream().map(row -> row.cell(index))
-                .filter(cell -> !cell.isEmpty() && !Vocabulary.NOTHING.matcher(cell).matches()).toList();
+                .filter(cell -> !cell.isEmpty() && !Vocabulary.NO_VALUE.matcher(cell).matches()).toList();
         stateName = !cells.isEmpty() && cells.stream().allMatch(cell -> StateWords.parse(cell, name).isPresent())
-                && mostDistinct == FEW && !Measure.isKnown(title) ? name : null;
+                && maxDistinct == FEW && !Measure.isKnown(title) ? name : null;
     }
 
     /** Returns the cell's number, or null if it has none. States such as "on" and "off" count as 1 and 0, as in live input. */
@@ -136,7 +136,7 @@ final class ColumnSurvey {
     }
 
     private void addText(String cell) {
-        if (!Vocabulary.NOTHING.matcher(cell).matches()) {
+        if (!Vocabulary.NO_VALUE.matcher(cell).matches()) {
             texts++;
             if (words.size() < FEW && cell.length() <= FEW) {
                 words.add(cell);
@@ -147,10 +147,10 @@ final class ColumnSurvey {
     private void change(TextRecord row, String cell) {
         if (previous == null) {
             first = cell;
-        } else if (changes++ < MOST_CHANGES) {
+        } else if (changes++ < MAX_STEPS) {
             steps.add(new Step(previous, row));
         }
-        if (distinct.size() <= mostDistinct) {
+        if (distinct.size() <= maxDistinct) {
             distinct.add(cell.hashCode());
         }
     }
@@ -158,7 +158,7 @@ final class ColumnSurvey {
     private void add(NumberText number, String cell, String label, String unit) throws UnreadableFile {
         numbers++;
         double value = number.value();
-        countsOn += Math.abs(value - previousNumber) == 1 ? 1 : 0;
+        stepsOfOne += Math.abs(value - previousNumber) == 1 ? 1 : 0;
         previousNumber = value;
         greatest = Math.max(greatest, value);
         hasFractions |= number.mark() != NumberText.Mark.NONE;
@@ -248,8 +248,8 @@ final class ColumnSurvey {
     }
 
     /** Whether the column counts up or down by one. A third of the steps may differ, to allow for concatenated files. */
-    boolean counts() {
-        return isWholeNumbers() && 3 * countsOn >= 2 * (numbers - 1);
+    boolean countsByOne() {
+        return isWholeNumbers() && 3 * stepsOfOne >= 2 * (numbers - 1);
     }
 
     double greatest() {
@@ -261,7 +261,7 @@ final class ColumnSurvey {
         return first;
     }
 
-    /** Returns the number of distinct values. Counting stops just above {@link #FEW}, or {@link #MOST_IDS} for an id column. */
+    /** Returns the number of distinct values. Counting stops just above {@link #FEW}, or {@link #MAX_IDS} for an id column. */
     int distinct() {
         return distinct.size();
     }
@@ -270,7 +270,7 @@ final class ColumnSurvey {
         return changes;
     }
 
-    /** Returns the pairs of rows at which the column's value changes, up to the first {@link #MOST_CHANGES}. */
+    /** Returns the pairs of rows at which the column's value changes, up to the first {@link #MAX_STEPS}. */
     List<Step> steps() {
         return steps;
     }

@@ -22,10 +22,10 @@ final class CountedTime implements RowTime {
     private static final Map<String, Double> SECONDS = Map.of("ms", 0.001, "millis", 0.001, "s", 1.0, "sec", 1.0, "seconds", 1.0,
             "min", 60.0, "minutes", 60.0, "h", 3600.0, "hours", 3600.0);
     /** The largest offset from the start time. The limit prevents a long from overflowing. */
-    private static final double MOST_SECONDS = 1e9;
+    private static final double MAX_SECONDS = 1e9;
     private static final int LAST_YEAR = 2200;
     /** If the time of day goes back by more nanoseconds than this, midnight has passed. A smaller step may be the end of DST. */
-    private static final long LONGEST_STEP_BACK = 2 * 3600 * Stamp.SECOND;
+    private static final long MAX_STEP_BACK = 2 * 3600 * Stamp.SECOND;
 
     private final ZonedDateTime start;
     private final Optional<Duration> every;
@@ -38,10 +38,10 @@ final class CountedTime implements RowTime {
     CountedTime(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
         every = options.every();
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
-        List<ColumnSurvey> candidates = mapped.isEmpty() ? roles.free() : mapped;
+        List<ColumnSurvey> candidates = mapped.isEmpty() ? roles.unassigned() : mapped;
         column = candidates.stream().filter(each -> each.isClocks() || isElapsedTime(each, mapped.contains(each))).findFirst().orElse(null);
         if (column != null) {
-            roles.give(column, every.isPresent() ? "another time, not used" : "time");
+            roles.assign(column, every.isPresent() ? "another time, not used" : "time");
         }
         if (options.start().isEmpty() || (column == null && every.isEmpty())) {
             findings.ask(withCause(questionAboutStart(), table));
@@ -52,7 +52,7 @@ final class CountedTime implements RowTime {
     /** Whether the column holds elapsed time in a unit that its title names, such as "Time (s)". */
     private static boolean isElapsedTime(ColumnSurvey column, boolean isMapped) {
         boolean isAboutTime = isMapped || column.title().namesTime() || column.title().has(Vocabulary.ELAPSED);
-        return isAboutTime && column.isNumbers() && scale(column) > 0;
+        return isAboutTime && column.isNumbers() && unitSeconds(column) > 0;
     }
 
     private OpenQuestion questionAboutStart() {
@@ -79,7 +79,7 @@ final class CountedTime implements RowTime {
     }
 
     /** Returns the length in seconds of the time unit in the column's title, or 0 if the title has no time unit. */
-    private static double scale(ColumnSurvey column) {
+    private static double unitSeconds(ColumnSurvey column) {
         return column.title().words().stream().filter(SECONDS::containsKey).findFirst().map(SECONDS::get).orElse(0.0);
     }
 
@@ -90,13 +90,13 @@ final class CountedTime implements RowTime {
         }
         if (!column.isClocks()) {
             NumberText elapsed = NumberText.parse(row.cell(column.index()));
-            return elapsed == null ? NONE : after(elapsed.value() * scale(column));
+            return elapsed == null ? NONE : after(elapsed.value() * unitSeconds(column));
         }
         Stamp clock = TimeText.parse(row.cell(column.index()));
         if (clock == null || !clock.hasClock()) {
             return NONE;
         }
-        if (previous - clock.nanoOfDay() > LONGEST_STEP_BACK) {
+        if (previous - clock.nanoOfDay() > MAX_STEP_BACK) {
             count++;
         }
         previous = clock.nanoOfDay();
@@ -104,7 +104,7 @@ final class CountedTime implements RowTime {
     }
 
     private long after(double seconds) {
-        return Math.abs(seconds) > MOST_SECONDS ? NONE : nanos(start.plus(Math.round(seconds * 1e6), ChronoUnit.MICROS));
+        return Math.abs(seconds) > MAX_SECONDS ? NONE : nanos(start.plus(Math.round(seconds * 1e6), ChronoUnit.MICROS));
     }
 
     private static long nanos(ZonedDateTime time) {
@@ -112,12 +112,12 @@ final class CountedTime implements RowTime {
     }
 
     @Override
-    public long rough(TextRecord row) {
+    public long roughTime(TextRecord row) {
         return NONE;
     }
 
     @Override
-    public boolean lacksClock() {
+    public boolean isDateOnly() {
         return false;
     }
 

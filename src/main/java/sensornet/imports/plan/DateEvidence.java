@@ -14,7 +14,7 @@ final class DateEvidence {
     private static final class Trial {
         private long impossible;
         /** The sum of the absolute differences between consecutive dates, in days. */
-        private long path;
+        private long jumpDays;
         private LocalDate previous;
         private LocalDate latest = LocalDate.MIN;
     }
@@ -46,7 +46,7 @@ final class DateEvidence {
             if (date == null) {
                 trial.impossible++;
             } else {
-                trial.path += trial.previous == null ? 0 : Math.abs(date.toEpochDay() - trial.previous.toEpochDay());
+                trial.jumpDays += trial.previous == null ? 0 : Math.abs(date.toEpochDay() - trial.previous.toEpochDay());
                 trial.previous = date;
                 trial.latest = date.isAfter(trial.latest) ? date : trial.latest;
             }
@@ -72,7 +72,7 @@ final class DateEvidence {
     }
 
     /** Returns the character between day, month and year, such as '/'. */
-    char mark() {
+    char separator() {
         return previous.mark();
     }
 
@@ -81,8 +81,8 @@ final class DateEvidence {
         return trials.keySet().stream().filter(order -> trials.get(order).impossible == 0).toList();
     }
 
-    long path(DateOrder order) {
-        return trials.get(order).path;
+    long jumpDays(DateOrder order) {
+        return trials.get(order).jumpDays;
     }
 
     LocalDate latest(DateOrder order) {

@@ -19,10 +19,10 @@ import sensornet.sensor.source.Texts;
  * @param reason the explanation shown in the import plan; empty if no date depends on the order, or the user has to choose
  */
 record DateOrderChoice(DateOrder order, String reason) {
-    private static final Pattern SAID = Pattern.compile("(?<![a-z])(?:(?<dayFirst>(?:dd?|tt|jj)[-/. ]mm?(?![a-z])|day[-/]month)"
+    private static final Pattern STATED_ORDER = Pattern.compile("(?<![a-z])(?:(?<dayFirst>(?:dd?|tt|jj)[-/. ]mm?(?![a-z])|day[-/]month)"
             + "|(?<monthFirst>mm?[-/. ]dd?(?![a-z])|month[-/]day)|(?:yy){1,2}[-/. ]mm[-/. ]dd)");
     /** Dates jump by years if the day is misread as the year. An order is ruled out if its jumps exceed another's by this factor. */
-    private static final int ROUGHER = 20;
+    private static final int MAX_JUMP_RATIO = 20;
 
     /** @param texts the texts that may state a date pattern: the column's title, followed by the table's remarks */
     static DateOrderChoice of(DateEvidence dates, List<String> texts, ImportOptions options, LocalDate today, Findings findings) {
@@ -30,10 +30,10 @@ record DateOrderChoice(DateOrder order, String reason) {
             return new DateOrderChoice(DateOrder.YEAR_FIRST, "");
         }
         List<DateOrder> possible = dates.possible();
-        Optional<DateOrder> said = texts.stream().flatMap(text -> said(text).stream()).findFirst().filter(possible::contains);
+        Optional<DateOrder> stated = texts.stream().flatMap(text -> statedOrder(text).stream()).findFirst().filter(possible::contains);
         Optional<DateOrder> given = options.order();
-        if (possible.size() == 1 || said.isPresent()) {
-            DateOrder order = said.orElse(possible.get(0));
+        if (possible.size() == 1 || stated.isPresent()) {
+            DateOrder order = stated.orElse(possible.get(0));
             given.filter(other -> other != order)
                     .ifPresent(other -> findings.note(other.option() + " is not used: the file's dates have the " + order));
             return new DateOrderChoice(order, possible.size() == 1 ? "detected from the dates" : "as the file says");
@@ -45,19 +45,19 @@ record DateOrderChoice(DateOrder order, String reason) {
         if (likely.size() == 1) {
             return new DateOrderChoice(likely.get(0), "as is usual for this date format");
         }
-        List<DateOrder> open = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
-        String orders = open.stream().map(DateOrder::toString).collect(Collectors.joining(" or the "));
-        String doubt = likely.isEmpty() ? "some dates have the day first and others the month first, so rows that do not match"
+        List<DateOrder> candidates = likely.isEmpty() ? List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST) : likely;
+        String orders = candidates.stream().map(DateOrder::toString).collect(Collectors.joining(" or the "));
+        String problem = likely.isEmpty() ? "some dates have the day first and others the month first, so rows that do not match"
                 + " the date order you choose will be left out"
                 : "the date " + Texts.shown(dates.example()) + " is ambiguous: it may have the " + orders;
-        String advice = "give " + open.stream().map(DateOrder::option).collect(Collectors.joining(" or "));
-        findings.ask(OpenQuestion.choice(doubt, advice,
-                open.stream().map(order -> new OpenQuestion.Choice(order.toString(), order.option(), "")).toList()));
-        return new DateOrderChoice(open.get(0), "");
+        String advice = "give " + candidates.stream().map(DateOrder::option).collect(Collectors.joining(" or "));
+        findings.ask(OpenQuestion.choice(problem, advice,
+                candidates.stream().map(order -> new OpenQuestion.Choice(order.toString(), order.option(), "")).toList()));
+        return new DateOrderChoice(candidates.get(0), "");
     }
 
-    private static Optional<DateOrder> said(String text) {
-        Matcher found = SAID.matcher(text.toLowerCase(Locale.ROOT));
+    private static Optional<DateOrder> statedOrder(String text) {
+        Matcher found = STATED_ORDER.matcher(text.toLowerCase(Locale.ROOT));
         if (!found.find()) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ record DateOrderChoice(DateOrder order, String reason) {
      */
     private static List<DateOrder> likely(DateEvidence dates, LocalDate today) {
         List<DateOrder> orders = new ArrayList<>(dates.possible());
-        if (orders.contains(DateOrder.DAY_FIRST) && (dates.mark() == '.' || !dates.dayAndMonthDiffer())) {
+        if (orders.contains(DateOrder.DAY_FIRST) && (dates.separator() == '.' || !dates.dayAndMonthDiffer())) {
             orders.remove(DateOrder.MONTH_FIRST);
         }
         if (orders.size() < 2 || !orders.contains(DateOrder.YEAR_FIRST)) {
@@ -84,14 +84,14 @@ record DateOrderChoice(DateOrder order, String reason) {
         if (latest.isAfter(today)) {
             return orders;
         }
-        DateOrder smoothest = orders.stream().min(Comparator.comparingLong(dates::path)).orElseThrow();
-        boolean othersLeap = dates.path(smoothest) > ROUGHER * dates.path(DateOrder.YEAR_FIRST);
+        DateOrder smoothest = orders.stream().min(Comparator.comparingLong(dates::jumpDays)).orElseThrow();
+        boolean othersLeap = dates.jumpDays(smoothest) > MAX_JUMP_RATIO * dates.jumpDays(DateOrder.YEAR_FIRST);
         boolean othersLieInFuture = orders.stream().allMatch(order -> dates.latest(order).isAfter(today.plusYears(1)));
         if (othersLeap || othersLieInFuture) {
             return List.of(DateOrder.YEAR_FIRST);
         }
-        boolean yearFirstLeaps = dates.path(DateOrder.YEAR_FIRST) > ROUGHER * dates.path(smoothest);
-        if (!yearFirstLeaps && (dates.mark() == '-' || latest.isAfter(dates.latest(smoothest)))) {
+        boolean yearFirstLeaps = dates.jumpDays(DateOrder.YEAR_FIRST) > MAX_JUMP_RATIO * dates.jumpDays(smoothest);
+        if (!yearFirstLeaps && (dates.separator() == '-' || latest.isAfter(dates.latest(smoothest)))) {
             orders.add(DateOrder.YEAR_FIRST);
         }
         return orders;

@@ -11,7 +11,7 @@ final class DecimalMarks {
     private DecimalMarks() {
     }
 
-    static void settle(List<ValueColumn> columns, ImportOptions options, Findings findings) {
+    static void resolve(List<ValueColumn> columns, ImportOptions options, Findings findings) {
         for (ValueColumn column : columns) {
             boolean hasComma = column.values().has(Mark.COMMA_OR_THOUSANDS);
             if (!hasComma && !column.values().has(Mark.POINT_OR_THOUSANDS)) {
@@ -19,7 +19,7 @@ final class DecimalMarks {
             }
             Optional<Boolean> comma = usesComma(List.of(column)).or(options::decimalComma).or(() -> usesComma(columns));
             if (comma.isEmpty() && hasComma) {
-                findings.ask(OpenQuestion.choice("the comma in " + Texts.shown(column.values().openExample())
+                findings.ask(OpenQuestion.choice("the comma in " + Texts.shown(column.values().ambiguousExample())
                         + " may be a decimal comma or a thousands separator", "give --decimal comma or --decimal point",
                         List.of(new OpenQuestion.Choice("a decimal comma", ImportOptions.DECIMAL, "comma"),
                                 new OpenQuestion.Choice("a thousands separator", ImportOptions.DECIMAL, "point"))));
@@ -38,13 +38,13 @@ final class DecimalMarks {
     }
 
     /** Whether the column evidently uses this decimal mark: a number is unambiguous, or would be too large if read as thousands. */
-    private static boolean shows(ValueColumn column, Mark sure, Mark open) {
-        return column.values().has(sure) || (column.values().has(open) && cannotBeThousands(column));
+    private static boolean shows(ValueColumn column, Mark sure, Mark ambiguous) {
+        return column.values().has(sure) || (column.values().has(ambiguous) && cannotBeThousands(column));
     }
 
     /** Whether values in the thousands are implausible for the column, as for any humidity and most temperatures. */
     private static boolean cannotBeThousands(ValueColumn column) {
         Quantity quantity = column.measure().quantity();
-        return quantity == Quantity.HUMIDITY || (quantity == Quantity.TEMPERATURE && column.values().most() < 500);
+        return quantity == Quantity.HUMIDITY || (quantity == Quantity.TEMPERATURE && column.values().max() < 500);
     }
 }

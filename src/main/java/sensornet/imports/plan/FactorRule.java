@@ -5,7 +5,7 @@ import sensornet.imports.cell.NumberText;
 
 /** A parsed {@code --factor TITLE:N} option, which multiplies a column's values by N. */
 record FactorRule(String title, BigDecimal factor) {
-    private static final double MOST = 1e9;
+    private static final double MAX_FACTOR = 1e9;
 
     /** @throws IllegalArgumentException with a one-line message for the user, if the text is not a valid rule */
     static FactorRule parse(String text) {
@@ -19,13 +19,14 @@ record FactorRule(String title, BigDecimal factor) {
 
     private static boolean isFactor(NumberText number) {
         double size = Math.abs(number.value());
-        return number.unit().isEmpty() && size >= 1 / MOST && size <= MOST;
+        return number.unit().isEmpty() && size >= 1 / MAX_FACTOR && size <= MAX_FACTOR;
     }
 
     /** Whether this rule applies to the column. Columns are matched in the same way as for {@code --map}. */
-    boolean names(ValueColumn column, TableSurvey table) {
+    boolean matches(ValueColumn column, TableSurvey table) {
         ColumnRule same = new ColumnRule(title, "", "");
-        return title.equals(ColumnRule.OTHERS) || same.names(column.column().title().text(), column.column().index(), table.head().titles())
-                || (!column.values().label().isEmpty() && same.names(column.values().label(), -1, table.head().titles()));
+        return title.equals(ColumnRule.OTHERS)
+                || same.matches(column.column().title().text(), column.column().index(), table.head().titles())
+                || (!column.values().label().isEmpty() && same.matches(column.values().label(), -1, table.head().titles()));
     }
 }

@@ -47,10 +47,10 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
-    /** @param isOfColumn whether the line is a column's title or legend, and is therefore known to describe the values */
-    static Optional<FactorText> in(String line, boolean isOfColumn) {
+    /** @param describesColumn whether the line is a column's title or legend, and is therefore known to describe the values */
+    static Optional<FactorText> in(String line, boolean describesColumn) {
         String text = NO_FACTOR.matcher(line).replaceAll(" ");
-        text = isOfColumn ? text : SHARE.matcher(text).replaceAll(" ");
+        text = describesColumn ? text : SHARE.matcher(text).replaceAll(" ");
         text = POWER.matcher(text).replaceAll(power -> BigDecimal.ONE.movePointLeft(Integer.parseInt(power.group(1))).toPlainString());
         for (int i = 0; i < PARTS.size(); i++) {
             if (PARTS.get(i).matcher(text).find()) {
@@ -63,7 +63,7 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
             boolean isValue = BEFORE_VALUE.matcher(before).matches();
             boolean isIntroduced = unit.group(2) != null; // The fraction follows a bracket or a word such as "in".
             boolean followsWord = isIntroduced && unit.group("bracket") == null;
-            boolean isUnit = isOfColumn || followsWord || (!isValue && BEFORE_UNIT.matcher(before).matches());
+            boolean isUnit = describesColumn || followsWord || (!isValue && BEFORE_UNIT.matcher(before).matches());
             if (isUnit || (!isValue && WITH_UNIT.matcher(text).find())) {
                 String fraction = unit.group(isIntroduced ? 2 : 3);
                 return of(fraction.substring(fraction.indexOf('/') + 1).strip(), isIntroduced || fraction.contains("/"), !isUnit);

@@ -16,21 +16,21 @@ final class Factors {
     private Factors() {
     }
 
-    static void settle(List<ValueColumn> columns, TableSurvey table, ImportOptions options, Findings findings) {
+    static void resolve(List<ValueColumn> columns, TableSurvey table, ImportOptions options, Findings findings) {
         List<Legend> legends = table.head().remarks().stream().flatMap(line -> Legend.of(line).stream())
                 .filter(legend -> FactorText.in(legend.text(), true).isPresent()).toList();
         List<Quantity> titled = columns.stream().map(column -> column.measure().quantity()).toList();
         List<FactorRule> rules = options.factors();
         for (ValueColumn column : columns) {
             Optional<Legend> legend = Legend.find(legends, column);
-            legend.ifPresent(own -> explain(column, own, titled));
-            Optional<FactorRule> rule = rules.stream().filter(each -> each.names(column, table)).reduce((earlier, later) -> later);
+            legend.ifPresent(own -> applyLegend(column, own, titled));
+            Optional<FactorRule> rule = rules.stream().filter(each -> each.matches(column, table)).reduce((earlier, later) -> later);
             if (rule.isPresent()) {
                 column.scale(rule.get().factor(), "by " + ImportOptions.FACTOR);
             } else if (legend.isPresent()) {
-                follow(column, legend.get().text(), "as said above the table", findings);
+                applyOrAsk(column, legend.get().text(), "as said above the table", findings);
             } else if (column.measure().quantity() != null || column.rule().isPresent()) {
-                follow(column, column.title(), "as the title says", findings); // Other columns keep the factor in their name.
+                applyOrAsk(column, column.title(), "as the title says", findings); // Other columns keep the factor in their name.
             }
         }
         for (String line : table.head().remarks()) {
@@ -38,48 +38,48 @@ final class Factors {
             boolean isLegend = Legend.of(line).filter(legend -> table.head().titles().stream().anyMatch(legend.title()::equalsIgnoreCase)
                     || (legend.title().matches("[A-Z\\d]{1,3}") && legends.size() > 1)).isPresent();
             FactorText.in(line, false).filter(factor -> !isLegend && rules.isEmpty())
-                    .ifPresent(factor -> doubt(line, factor, columns, findings));
+                    .ifPresent(factor -> askOrNote(line, factor, columns, findings));
         }
         for (String line : table.footer()) {
             FactorText.in(line, false).filter(factor -> factor.isCertain() && rules.isEmpty())
-                    .ifPresent(factor -> doubt(line, factor, columns, findings));
+                    .ifPresent(factor -> askOrNote(line, factor, columns, findings));
         }
     }
 
     /** Takes a column's meaning from its legend where needed. In Dutch weather data, for example, RH is rain and not humidity. */
-    private static void explain(ValueColumn column, Legend legend, List<Quantity> titled) {
-        Measure said = legend.measure();
+    private static void applyLegend(ValueColumn column, Legend legend, List<Quantity> titled) {
+        Measure stated = legend.measure();
         Measure own = column.measure();
-        boolean fillsGap = own.quantity() == null && !titled.contains(said.quantity());
-        boolean isRain = own.quantity() != null && said.quantity() == null && legend.text().matches(".*\\d ?mm\\b.*");
+        boolean fillsGap = own.quantity() == null && !titled.contains(stated.quantity());
+        boolean isRain = own.quantity() != null && stated.quantity() == null && legend.text().matches(".*\\d ?mm\\b.*");
         if (fillsGap || isRain) {
-            column.measures(said);
+            column.setMeasure(stated);
         }
     }
 
-    private static void follow(ValueColumn column, String text, String why, Findings findings) {
-        FactorText.in(text, true).ifPresent(said -> {
-            if (said.isCertain() && column.values().isWhole()) {
-                column.scale(said.factor(), why);
+    private static void applyOrAsk(ValueColumn column, String text, String why, Findings findings) {
+        FactorText.in(text, true).ifPresent(stated -> {
+            if (stated.isCertain() && column.values().isWhole()) {
+                column.scale(stated.factor(), why);
             } else {
                 findings.ask(question(Texts.error(text) + " may state a scale factor for " + Texts.shown(column.title()),
-                        column, said.factor()));
+                        column, stated.factor()));
             }
         });
     }
 
     /** Asks about a factor that names no column. If the numbers have decimals, they are probably scaled already, and a note is enough. */
-    private static void doubt(String line, FactorText said, List<ValueColumn> columns, Findings findings) {
+    private static void askOrNote(String line, FactorText stated, List<ValueColumn> columns, Findings findings) {
         String text = "this line may state a scale factor: " + Texts.error(line);
         Quantity about = Measure.of(line, "").quantity();
         List<ValueColumn> named = columns.stream().filter(column -> about != null && column.measure().quantity() == about).toList();
-        List<ValueColumn> meant = (named.isEmpty() ? columns : named).stream().filter(column -> !column.isScaled())
-                .filter(column -> !said.mayBeValue() || !speaksForItself(column)).toList();
-        Optional<ValueColumn> whole = meant.stream().filter(column -> column.values().isWhole()).findFirst();
+        List<ValueColumn> candidates = (named.isEmpty() ? columns : named).stream().filter(column -> !column.isScaled())
+                .filter(column -> !stated.mayBeValue() || !hasPlausibleUnit(column)).toList();
+        Optional<ValueColumn> whole = candidates.stream().filter(column -> column.values().isWhole()).findFirst();
         if (whole.isPresent()) {
             findings.ask(new OpenQuestion(text, "give " + ImportOptions.FACTOR + " for each column that it applies to, such as "
-                    + whole.get().handle() + ':' + said.factor().toPlainString() + ", or '*:1' for none", List.of(), ""));
-        } else if (!meant.isEmpty() && !said.mayBeValue()) {
+                    + whole.get().handle() + ':' + stated.factor().toPlainString() + ", or '*:1' for none", List.of(), ""));
+        } else if (!candidates.isEmpty() && !stated.mayBeValue()) {
             findings.note(text + ". It is not applied; to apply it, give " + ImportOptions.FACTOR + " TITLE:N");
         }
     }
@@ -88,7 +88,7 @@ final class Factors {
      * Whether the column has its own unit and, for a temperature, a mean in the usual range. If not, a line with a unit such as "0.1 °C"
      * probably describes this column.
      */
-    private static boolean speaksForItself(ValueColumn column) {
+    private static boolean hasPlausibleUnit(ValueColumn column) {
         String scale = column.measure().quantity() == Quantity.TEMPERATURE ? column.measure().unit() : "";
         if (scale.isEmpty()) {
             return Measure.hasUnit(column.title()) || column.title().contains("%") || !column.values().unit().isEmpty();

@@ -22,12 +22,12 @@ import sensornet.sensor.source.Texts;
 /** Converts an imported file in two passes: the first decides what the columns mean, the second reads the rows. Not thread-safe. */
 public final class FilePlanner {
     /** Wraps {@link OpenQuestions}, because a {@link Sheet.Visitor} can only throw {@link IOException}. */
-    private static final class Asked extends IOException {
+    private static final class WrappedQuestions extends IOException {
         private static final long serialVersionUID = 1;
 
         private final OpenQuestions questions;
 
-        Asked(OpenQuestions questions) {
+        WrappedQuestions(OpenQuestions questions) {
             super(questions);
             this.questions = questions;
         }
@@ -39,7 +39,7 @@ public final class FilePlanner {
     private final Set<ColumnRule> used = new HashSet<>();
     private final Set<FactorRule> usedFactors = new HashSet<>();
     /** Supplies the partial plan of the table that is being read. Null between files. */
-    private Supplier<TablePlan> soFar;
+    private Supplier<TablePlan> partialPlan;
 
     /** @param spool receives the readings; if a conversion throws, the spool is incomplete and must be discarded */
     public FilePlanner(ImportOptions options, RowSpool spool, Instant now) {
@@ -70,13 +70,13 @@ public final class FilePlanner {
                 plans.addAll(convert(choose(List.of(series.get(i))).get(0), SensorNaming.ofFile(own + '-' + (i + 1))));
             }
         }
-        soFar = null;
+        partialPlan = null;
         return plans;
     }
 
     /** Returns the partial plan after {@link #convert} has thrown, or empty if no table was found. */
     public Optional<TablePlan> planSoFar() {
-        return Optional.ofNullable(soFar).map(Supplier::get);
+        return Optional.ofNullable(partialPlan).map(Supplier::get);
     }
 
     private List<SheetSurvey> choose(List<Sheet> sheets) throws IOException, OpenQuestions {
@@ -120,9 +120,9 @@ public final class FilePlanner {
         Map<TableHead, TableConverter> converters = new LinkedHashMap<>();
         for (TableSurvey table : survey.tables()) {
             String source = source(survey.sheet(), table.head());
-            soFar = () -> table.outline(source);
+            partialPlan = () -> table.outline(source);
             TableConverter converter = new TableConverter(table, sensor, options, now);
-            soFar = () -> converter.plan(source, table.outline(source).notes());
+            partialPlan = () -> converter.plan(source, table.outline(source).notes());
             converter.requireAnswers();
             converters.put(table.head(), converter);
         }
@@ -167,7 +167,7 @@ public final class FilePlanner {
                     try {
                         converter.convert(row, spool);
                     } catch (OpenQuestions e) {
-                        throw new Asked(e);
+                        throw new WrappedQuestions(e);
                     }
                 }
 
@@ -178,7 +178,7 @@ public final class FilePlanner {
                     }
                 }
             });
-        } catch (Asked e) {
+        } catch (WrappedQuestions e) {
             throw e.questions;
         }
         return others;

@@ -162,7 +162,7 @@ public final class ImportOptions {
         return all(NO_VALUE).stream().filter(code -> !code.equals(NO_CODES)).map(code -> NumberText.parse(code).value()).toList();
     }
 
-    boolean findsCodes() {
+    boolean detectsNoValueCodes() {
         return !all(NO_VALUE).contains(NO_CODES);
     }
 

@@ -16,7 +16,7 @@ import sensornet.imports.file.TextRecord;
  * "parameter, value, unit", the first cell is the label of the value, and the last one its unit.
  */
 final class LabelColumns {
-    private static final int MOST_ENTITIES = 100;
+    private static final int MAX_ENTITIES = 100;
 
     private final List<Title> titles;
     private final List<TextRecord> sample;
@@ -27,7 +27,7 @@ final class LabelColumns {
     private final int systemColumn;
     /** The index of Home Assistant's entity id column, or -1. Its history has no units; only the id's suffix names the quantity. */
     private final int entityColumn;
-    private final Map<String, String> entityLabels = BoundedMap.of(MOST_ENTITIES);
+    private final Map<String, String> entityLabels = BoundedMap.of(MAX_ENTITIES);
 
     /** Detects the label and unit columns from the table's titles and a sample of its first rows. */
     LabelColumns(List<String> texts, List<TextRecord> sample) {
@@ -82,7 +82,7 @@ final class LabelColumns {
         if (hasNumbers(column) || sample.stream().anyMatch(row -> row.cell(column).isEmpty())) {
             return false;
         }
-        return title.is(Vocabulary.QUANTITY_LABEL) || holdsQuantityWords(column) || goesWithUnits(column);
+        return title.is(Vocabulary.QUANTITY_LABEL) || holdsQuantityWords(column) || pairsWithUnits(column);
     }
 
     /** Whether a cell is just a word such as "temperature" or "humidity", which marks a label column whatever its title. */
@@ -91,7 +91,7 @@ final class LabelColumns {
     }
 
     /** Whether the column's texts pair one-to-one with the units, and at least one names a quantity, as "Water temperature" does. */
-    private boolean goesWithUnits(int column) {
+    private boolean pairsWithUnits(int column) {
         if (titles.get(column).is(Vocabulary.ID) || titles.get(column).is(Vocabulary.PART_OF_ID)) {
             return false;
         }

@@ -12,7 +12,7 @@ import sensornet.imports.cell.Stamp;
  * the clock steps back. The logic is mirrored for a file in descending time order.
  */
 final class LocalClock {
-    private static final int MOST_SEEN = 4_000;
+    private static final int MAX_SEEN = 4_000;
 
     private final boolean descending;
     /**
@@ -27,7 +27,7 @@ final class LocalClock {
     /** The latest gap between two rows that followed the file's time order, in seconds, or 0 if there has been none. */
     private long interval;
     /** The DST transition whose repeated hour contains the previous row, or null if that row was outside any repeated hour. */
-    private ZoneOffsetTransition change;
+    private ZoneOffsetTransition transition;
     private boolean hasStepped;
     private boolean beginsAfterStep;
     private boolean missedStep;
@@ -40,16 +40,16 @@ final class LocalClock {
 
     /** Advances to a local time outside the repeated hour. */
     void pass(long time) {
-        missedStep |= change != null && !hasStepped;
-        change = null;
+        missedStep |= transition != null && !hasStepped;
+        transition = null;
         advance(time);
     }
 
     /** Advances to a local time inside the repeated hour, and returns its UTC offset. */
     ZoneOffset passRepeatedHour(long time, ZoneOffsetTransition overlap, String cells) {
         boolean isTwin = false;
-        if (!overlap.equals(change)) {
-            change = overlap;
+        if (!overlap.equals(transition)) {
+            transition = overlap;
             if (!overlap.equals(seenIn)) {
                 seen.clear();
                 seenIn = overlap;
@@ -64,7 +64,7 @@ final class LocalClock {
         } else if (descending ? time > previous : time < previous) {
             hasStepped = true;
         }
-        if (seen.size() < MOST_SEEN) {
+        if (seen.size() < MAX_SEEN) {
             seen.putIfAbsent(Objects.hash(time, cells), hasStepped);
         }
         previousCells = cells;

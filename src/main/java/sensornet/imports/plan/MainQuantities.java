@@ -104,15 +104,15 @@ final class MainQuantities {
 
     /** Returns the temperature columns that match the humidity's location better than the main temperature does. */
     private List<ValueColumn> closerTemperatures(ValueColumn humidity, ValueColumn main) {
-        List<String> there = placeOf(humidity);
+        List<String> location = placeOf(humidity);
         Stream<ValueColumn> others = columns.stream()
                 .filter(column -> column.main() == null && column.rule().isEmpty() && isCandidate(column, Quantity.TEMPERATURE));
-        if (there.isEmpty()) {
+        if (location.isEmpty()) {
             // In a table with "Outdoor temp" and "Barn temp", a plain "Humidity" may belong to the barn.
             boolean choseOutside = main.rule().isEmpty() && placeOf(main).contains(OUTSIDE);
             return choseOutside ? others.filter(column -> rank(column, columns) == Rank.QUALIFIED).toList() : List.of();
         }
-        return placeOf(main).containsAll(there) ? List.of() : others.filter(column -> placeOf(column).containsAll(there)).toList();
+        return placeOf(main).containsAll(location) ? List.of() : others.filter(column -> placeOf(column).containsAll(location)).toList();
     }
 
     /** Whether both titles name a place, and just one of these is outside. */
@@ -126,10 +126,10 @@ final class MainQuantities {
     private static List<String> placeOf(ValueColumn column) {
         return column.measure().qualifiers().stream()
                 .filter(word -> !Vocabulary.AVERAGE.matcher(word).matches() && !Vocabulary.MEASURED.matcher(word).matches())
-                .map(MainQuantities::usualWord).toList();
+                .map(MainQuantities::normalizePlace).toList();
     }
 
-    private static String usualWord(String place) {
+    private static String normalizePlace(String place) {
         if (Vocabulary.OUTDOOR.matcher(place).matches()) {
             return OUTSIDE;
         }
@@ -156,9 +156,9 @@ final class MainQuantities {
         boolean isOne = best.stream().map(column -> column.measure().qualifiers()).distinct().count() <= 1
                 && (best.stream().map(column -> column.measure().unit()).distinct().count() == best.size()
                         || best.stream().map(column -> column.handle()).distinct().count() == 1);
-        List<ValueColumn> open = candidates.stream().filter(column -> best.contains(column) || isRival(column, best.get(0))).toList();
-        if (quantity == Quantity.TEMPERATURE && (!isOne || open.size() > best.size())) {
-            askWhich(open);
+        List<ValueColumn> choices = candidates.stream().filter(column -> best.contains(column) || isRival(column, best.get(0))).toList();
+        if (quantity == Quantity.TEMPERATURE && (!isOne || choices.size() > best.size())) {
+            askWhich(choices);
         }
         return isOne ? best : List.of();
     }
@@ -169,11 +169,11 @@ final class MainQuantities {
      */
     private boolean isRival(ValueColumn column, ValueColumn plainest) {
         Measure measure = column.measure();
-        if (isWeather || placeOf(column).equals(placeOf(plainest)) || measure.says(Vocabulary.OF_LOGGER)) {
+        if (isWeather || placeOf(column).equals(placeOf(plainest)) || measure.hasQualifier(Vocabulary.OF_LOGGER)) {
             return false;
         }
-        boolean isBesideAmbient = Title.of(plainest.title()).words().contains("ambient") && !measure.says(Vocabulary.ASIDE);
-        return !measure.saysOnly(Vocabulary.SECONDARY) || isBesideAmbient;
+        boolean isBesideAmbient = Title.of(plainest.title()).words().contains("ambient") && !measure.hasQualifier(Vocabulary.AUXILIARY);
+        return !measure.hasOnlyQualifiers(Vocabulary.SECONDARY) || isBesideAmbient;
     }
 
     /** Whether a title such as "Fridge upper" may be a probe and not a limit. False for weather data, where it is a high or low. */
@@ -195,7 +195,7 @@ final class MainQuantities {
     private boolean isCandidate(ValueColumn column, Quantity quantity) {
         Measure measure = column.measure();
         if (measure.quantity() == null && columns.size() == 1 && Title.of(column.title()).is(Vocabulary.ANY_VALUE)) {
-            return quantity == Quantity.TEMPERATURE && remarked.speaksOfTemperature();
+            return quantity == Quantity.TEMPERATURE && remarked.statesTemperatureUnit();
         }
         if (measure.quantity() == null) { // A bare "T" is a temperature if the table also has a humidity.
             return quantity == Quantity.TEMPERATURE && column.title().equalsIgnoreCase("t")
@@ -224,7 +224,8 @@ final class MainQuantities {
     private static boolean isMisleading(ValueColumn column) {
         Measure measure = column.measure();
         if (measure.isNamed()) {
-            return measure.unit().isEmpty() && measure.says(Vocabulary.OF_SUPPLY) && !TitleMeaning.of(column.title(), "").isUnderstood();
+            return measure.unit().isEmpty() && measure.hasQualifier(Vocabulary.POWER_SUPPLY)
+                    && !TitleMeaning.of(column.title(), "").isUnderstood();
         }
         return measure.unit().equals("k") && column.values().unit().isEmpty() && !column.title().matches("(?i).*(?:kelvin|\u00b0|deg).*")
                 && !TitleMeaning.of("temperature " + String.join(" ", measure.qualifiers()), "").isUnderstood();
@@ -235,19 +236,19 @@ final class MainQuantities {
         if (measure.quantity() == Quantity.HUMIDITY && !place.isEmpty() && measure.qualifiers().equals(place)) {
             return Rank.AT_TEMPERATURE;
         }
-        if (measure.says(Vocabulary.MEASURED) || isBesideSetPoint(column, all)) {
+        if (measure.hasQualifier(Vocabulary.MEASURED) || isBesideSetPoint(column, all)) {
             return Rank.MEASURED;
         }
         if (measure.qualifiers().isEmpty()) {
             return Rank.PLAIN;
         }
-        if (measure.saysOnly(Vocabulary.AVERAGE)) {
+        if (measure.hasOnlyQualifiers(Vocabulary.AVERAGE)) {
             return Rank.AVERAGE;
         }
-        if (isWeather && measure.saysOnly(Vocabulary.OUTDOOR)) {
+        if (isWeather && measure.hasOnlyQualifiers(Vocabulary.OUTDOOR)) {
             return Rank.OUTDOOR;
         }
-        if (measure.quantity() == Quantity.PRESSURE && measure.says(Vocabulary.AT_STATION)) {
+        if (measure.quantity() == Quantity.PRESSURE && measure.hasQualifier(Vocabulary.AT_STATION)) {
             return Rank.AT_STATION;
         }
         return isAside(measure) ? Rank.ASIDE : Rank.QUALIFIED;
@@ -255,7 +256,7 @@ final class MainQuantities {
 
     /** Whether the column is a thermostat's room value, and an unqualified column changes less often and so is the set point. */
     private boolean isBesideSetPoint(ValueColumn column, List<ValueColumn> all) {
-        if (!isThermostat || !column.measure().says(Vocabulary.OF_ROOM)) {
+        if (!isThermostat || !column.measure().hasQualifier(Vocabulary.OF_ROOM)) {
             return false;
         }
         return all.stream().anyMatch(other -> other.measure().qualifiers().isEmpty()
@@ -263,6 +264,7 @@ final class MainQuantities {
     }
 
     private boolean isAside(Measure measure) {
-        return measure.says(Vocabulary.OF_LOGGER) || (isWeather && (measure.says(Vocabulary.ASIDE) || !measure.isNamed()));
+        return measure.hasQualifier(Vocabulary.OF_LOGGER)
+                || (isWeather && (measure.hasQualifier(Vocabulary.AUXILIARY) || !measure.isNamed()));
     }
 }

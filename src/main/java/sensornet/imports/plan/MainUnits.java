@@ -23,7 +23,7 @@ final class MainUnits {
     private static final double SURELY_CELSIUS = 32;
     private static final double HOTTEST_DAY_CELSIUS = 50;
     private static final double HOTTEST_DAY_FAHRENHEIT = 130;
-    private static final double LEAST_KELVIN = 60;
+    private static final double MIN_KELVIN = 60;
     private static final Pattern IMPERIAL = Pattern.compile("(?i).*(?<![a-z])(?:mph|inhg)(?![a-z]).*");
     private static final Map<String, String> SHOWN = Map.of("c", "\u00b0C", "f", "\u00b0F", "k", "K",
             "hpa", "hPa", "pa", "Pa", "kpa", "kPa", "inhg", "inHg", "mmhg", "mmHg");
@@ -62,41 +62,41 @@ final class MainUnits {
 
     /** Assigns the column to the given main quantity, with the conversion that its unit needs. */
     void convert(ValueColumn column, Quantity quantity) {
-        String ruled = column.rule().map(ColumnRule::unit).orElse("");
+        String mappedUnit = column.rule().map(ColumnRule::unit).orElse("");
         if (quantity == Quantity.TEMPERATURE) {
-            temperature(column, ruled);
+            temperature(column, mappedUnit);
         } else if (quantity == Quantity.HUMIDITY) {
-            humidity(column, ruled);
+            humidity(column, mappedUnit);
         } else {
-            pressure(column, ruled);
+            pressure(column, mappedUnit);
         }
     }
 
-    /** @param ruled the unit given with {@code --map}, or an empty string */
-    private void temperature(ValueColumn column, String ruled) {
-        String own = ownScale(column, ruled);
+    /** @param mappedUnit the unit given with {@code --map}, or an empty string */
+    private void temperature(ValueColumn column, String mappedUnit) {
+        String own = ownScale(column, mappedUnit);
         List<String> above = remarked.scales();
         List<String> beside = scalesBeside(column);
         Optional<String> given = options.temperatureUnit();
         if (!own.isEmpty()) {
-            followFile(column, own, "");
-        } else if (!ruled.isEmpty()) {
-            become(column, Quantity.TEMPERATURE, ruled, " as given");
+            useStatedScale(column, own, "");
+        } else if (!mappedUnit.isEmpty()) {
+            makeMain(column, Quantity.TEMPERATURE, mappedUnit, " as given");
         } else if (above.size() == 1) {
-            followFile(column, above.get(0), " as said above the table");
+            useStatedScale(column, above.get(0), " as said above the table");
         } else if (given.isPresent()) {
-            become(column, Quantity.TEMPERATURE, given.get(), " as given");
+            makeMain(column, Quantity.TEMPERATURE, given.get(), " as given");
         } else if (beside.size() == 1) {
-            become(column, Quantity.TEMPERATURE, beside.get(0), " like the other columns");
+            makeMain(column, Quantity.TEMPERATURE, beside.get(0), " like the other columns");
         } else {
             assumeCelsius(column, above.size() > 1 || beside.size() > 1);
         }
     }
 
     /** Returns the temperature scale stated in the title or cells, or an empty string if there is none or an option overrides it. */
-    private String ownScale(ValueColumn column, String ruled) {
+    private String ownScale(ValueColumn column, String mappedUnit) {
         Measure measure = column.measure();
-        if (measure.quantity() != Quantity.TEMPERATURE || isTypeK(column) || isOverruled(column, ruled)) {
+        if (measure.quantity() != Quantity.TEMPERATURE || isTypeK(column) || isOverruled(column, mappedUnit)) {
             return "";
         }
         return measure.unit();
@@ -104,7 +104,7 @@ final class MainUnits {
 
     /** Whether the K in a title such as "Temp K" means a type K thermocouple, because the values are too low for kelvin. */
     private static boolean isTypeK(ValueColumn column) {
-        return column.measure().unit().equals("k") && column.mean() < LEAST_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
+        return column.measure().unit().equals("k") && column.mean() < MIN_KELVIN && !column.title().matches(".*(?:[(\\[]K|elvin).*");
     }
 
     /**
@@ -113,7 +113,7 @@ final class MainUnits {
      * directly after the word for temperature, as in {@code Temp_C_Avg}, or a pair such as {@code temp1c} and {@code temp1f}, which is one
      * measurement in two scales.
      */
-    private boolean isOverruled(ValueColumn column, String ruled) {
+    private boolean isOverruled(ValueColumn column, String mappedUnit) {
         if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
             return false;
         }
@@ -121,7 +121,7 @@ final class MainUnits {
         boolean hasTwin = columns.stream().map(ValueColumn::measure).filter(other -> other.quantity() == Quantity.TEMPERATURE)
                 .anyMatch(other -> other.qualifiers().equals(own.qualifiers()) && !other.unit().equals(own.unit()));
         boolean isStated = column.title().matches("(?is).*" + BEFORE_A_SCALE + own.unit() + "(?![\\p{L}\\d]).*");
-        return !ruled.isEmpty() || (options.temperatureUnit().isPresent() && !isStated && !hasTwin);
+        return !mappedUnit.isEmpty() || (options.temperatureUnit().isPresent() && !isStated && !hasTwin);
     }
 
     /** Returns the distinct scales ("c" or "f") of the table's temperature columns for other locations. */
@@ -131,11 +131,11 @@ final class MainUnits {
                 .map(Measure::unit).filter(unit -> unit.matches("[cf]")).distinct().toList();
     }
 
-    private void followFile(ValueColumn column, String scale, String why) {
+    private void useStatedScale(ValueColumn column, String scale, String why) {
         if (options.temperatureUnit().filter(given -> !given.equals(scale)).isPresent()) {
             findings.note(ImportOptions.UNIT + " is not used: the file says " + SHOWN.get(scale));
         }
-        become(column, Quantity.TEMPERATURE, scale, why);
+        makeMain(column, Quantity.TEMPERATURE, scale, why);
     }
 
     private void assumeCelsius(ValueColumn column, boolean fileHasSeveralScales) {
@@ -147,11 +147,11 @@ final class MainUnits {
         }
         findings.note(Texts.shown(column.title()) + " has no unit and is taken as \u00b0C; if it is in \u00b0F, give "
                 + ImportOptions.UNIT + " F");
-        become(column, Quantity.TEMPERATURE, "c", " assumed");
+        makeMain(column, Quantity.TEMPERATURE, "c", " assumed");
     }
 
     private static boolean looksLikeFahrenheit(ValueColumn column) {
-        return column.mean() >= SURELY_CELSIUS || (column.most() > HOTTEST_DAY_CELSIUS && column.most() < HOTTEST_DAY_FAHRENHEIT);
+        return column.mean() >= SURELY_CELSIUS || (column.max() > HOTTEST_DAY_CELSIUS && column.max() < HOTTEST_DAY_FAHRENHEIT);
     }
 
     private boolean hasImperialUnits() {
@@ -159,15 +159,15 @@ final class MainUnits {
                 || (other.measure().quantity() == Quantity.PRESSURE && pressureUnit(other).equals("inhg")));
     }
 
-    private void humidity(ValueColumn column, String ruled) {
-        if (ruled.equals(ColumnRule.FRACTION)) {
+    private void humidity(ValueColumn column, String mappedUnit) {
+        if (mappedUnit.equals(ColumnRule.FRACTION)) {
             column.becomeMain(Quantity.HUMIDITY, "", digits -> {
                 String percent = digits.matches(".*[eE].{3,}") ? "" : new BigDecimal(digits).movePointRight(2).toPlainString();
                 return Numbers.isNumber(percent) ? percent : null;
             }, "from a fraction");
             return;
         }
-        if (ruled.isEmpty() && !column.title().contains("%") && column.most() <= 1 && column.mean() > 0) {
+        if (mappedUnit.isEmpty() && !column.title().contains("%") && column.max() <= 1 && column.mean() > 0) {
             findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " is never above 1, so it may be a fraction, not a percentage",
                     "give --map " + column.handle() + ":humidity_fraction, or humidity_pct if it is in percent",
                     Stream.of(ColumnRule.FRACTION, "pct").map(each ->
@@ -176,11 +176,11 @@ final class MainUnits {
         column.becomeMain(Quantity.HUMIDITY, "", null, "");
     }
 
-    private void pressure(ValueColumn column, String ruled) {
+    private void pressure(ValueColumn column, String mappedUnit) {
         String own = ownPressureUnit(column);
-        String stated = own.isEmpty() ? ruled : own;
+        String stated = own.isEmpty() ? mappedUnit : own;
         if (!stated.isEmpty()) {
-            become(column, Quantity.PRESSURE, stated, "");
+            makeMain(column, Quantity.PRESSURE, stated, "");
             return;
         }
         String unit = pressureUnit(column);
@@ -192,7 +192,7 @@ final class MainUnits {
             findings.ask(OpenQuestion.choice(Texts.shown(column.title()) + " has no unit",
                     "give --map " + column.handle() + ":pressure_hpa, or another unit such as pressure_mmhg", choices));
         }
-        become(column, Quantity.PRESSURE, unit.isEmpty() ? "hpa" : unit, " by its values");
+        makeMain(column, Quantity.PRESSURE, unit.isEmpty() ? "hpa" : unit, " by its values");
     }
 
     private static String ownPressureUnit(ValueColumn column) {
@@ -228,7 +228,7 @@ final class MainUnits {
     }
 
     /** Makes the column a main quantity. {@code why} explains the choice of unit in the import plan, and may be empty. */
-    private static void become(ValueColumn column, Quantity quantity, String unit, String why) {
+    private static void makeMain(ValueColumn column, Quantity quantity, String unit, String why) {
         UnitConversion conversion = UnitConversion.of(quantity, unit).orElseThrow();
         String shown = SHOWN.getOrDefault(unit, unit) + why;
         if (conversion.isIdentity()) {

@@ -21,9 +21,9 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return TitleMeaning.hasUnit(title);
     }
 
-    /** @param written the unit found in the cells, which takes precedence over the title's unit */
-    static Measure of(String text, String written) {
-        TitleMeaning title = TitleMeaning.of(text, written);
+    /** @param cellUnit the unit found in the cells, which takes precedence over the title's unit */
+    static Measure of(String text, String cellUnit) {
+        TitleMeaning title = TitleMeaning.of(text, cellUnit);
         return new Measure(Quantity.measuring(title.quantity()), title.unit(), title.qualifiers(), title.isMeasured(), title.isNamed());
     }
 
@@ -32,12 +32,12 @@ record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean 
         return new Measure(quantity, unit, qualifiers.stream().map(each -> each.equals(word) ? other : each).toList(), isMeasured, isNamed);
     }
 
-    boolean says(Pattern word) {
+    boolean hasQualifier(Pattern word) {
         return qualifiers.stream().anyMatch(each -> word.matcher(each).matches());
     }
 
     /** Whether every qualifier either matches the pattern or means "average". */
-    boolean saysOnly(Pattern word) {
+    boolean hasOnlyQualifiers(Pattern word) {
         return qualifiers.stream().allMatch(each -> word.matcher(each).matches() || Vocabulary.AVERAGE.matcher(each).matches());
     }
 }

@@ -48,7 +48,7 @@ record RemarkedUnits(List<String> remarks) {
     }
 
     /** Whether a line gives the unit of a temperature, as "Temperature unit: Fahrenheit" does. */
-    boolean speaksOfTemperature() {
+    boolean statesTemperatureUnit() {
         return scales(remark -> Title.of(remark).has(Vocabulary.UNIT) && !US_UNITS.matcher(remark).matches()).size() == 1;
     }
 

@@ -17,12 +17,12 @@ interface RowTime {
     long of(TextRecord row, String series, Supplier<String> content) throws OpenQuestions;
 
     /** Returns an approximate time for comparing rows, or {@link #NONE} if it is unknown. Rows may be passed in any order. */
-    long rough(TextRecord row);
+    long roughTime(TextRecord row);
 
     boolean isDescending();
 
     /** Whether the rows have only a date. */
-    boolean lacksClock();
+    boolean isDateOnly();
 
     /** Whether the time zone comes from the user and not from the file. */
     boolean usesGivenZone();

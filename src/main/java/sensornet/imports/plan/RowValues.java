@@ -17,7 +17,7 @@ final class RowValues {
     private static final int MAIN = Quantity.values().length;
 
     /** A value column and the index of its quantity in {@link #names}. */
-    private record Slot(ValueColumn column, int place) {
+    private record Slot(ValueColumn column, int index) {
     }
 
     /** A table column with a slot for each quantity that it holds, keyed by {@link ColumnSurvey#key}. */
@@ -61,8 +61,8 @@ final class RowValues {
             Slot slot = source.slots().get(ColumnSurvey.key(naming.label(source.index(), row), naming.unit(source.index(), row, number)));
             String value = slot == null ? null : slot.column().take(number, cell);
             // If a measurement appears in two units, prefer the value that needs no conversion.
-            if (value != null && (digits[slot.place()] == null || !slot.column().isConverted())) {
-                digits[slot.place()] = value;
+            if (value != null && (digits[slot.index()] == null || !slot.column().isConverted())) {
+                digits[slot.index()] = value;
                 hasValue = true;
             }
         }
@@ -71,17 +71,17 @@ final class RowValues {
 
     private String joined(TextRecord row) throws UnreadableFile {
         text.setLength(0);
-        int further = 0;
+        int extraFields = 0;
         for (int i = 0; i < digits.length; i++) {
             if (i < MAIN) {
                 text.append(i == 0 ? "" : "|").append(digits[i] == null ? "" : digits[i]);
             } else if (digits[i] != null) {
                 text.append('|').append(names.get(i)).append('=').append(digits[i]);
-                further++;
+                extraFields++;
             }
         }
-        if (further > Payload.MOST_FURTHER) {
-            throw new UnreadableFile("line " + row.line() + " has " + further + " extra fields, but a reading can have at most "
+        if (extraFields > Payload.MOST_FURTHER) {
+            throw new UnreadableFile("line " + row.line() + " has " + extraFields + " extra fields, but a reading can have at most "
                     + Payload.MOST_FURTHER + ": leave some out with --map TITLE:-, or map the columns that you want and add --map '*:-'");
         }
         return text.toString();

@@ -24,7 +24,7 @@ import sensornet.sensor.source.SensorIds;
  * or goes back where the column changes. An id that never repeats is usually just a row number.
  */
 final class SensorNaming {
-    private static final int CHECKSUM = 9;
+    private static final int CHECKSUM_LENGTH = 9;
 
     /** How strongly a column's title suggests that the column names sensors, from strongest to weakest. */
     private enum IdTitle {
@@ -76,17 +76,17 @@ final class SensorNaming {
         this.time = time;
         this.fallback = fallback;
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.SENSOR);
-        List<ColumnSurvey> free = roles.free();
+        List<ColumnSurvey> free = roles.unassigned();
         List<ColumnSurvey> chosen = mapped.isEmpty() ? byTitle(free, options.sensor().isPresent()) : mapped;
         if (mapped.isEmpty() && chosen.stream().allMatch(column -> column.distinct() == 1)) {
             List<ColumnSurvey> shaped = byShape(free, findings);
             chosen = shaped.isEmpty() ? chosen : shaped;
         }
         columns = chosen.stream().sorted(Comparator.comparingInt(ColumnSurvey::index)).toList();
-        columns.forEach(column -> roles.give(column, "names the sensor"));
+        columns.forEach(column -> roles.assign(column, "names the sensor"));
         columns.stream().filter(this::hasHeadings).forEach(column -> headings.put(column, ""));
         free.stream().filter(column -> IdTitle.of(column).isAtLeastLikely() && !isMeasured(column))
-                .forEach(column -> roles.give(column, "an id, not recorded"));
+                .forEach(column -> roles.assign(column, "an id, not recorded"));
         if (!columns.isEmpty() && options.sensor().isPresent() && columns.get(0).filled() == table.rows()) {
             findings.note("--sensor is not used: column " + columns.get(0).shown() + " names the sensors; --map "
                     + (columns.get(0).index() + 1) + ":- ignores that column");
@@ -101,12 +101,12 @@ final class SensorNaming {
         if (!column.isWholeNumbers()) {
             return true;
         }
-        boolean variesOverTime = column.distinct() > 1 && !breaksTime(column);
+        boolean variesOverTime = column.distinct() > 1 && !splitsSeries(column);
         return variesOverTime || table.columns().stream().noneMatch(other -> other != column && other.isNumbers() && !other.namesTime());
     }
 
-    private boolean repeats(ColumnSurvey column, int most) {
-        return column.distinct() <= most && 4L * column.distinct() <= 3 * column.filled();
+    private boolean repeats(ColumnSurvey column, int maxDistinct) {
+        return column.distinct() <= maxDistinct && 4L * column.distinct() <= 3 * column.filled();
     }
 
     /** Returns the column whose title most clearly names sensors, plus any other id columns needed to distinguish sensors. */
@@ -115,7 +115,7 @@ final class SensorNaming {
                 .sorted(Comparator.comparing(IdTitle::of).thenComparing(ColumnSurvey::distinct, Comparator.reverseOrder())).toList();
         List<ColumnSurvey> chosen = new ArrayList<>();
         for (ColumnSurvey column : named) {
-            if (chosen.isEmpty() || (splits(column, chosen) && (!IdTitle.of(chosen.get(0)).isSure() || breaksTime(column)))) {
+            if (chosen.isEmpty() || (splits(column, chosen) && (!IdTitle.of(chosen.get(0)).isSure() || splitsSeries(column)))) {
                 chosen.add(column);
             }
         }
@@ -126,10 +126,10 @@ final class SensorNaming {
     private boolean namesSensorsByTitle(ColumnSurvey column, boolean hasOption) {
         boolean varies = column.distinct() > 1;
         boolean isOverruled = hasOption && !varies;
-        boolean repeats = repeats(column, ColumnSurvey.MOST_IDS);
+        boolean repeats = repeats(column, ColumnSurvey.MAX_IDS);
         return switch (IdTitle.of(column)) {
             case OWN, SURE -> varies || !hasHeadings(column); // A single heading is a remark, like a name above the table.
-            case LIKELY -> hasNamesInMostRows(column) && (repeats || standsStill(column)) && !isOverruled;
+            case LIKELY -> hasNamesInMostRows(column) && (repeats || timeStalls(column)) && !isOverruled;
             case PARTIAL -> hasNamesInMostRows(column) && repeats && varies;
             case NONE -> false;
         };
@@ -146,7 +146,7 @@ final class SensorNaming {
         }
         // A repeated name may begin another export of the same logger, or it may alternate with an unnamed sensor.
         boolean isFrequent = 3 * column.filled() > table.rows();
-        boolean sharesItsTime = standsStill(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
+        boolean sharesItsTime = timeStalls(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
         return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
     }
 
@@ -166,7 +166,7 @@ final class SensorNaming {
         List<ColumnSurvey> few = free.stream().filter(this::hasFewNames).toList();
         List<ColumnSurvey> words = few.stream().filter(ColumnSurvey::isText).toList();
         for (ColumnSurvey column : words) {
-            if (breaksTime(column) && !isRareStatus(column)) {
+            if (splitsSeries(column) && !isRareStatus(column)) {
                 return List.of(column);
             }
         }
@@ -178,7 +178,7 @@ final class SensorNaming {
             if (hasBareValue || alternatesLikeSensors(column, free)) {
                 return List.of(column);
             }
-            if (!isCircumstance(column)) {
+            if (!describesConditions(column)) {
                 findings.ask(questionAbout(column));
                 return List.of();
             }
@@ -199,20 +199,20 @@ final class SensorNaming {
 
     /** Whether the column alternates between letters, as in A, B, A, B. Otherwise a single letter is treated as a status. */
     private boolean isLettered(ColumnSurvey column) {
-        return takesTurns(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
+        return changesEveryRow(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
     }
 
-    private boolean takesTurns(ColumnSurvey column) {
+    private boolean changesEveryRow(ColumnSurvey column) {
         return column.changes() == table.rows() - 1;
     }
 
     private boolean alternatesLikeSensors(ColumnSurvey column, List<ColumnSurvey> free) {
         boolean changesOften = 3 * column.changes() > table.rows() && column.changes() > column.distinct();
-        return takesTurns(column) || (changesOften && separatesValues(column, free));
+        return changesEveryRow(column) || (changesOften && separatesValues(column, free));
     }
 
     /** Whether the column describes conditions during one continuous series, as recurring runs of "sunny" and "cloudy" do. */
-    private boolean isCircumstance(ColumnSurvey column) {
+    private boolean describesConditions(ColumnSurvey column) {
         boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
         return comesBackInRuns && isOneSeries(column);
     }
@@ -236,7 +236,7 @@ final class SensorNaming {
         if (isTitledAsValue || !column.isWholeNumbers() || column.greatest() < 1) {
             return false;
         }
-        return takesTurns(column) && standsStill(column);
+        return changesEveryRow(column) && timeStalls(column);
     }
 
     /**
@@ -250,7 +250,7 @@ final class SensorNaming {
         List<TextRecord> rows = table.sample();
         List<ColumnSurvey.Step> within = IntStream.range(1, rows.size()).mapToObj(i -> new ColumnSurvey.Step(rows.get(i - 1), rows.get(i)))
                 .filter(step -> step.before().cell(column.index()).equals(step.after().cell(column.index()))).toList();
-        return column.steps().stream().noneMatch(this::standsStill) && (temperatures.isEmpty() ? numbers : temperatures).stream()
+        return column.steps().stream().noneMatch(this::timeStalls) && (temperatures.isEmpty() ? numbers : temperatures).stream()
                 .noneMatch(measured -> meanChange(measured, column.steps()) > 2 * meanChange(measured, within));
     }
 
@@ -283,14 +283,14 @@ final class SensorNaming {
     }
 
     /** Whether the time repeats or goes back in at least half of the sampled rows where the column changes. */
-    private boolean standsStill(ColumnSurvey column) {
-        long still = column.steps().stream().filter(this::standsStill).count();
+    private boolean timeStalls(ColumnSurvey column) {
+        long still = column.steps().stream().filter(this::timeStalls).count();
         return still > 0 && 2 * still >= column.steps().size();
     }
 
-    private boolean standsStill(ColumnSurvey.Step step) {
-        long before = time.rough(step.before());
-        long after = time.rough(step.after());
+    private boolean timeStalls(ColumnSurvey.Step step) {
+        long before = time.roughTime(step.before());
+        long after = time.roughTime(step.after());
         return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
     }
 
@@ -298,11 +298,11 @@ final class SensorNaming {
      * Whether the column splits the rows into separate time series. Either the time does not advance where the column changes, or it has an
      * id-like title and repeating whole numbers while another column holds a measurement.
      */
-    private boolean breaksTime(ColumnSurvey column) {
-        if (standsStill(column)) {
+    private boolean splitsSeries(ColumnSurvey column) {
+        if (timeStalls(column)) {
             return true;
         }
-        boolean isNumberedId = column.isWholeNumbers() && IdTitle.of(column) != IdTitle.NONE && repeats(column, ColumnSurvey.MOST_IDS);
+        boolean isNumberedId = column.isWholeNumbers() && IdTitle.of(column) != IdTitle.NONE && repeats(column, ColumnSurvey.MAX_IDS);
         return isNumberedId && table.columns().stream().anyMatch(other -> other != column && Measure.isKnown(other.title().text()));
     }
 
@@ -324,8 +324,8 @@ final class SensorNaming {
             return fallback;
         }
         String key = name.length() > 4 * Ids.MAX_LENGTH ? id(name) : name;
-        if (ids.size() == ColumnSurvey.MOST_IDS && !ids.containsKey(key)) {
-            throw new UnreadableFile("column " + columns.get(0).shown() + " names more than " + ColumnSurvey.MOST_IDS
+        if (ids.size() == ColumnSurvey.MAX_IDS && !ids.containsKey(key)) {
+            throw new UnreadableFile("column " + columns.get(0).shown() + " names more than " + ColumnSurvey.MAX_IDS
                     + " sensors: give --map "
                     + (columns.get(0).index() + 1) + ":- if these are row ids");
         }
@@ -340,8 +340,8 @@ final class SensorNaming {
 
     /** Returns the id for one channel of a sensor, or the sensor's own id if {@code channel} is empty. */
     String ofChannel(String sensor, String channel) throws UnreadableFile {
-        if (channelIds.size() > ColumnSurvey.MOST_IDS) {
-            throw new UnreadableFile("it has more than " + ColumnSurvey.MOST_IDS + " channels: leave out " + ImportOptions.CHANNELS);
+        if (channelIds.size() > ColumnSurvey.MAX_IDS) {
+            throw new UnreadableFile("it has more than " + ColumnSurvey.MAX_IDS + " channels: leave out " + ImportOptions.CHANNELS);
         }
         return channel.isEmpty() ? sensor : channelIds.computeIfAbsent(sensor + '-' + channel, SensorNaming::ofFile);
     }
@@ -351,7 +351,7 @@ final class SensorNaming {
         String name = Normalizer.normalize(written, Normalizer.Form.NFC);
         String safe = SensorIds.safe(name);
         return SensorIds.isValid(name) ? name
-                : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - CHECKSUM)) + '-' + Checksum.of(name);
+                : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - CHECKSUM_LENGTH)) + '-' + Checksum.of(name);
     }
 
     /** Derives a sensor id from a file or sheet name. A checksum is added only if the name is too long or would lose letters. */

@@ -19,7 +19,7 @@ import sensornet.imports.file.TextRecord;
  */
 record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
     private static final int FOOTER_LINES = 20;
-    private static final int MOST_LIMITS = 50;
+    private static final int MAX_LIMIT_ROWS = 50;
 
     static SheetSurvey of(Sheet sheet) throws IOException {
         SheetSurvey timed = of(sheet, true);
@@ -53,7 +53,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
         });
         for (TableSurvey table : all.values()) {
             table.endSample();
-            table.endWith(footer);
+            table.setFooter(footer);
         }
         TableSurvey main = all.values().stream().filter(table -> table.allRows() > 0).max(Comparator
                 .comparing((TableSurvey table) -> table.timeTitle().namesTime() && hasValues(table))
@@ -112,7 +112,7 @@ record SheetSurvey(Sheet sheet, boolean timed, List<TableSurvey> tables) {
      * column holds no dates, and either its values repeat or the rows begin with a label.
      */
     private static boolean mayListLimits(TableSurvey table) {
-        if (table.rows() > MOST_LIMITS || table.head().anchor() >= table.columns().size()) {
+        if (table.rows() > MAX_LIMIT_ROWS || table.head().anchor() >= table.columns().size()) {
             return false;
         }
         ColumnSurvey times = table.columns().get(table.head().anchor());

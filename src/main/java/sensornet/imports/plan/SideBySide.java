@@ -16,7 +16,7 @@ import sensornet.imports.file.UnreadableFile;
 /** Splits a table of side-by-side series that each have a time column. Otherwise all would get the first series' times. */
 final class SideBySide {
     /** The number of series is limited because the file is read again for each series. */
-    private static final int MOST_SERIES = 64;
+    private static final int MAX_SERIES = 64;
 
     private final TableSurvey table;
     /** The column of dates of each series. */
@@ -49,8 +49,8 @@ final class SideBySide {
         if (table.head().line() == 0 || series.dates.size() < 2 || !series.timesDiffer(survey.sheet())) {
             return List.of();
         }
-        if (series.dates.size() > MOST_SERIES) {
-            throw new UnreadableFile("it has more than " + MOST_SERIES + " series, each with its own time column: export fewer series");
+        if (series.dates.size() > MAX_SERIES) {
+            throw new UnreadableFile("it has more than " + MAX_SERIES + " series, each with its own time column: export fewer series");
         }
         List<Sheet> sheets = new ArrayList<>();
         for (int i = 0; i < series.dates.size(); i++) {

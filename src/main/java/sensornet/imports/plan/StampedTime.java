@@ -25,18 +25,18 @@ import sensornet.sensor.source.Texts;
 
 /** Reads each row's time from its timestamp. The time zone comes from the cell, or else from {@link TableZone}. */
 final class StampedTime implements RowTime {
-    private static final int MOST_CLOCKS = 100_000;
+    private static final int MAX_CLOCKS = 100_000;
     private static final int STEPS = 53;
-    private static final int MOST_ZONES = 1_000;
+    private static final int MAX_ZONES = 1_000;
     private static final long DAY = 86_400 * Stamp.SECOND;
 
     /** Caches one day's UTC offset to avoid a zone lookup for every row. The offset is null for a day near a DST transition. */
-    private record SteadyDay(ZoneId zone, long day, ZoneOffset offset) {
-        static SteadyDay of(ZoneId zone, long day) {
+    private record DayOffset(ZoneId zone, long day, ZoneOffset offset) {
+        static DayOffset of(ZoneId zone, long day) {
             Instant before = Instant.EPOCH.plus(day - 1, ChronoUnit.DAYS);
             ZoneOffsetTransition next = zone.getRules().nextTransition(before);
             boolean isSteady = next == null || next.getInstant().isAfter(before.plus(3, ChronoUnit.DAYS));
-            return new SteadyDay(zone, day, isSteady ? zone.getRules().getOffset(before) : null);
+            return new DayOffset(zone, day, isSteady ? zone.getRules().getOffset(before) : null);
         }
     }
 
@@ -47,7 +47,7 @@ final class StampedTime implements RowTime {
     private final Map<String, Optional<ZoneId>> cellZones = new HashMap<>();
     private final Map<String, LocalClock> clocks = new HashMap<>();
     private final boolean descending;
-    private final boolean lacksClock;
+    private final boolean isDateOnly;
     private final boolean beginsAfterStep;
     /** The time zone for timestamps that do not state their own, or null if it is unknown. */
     private final ZoneId zone;
@@ -55,7 +55,7 @@ final class StampedTime implements RowTime {
     /** Whether {@link #zone} also overrides the zone in a timestamp. False for Unix times, which have no zone to override. */
     private final boolean isForced;
     private boolean usesGiven;
-    private SteadyDay steady = SteadyDay.of(ZoneOffset.UTC, 0);
+    private DayOffset cachedDay = DayOffset.of(ZoneOffset.UTC, 0);
 
     StampedTime(TimeColumns columns, TableSurvey table, ImportOptions options, Instant now, Findings findings) {
         this.columns = columns;
@@ -65,16 +65,16 @@ final class StampedTime implements RowTime {
         texts.addAll(table.head().remarks());
         order = DateOrderChoice.of(columns.columns().get(0).evidence(), texts, options, LocalDate.ofInstant(now, ZoneOffset.MAX), findings);
         List<Stamp> stamps = table.sample().stream().map(columns.reader()).filter(Objects::nonNull).toList();
-        lacksClock = stamps.stream().noneMatch(Stamp::hasClock);
+        isDateOnly = stamps.stream().noneMatch(Stamp::hasClock);
         ColumnSurvey dates = columns.columns().get(0);
         isForced = options.forcedZone().isPresent() && (dates.isDates() || columns.columns().size() > 1);
         boolean needsZone = isForced || stamps.stream().anyMatch(stamp -> stamp.zone().isEmpty());
         String titles = columns.columns().stream().map(column -> column.title().text()).collect(Collectors.joining(" "));
-        TableZone.Chosen chosen = new TableZone(options, someTimes(table), needsZone ? findings : new Findings())
-                .choose(titles, table.head().remarks(), table.besideHead());
+        TableZone.Chosen chosen = new TableZone(options, sampleTimes(table), needsZone ? findings : new Findings())
+                .choose(titles, table.head().remarks(), table.otherZoneHints());
         zone = chosen.zone();
         zoneText = needsZone ? chosen.describe() : "each timestamp includes its time zone";
-        long[] times = table.sample().stream().mapToLong(this::rough).filter(time -> time != NONE).toArray();
+        long[] times = table.sample().stream().mapToLong(this::roughTime).filter(time -> time != NONE).toArray();
         descending = runsBackwards(times);
         beginsAfterStep = zone != null && leavesWithoutStep(times);
     }
@@ -95,8 +95,8 @@ final class StampedTime implements RowTime {
     }
 
     /** Returns evenly spaced local times between the table's first and last rows. */
-    private List<LocalDateTime> someTimes(TableSurvey table) {
-        LongSummaryStatistics span = Stream.concat(table.sample().stream(), Stream.of(table.lastRow())).mapToLong(this::rough)
+    private List<LocalDateTime> sampleTimes(TableSurvey table) {
+        LongSummaryStatistics span = Stream.concat(table.sample().stream(), Stream.of(table.lastRow())).mapToLong(this::roughTime)
                 .filter(time -> time != NONE).summaryStatistics();
         long step = span.getMax() / STEPS - span.getMin() / STEPS;
         return span.getCount() == 0 ? List.of() : LongStream.rangeClosed(0, STEPS).mapToObj(i -> local(span.getMin() + i * step)).toList();
@@ -120,12 +120,12 @@ final class StampedTime implements RowTime {
     }
 
     @Override
-    public long rough(TextRecord row) {
-        return onClock(columns.reader().apply(row));
+    public long roughTime(TextRecord row) {
+        return localNanos(columns.reader().apply(row));
     }
 
     /** Returns the local time in nanoseconds since 1970 as if it were UTC, or {@link #NONE} if there is no valid date. */
-    private long onClock(Stamp stamp) {
+    private long localNanos(Stamp stamp) {
         LocalDate date = stamp == null ? null : stamp.date(order.order());
         return date == null ? NONE : date.toEpochDay() * DAY + Math.max(0, stamp.nanoOfDay());
     }
@@ -133,8 +133,8 @@ final class StampedTime implements RowTime {
     @Override
     public long of(TextRecord row, String series, Supplier<String> content) throws OpenQuestions {
         Stamp stamp = columns.reader().apply(row);
-        long onClock = onClock(stamp);
-        if (onClock == NONE) {
+        long localNanos = localNanos(stamp);
+        if (localNanos == NONE) {
             return NONE;
         }
         ZoneId own = isForced || stamp.zone().isEmpty() ? zone : zoneOfCell(stamp.zone());
@@ -142,43 +142,43 @@ final class StampedTime implements RowTime {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has a missing or ambiguous time zone")));
         }
         usesGiven = usesGiven || (stamp.zone().isEmpty() && zoneText.endsWith(ImportOptions.ZONE));
-        ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, onClock, stamp.hasClock(), row, series, content);
-        return onClock - offset.getTotalSeconds() * Stamp.SECOND;
+        ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, localNanos, stamp.hasClock(), row, series, content);
+        return localNanos - offset.getTotalSeconds() * Stamp.SECOND;
     }
 
     private ZoneId zoneOfCell(String text) {
-        if (cellZones.size() > MOST_ZONES) {
+        if (cellZones.size() > MAX_ZONES) {
             cellZones.clear();
         }
         return cellZones.computeIfAbsent(text, name -> {
             List<ZoneId> meanings = ZoneText.find(name);
-            return meanings.size() == 1 ? Optional.of(meanings.get(0)) : given.map(user -> TableZone.among(meanings, user));
+            return meanings.size() == 1 ? Optional.of(meanings.get(0)) : given.map(user -> TableZone.disambiguate(meanings, user));
         }).orElse(null);
     }
 
-    private ZoneOffset offset(ZoneId own, long onClock, boolean hasClock, TextRecord row, String series, Supplier<String> content)
+    private ZoneOffset offset(ZoneId own, long localNanos, boolean hasClock, TextRecord row, String series, Supplier<String> content)
             throws OpenQuestions {
-        if (clocks.size() > MOST_CLOCKS) {
+        if (clocks.size() > MAX_CLOCKS) {
             clocks.clear();
         }
         LocalClock clock = clocks.computeIfAbsent(series, name -> new LocalClock(descending, beginsAfterStep));
-        long day = Math.floorDiv(onClock, DAY);
-        if (steady.day() != day || !steady.zone().equals(own)) {
-            steady = SteadyDay.of(own, day);
+        long day = Math.floorDiv(localNanos, DAY);
+        if (cachedDay.day() != day || !cachedDay.zone().equals(own)) {
+            cachedDay = DayOffset.of(own, day);
         }
-        LocalDateTime time = steady.offset() == null ? local(onClock) : null;
+        LocalDateTime time = cachedDay.offset() == null ? local(localNanos) : null;
         ZoneOffsetTransition change = time == null ? null : own.getRules().getTransition(time);
         if (change == null || !hasClock) {
             boolean missed = clock.missedStep();
-            clock.pass(onClock);
+            clock.pass(localNanos);
             if (!missed && clock.missedStep()) {
                 findings.note("summer time ends before line " + row.line() + ", but the times in the file do not go back"
                         + ": if the logger uses the same UTC offset all year, give that offset as --time-zone");
             }
-            return time == null ? steady.offset() : own.getRules().getOffset(time);
+            return time == null ? cachedDay.offset() : own.getRules().getOffset(time);
         }
         if (change.isOverlap()) {
-            return clock.passRepeatedHour(onClock, change, content.get());
+            return clock.passRepeatedHour(localNanos, change, content.get());
         }
         if (!own.equals(given.orElse(null))) {
             return change.getOffsetBefore();
@@ -191,8 +191,8 @@ final class StampedTime implements RowTime {
     }
 
     @Override
-    public boolean lacksClock() {
-        return lacksClock;
+    public boolean isDateOnly() {
+        return isDateOnly;
     }
 
     @Override

@@ -23,10 +23,10 @@ import sensornet.sensor.source.Quantity;
 /** Plans one table from its survey, and then converts its rows. Not thread-safe. */
 final class TableConverter {
     /** How far a row may be in the future, in nanoseconds, as clocks run fast. Later rows would hide live readings (ImportedSpans). */
-    private static final long FAST = 60 * Stamp.SECOND;
-    /** A time that is between this and {@link #FARTHEST_ZONE} nanoseconds in the future indicates a wrong time zone. */
-    private static final long NEAREST_ZONE = 25 * 60 * Stamp.SECOND;
-    private static final long FARTHEST_ZONE = 26 * 3600 * Stamp.SECOND;
+    private static final long MAX_CLOCK_AHEAD = 60 * Stamp.SECOND;
+    /** A time that is between this and {@link #MAX_ZONE_ERROR} nanoseconds in the future indicates a wrong time zone. */
+    private static final long MIN_ZONE_ERROR = 25 * 60 * Stamp.SECOND;
+    private static final long MAX_ZONE_ERROR = 26 * 3600 * Stamp.SECOND;
     private static final long JANUARY = 31 * 86_400 * Stamp.SECOND;
     private static final long YEAR_1970 = 0;
     private static final long YEAR_2000 = 946_684_800 * Stamp.SECOND;
@@ -71,7 +71,7 @@ final class TableConverter {
         roles = new ColumnRoles(table, options.rules());
         time = TimeColumns.choose(table, roles, now).<RowTime>map(found -> new StampedTime(found, table, options, now, findings))
                 .orElseGet(() -> new CountedTime(table, roles, options, findings));
-        isUnsetIn2000 = leapsFrom2000();
+        isUnsetIn2000 = jumpsFrom2000();
         sensors = new SensorNaming(table, roles, time, sensor, options, findings);
         columns = ValueColumns.plan(table, roles, options, findings);
         if (columns.isEmpty() && table.columns().stream().anyMatch(column -> column.title().text().isEmpty() && column.isNumbers())) {
@@ -86,7 +86,7 @@ final class TableConverter {
                     List.of(new OpenQuestion.Choice("it is the header", ImportOptions.HEADER, line),
                             new OpenQuestion.Choice("there is no header", ImportOptions.HEADER, "none"))));
         }
-        if (time.lacksClock() && roles.mapped(ColumnRule.TIME).isEmpty() && hidesClock()) {
+        if (time.isDateOnly() && roles.mapped(ColumnRule.TIME).isEmpty() && missesTimeOfDay()) {
             findings.ask(new OpenQuestion("there are several rows per day, but no time of day",
                     "give --map TITLE:time, where TITLE is the hour column;"
                             + " to record all rows at midnight, use the date column as TITLE", List.of(),
@@ -104,7 +104,7 @@ final class TableConverter {
         if (table.head().line() == 0 || table.timeTitle().is(Vocabulary.WHEN)) {
             return false;
         }
-        long choices = table.columns().stream().filter(column -> column.title().is(Vocabulary.CHOICE)).count();
+        long choices = table.columns().stream().filter(column -> column.title().is(Vocabulary.SETTING_VALUE)).count();
         long known = columns.stream().filter(column -> Measure.isKnown(column.title())
                 || ColumnMeaning.of(column.name()).unit() != UnitOfMeasure.NONE).count();
         boolean mayBeSetting = choices > 0 && table.timeTitle().words().size() > 1;
@@ -124,8 +124,8 @@ final class TableConverter {
         }
         long beforeKnown = titles.stream().takeWhile(title -> !Measure.isKnown(title)).count();
         boolean namesQuantityLate = beforeKnown > 2 && beforeKnown < titles.size();
-        boolean hasSmallWord = titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
-        return namesQuantityLate || (hasSmallWord && Character.isUpperCase(titles.get(0).charAt(0)));
+        boolean hasLowercaseWord = titles.stream().anyMatch(title -> title.matches("\\p{Ll}+") && !Measure.isKnown(title));
+        return namesQuantityLate || (hasLowercaseWord && Character.isUpperCase(titles.get(0).charAt(0)));
     }
 
     /** Throws if planning left any question open. Must be called before the first row is converted. */
@@ -134,15 +134,15 @@ final class TableConverter {
     }
 
     boolean uses(FactorRule rule) {
-        return columns.stream().anyMatch(column -> rule.names(column, table));
+        return columns.stream().anyMatch(column -> rule.matches(column, table));
     }
 
     /**
      * Whether all sampled times after January 2000 are in 2010 or later. If so, any rows in January 2000 come from a clock chip without a
      * battery, which starts at that date.
      */
-    private boolean leapsFrom2000() {
-        long[] later = table.sample().stream().mapToLong(time::rough).filter(nanos -> nanos > YEAR_2000 + JANUARY).toArray();
+    private boolean jumpsFrom2000() {
+        long[] later = table.sample().stream().mapToLong(time::roughTime).filter(nanos -> nanos > YEAR_2000 + JANUARY).toArray();
         return later.length > 0 && Arrays.stream(later).allMatch(nanos -> nanos > YEAR_2010);
     }
 
@@ -154,11 +154,11 @@ final class TableConverter {
         String sensor = sensors.of(row);
         String label = table.naming().label(row);
         long nanos = time.of(row, label.isEmpty() ? sensor : sensor + ' ' + label, () -> content(row));
-        if (nanos > now + NEAREST_ZONE && nanos < now + FARTHEST_ZONE && time.usesGivenZone()) {
+        if (nanos > now + MIN_ZONE_ERROR && nanos < now + MAX_ZONE_ERROR && time.usesGivenZone()) {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line()
                     + " is in the future, so the time zone is wrong")));
         }
-        Skip why = faultOfTime(nanos);
+        Skip why = skipReason(nanos);
         if (why != null) {
             skip(why, row);
             return;
@@ -179,11 +179,11 @@ final class TableConverter {
     }
 
     /** Returns the reason to skip a row with this time, or null if the time is acceptable. */
-    private Skip faultOfTime(long nanos) {
+    private Skip skipReason(long nanos) {
         if (nanos == RowTime.NONE) {
             return Skip.NO_TIME;
         }
-        if (nanos > now + FAST) {
+        if (nanos > now + MAX_CLOCK_AHEAD) {
             return Skip.FUTURE;
         }
         if (roles.isOwnFile()) {
@@ -197,7 +197,7 @@ final class TableConverter {
 
     /** Whether the time is in January of the year that begins at {@code year}, or up to 26 hours earlier to allow for any zone. */
     private static boolean isInJanuary(long nanos, long year) {
-        return nanos > year - FARTHEST_ZONE && nanos < year + JANUARY;
+        return nanos > year - MAX_ZONE_ERROR && nanos < year + JANUARY;
     }
 
     private String content(TextRecord row) {
@@ -205,11 +205,11 @@ final class TableConverter {
     }
 
     /** Whether a sensor has differing rows on the same day, which suggests an unrecognised column with the time of day. */
-    private boolean hidesClock() throws UnreadableFile {
+    private boolean missesTimeOfDay() throws UnreadableFile {
         Map<String, String> seen = new HashMap<>();
         for (TextRecord row : table.sample()) {
-            String earlier = seen.put(sensors.of(row) + ' ' + table.naming().label(row) + ' ' + time.rough(row), content(row));
-            if (earlier != null && time.rough(row) != RowTime.NONE && !earlier.equals(content(row))) {
+            String earlier = seen.put(sensors.of(row) + ' ' + table.naming().label(row) + ' ' + time.roughTime(row), content(row));
+            if (earlier != null && time.roughTime(row) != RowTime.NONE && !earlier.equals(content(row))) {
                 return true;
             }
         }
@@ -234,8 +234,8 @@ final class TableConverter {
                 .toList();
     }
 
-    /** Returns the plan with {@code more} appended to its notes. The statistics cover only the rows converted so far. */
-    TablePlan plan(String source, List<String> more) {
+    /** Returns the plan with {@code extraNotes} appended to its notes. The statistics cover only the rows converted so far. */
+    TablePlan plan(String source, List<String> extraNotes) {
         List<TablePlan.Line> lines = new ArrayList<>(columns.stream().map(ValueColumn::line).toList());
         for (ColumnSurvey column : table.columns()) {
             boolean isBlank = column.filled() == 0 && column.title().text().isEmpty();
@@ -250,7 +250,7 @@ final class TableConverter {
             notes.add("no column was recognised as the temperature; to choose one, give --map TITLE:temperature");
         }
         notes.addAll(leftOut());
-        notes.addAll(more);
+        notes.addAll(extraNotes);
         return new TablePlan(source, table.allRows(), time.describe(), lines, notes);
     }
 }

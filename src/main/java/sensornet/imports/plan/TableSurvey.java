@@ -14,10 +14,10 @@ import sensornet.sensor.source.Texts;
 
 /** Collects statistics on each column and a sample of the first rows, during the first pass over a table. */
 final class TableSurvey {
-    private static final int LONGEST_FOOTER = 300;
+    private static final int MAX_FOOTER_LINE = 300;
     private static final int SAMPLE_ROWS = 300;
     private static final int SAMPLE_CELLS = 30_000;
-    private static final int MOST_SHOWN = 12;
+    private static final int MAX_SHOWN = 12;
 
     private final TableHead head;
     private final List<TextRecord> sample = new ArrayList<>();
@@ -108,7 +108,7 @@ final class TableSurvey {
     /** Returns a preliminary plan without column roles. Its notes help the user to fix a wrong header or separator. */
     TablePlan outline(String source) {
         TextRecord first = firstRow();
-        String cells = IntStream.range(0, Math.min(first.width(), MOST_SHOWN)).mapToObj(i -> (i + 1) + " " + Texts.shown(first.cell(i)))
+        String cells = IntStream.range(0, Math.min(first.width(), MAX_SHOWN)).mapToObj(i -> (i + 1) + " " + Texts.shown(first.cell(i)))
                 .collect(Collectors.joining(", "));
         return new TablePlan(source, allRows(), "not read yet",
                 columns.stream().map(column -> new TablePlan.Line(column.index() + 1, column.title().text(), "", "", "", "")).toList(),
@@ -121,8 +121,8 @@ final class TableSurvey {
         return last;
     }
 
-    void endWith(List<TextRecord> lines) {
-        footer = lines.stream().map(line -> String.join(" ", line.cells()).strip()).filter(line -> line.length() <= LONGEST_FOOTER)
+    void setFooter(List<TextRecord> lines) {
+        footer = lines.stream().map(line -> String.join(" ", line.cells()).strip()).filter(line -> line.length() <= MAX_FOOTER_LINE)
                 .toList();
     }
 
@@ -132,7 +132,7 @@ final class TableSurvey {
     }
 
     /** Returns additional lines that may state a time zone: the footer, and "title: first cell" for each time zone column. */
-    List<String> besideHead() {
+    List<String> otherZoneHints() {
         return Stream.concat(footer.stream(), columns().stream().filter(column -> column.title().is(Vocabulary.OF_ZONES))
                 .map(column -> column.title().text() + ": " + column.first())).toList();
     }

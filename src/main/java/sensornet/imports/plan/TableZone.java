@@ -23,7 +23,7 @@ final class TableZone {
     private static final Pattern NO_SUMMER_TIME = Pattern.compile("(?i)local standard time|(?:winter|standard) time all year"
             + "|(?:not|never) (?:adjusted|corrected) for (?:daylight|summer|dst)");
     /** Matches a line with the time zone of the station's location. It is ignored if another line says that the times are in UTC. */
-    private static final Pattern OF_PLACE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
+    private static final Pattern STATION_ZONE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
     private static final String ABOVE = "a line above the table";
 
     /** The chosen time zone, or null if the user has to be asked, with the reason to show in the import plan. */
@@ -54,7 +54,7 @@ final class TableZone {
         }
         List<ZoneId> titled = ZoneNames.find(titles);
         if (!titled.isEmpty()) {
-            return said(titled, "the column title");
+            return fromFile(titled, "the column title");
         }
         boolean isLocal = titles.matches("(?i).*(?:local|lst).*");
         List<ZoneRemark> remarks = Stream.concat(lines.stream().flatMap(line -> ZoneRemark.in(line).stream()),
@@ -66,7 +66,7 @@ final class TableZone {
         }
         if (options.zone().isPresent()) {
             Chosen given = given(options.zone().get(), titles, lines);
-            remarks.stream().filter(each -> !agrees(each, given.zone)).limit(3).forEach(each -> doubt(each, given.zone));
+            remarks.stream().filter(each -> !agrees(each, given.zone)).limit(3).forEach(each -> reportConflict(each, given.zone));
             return given;
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC)) {
@@ -76,7 +76,7 @@ final class TableZone {
     }
 
     private Chosen stated(List<ZoneRemark> all) {
-        List<ZoneRemark> ofTimes = all.stream().filter(each -> !OF_PLACE.matcher(each.line()).find()).toList();
+        List<ZoneRemark> ofTimes = all.stream().filter(each -> !STATION_ZONE.matcher(each.line()).find()).toList();
         List<ZoneRemark> remarks = ofTimes.stream().anyMatch(each -> each.weight() == Weight.STATED
                 && each.meanings().contains(ZoneOffset.UTC)) ? ofTimes : all;
         ZoneRemark first = remarks.stream().filter(each -> each.weight() == Weight.STATED).findFirst().orElseThrow();
@@ -84,7 +84,7 @@ final class TableZone {
         boolean picksAnother = given.isPresent() && !agrees(first, given.get()) && remarks.stream()
                 .anyMatch(each -> each.weight() == Weight.STANDARD && each.meanings().contains(given.get().normalized()));
         if (!picksAnother && first.meanings().stream().anyMatch(zone -> remarks.stream().allMatch(each -> agrees(each, zone)))) {
-            return said(first.meanings(), ABOVE);
+            return fromFile(first.meanings(), ABOVE);
         }
         String two = "the file names two time zones (" + quoted(remarks) + ")";
         if (given.isEmpty()) {
@@ -92,18 +92,18 @@ final class TableZone {
         }
         // The user may give --time-zone out of habit, so ask before it overrides the only zone that the file states.
         if (!picksAnother && !agrees(first, given.get()) && remarks.stream().filter(each -> each.weight() == Weight.STATED).count() == 1) {
-            doubt(first, given.get());
+            reportConflict(first, given.get());
         }
         findings.note(two + ", so --time-zone decides");
         return new Chosen(given.get(), "by " + ImportOptions.ZONE);
     }
 
-    private Chosen said(List<ZoneId> meanings, String where) {
+    private Chosen fromFile(List<ZoneId> meanings, String where) {
         Optional<ZoneId> given = options.zone();
         if (meanings.size() > 1 && given.isEmpty()) {
             return ask("the time zone in " + where + " is ambiguous");
         }
-        ZoneId zone = given.map(user -> among(meanings, user)).orElse(meanings.get(0));
+        ZoneId zone = given.map(user -> disambiguate(meanings, user)).orElse(meanings.get(0));
         if (meanings.size() == 1 && given.isPresent() && !given.get().normalized().equals(zone.normalized())) {
             findings.note("--time-zone " + given.get() + " is not used: " + where + " says " + name(zone) + "; if that is wrong, give "
                     + ImportOptions.FORCED_ZONE);
@@ -124,7 +124,7 @@ final class TableZone {
         return new Chosen(zone, "by " + ImportOptions.ZONE);
     }
 
-    private void doubt(ZoneRemark remark, ZoneId given) {
+    private void reportConflict(ZoneRemark remark, ZoneId given) {
         String says = "the file says " + Texts.error(remark.line());
         if (remark.weight() == Weight.ASIDE) {
             findings.note(says + ", but the times are read in " + name(given));
@@ -155,7 +155,7 @@ final class TableZone {
      * Resolves an ambiguous zone abbreviation to the meaning with the user's standard offset, or else to its usual meaning. Returns the
      * user's zone if {@code meanings} is empty.
      */
-    static ZoneId among(List<ZoneId> meanings, ZoneId user) {
+    static ZoneId disambiguate(List<ZoneId> meanings, ZoneId user) {
         return meanings.stream().filter(user.getRules().getStandardOffset(Instant.parse("2020-01-01T00:00:00Z"))::equals).findFirst()
                 .orElse(meanings.isEmpty() ? user : meanings.get(0));
     }

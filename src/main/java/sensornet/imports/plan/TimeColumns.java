@@ -42,31 +42,31 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     static Optional<TimeColumns> choose(TableSurvey table, ColumnRoles roles, Instant now) {
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.TIME);
         List<ColumnSurvey> usable = new ArrayList<>(mapped);
-        usable.addAll(roles.free());
+        usable.addAll(roles.unassigned());
         usable.sort(Comparator.comparingInt(ColumnSurvey::index));
         List<TimeColumns> ways = new ArrayList<>();
         for (ColumnSurvey column : usable) {
-            Function<String, Stamp> cells = cells(column, mapped.contains(column), table, now);
+            Function<String, Stamp> cells = dateParser(column, mapped.contains(column), table, now);
             if (cells != null) {
                 ways.add(withClock(new TimeColumns(List.of(column), row -> cells.apply(row.cell(column.index()))), usable, mapped, table));
             }
         }
         TimeParts.date(usable).ifPresent(date -> ways.add(withClock(date, usable, mapped, table)));
         Optional<TimeColumns> best = ways.stream().max(Comparator.comparingInt(way -> way.rank(mapped, table)))
-                .map(way -> mapped.isEmpty() ? way.orExact(ways, usable, table) : way);
-        best.ifPresent(way -> way.columns.forEach(column -> roles.give(column, "time")));
+                .map(way -> mapped.isEmpty() ? way.orZoned(ways, usable, table) : way);
+        best.ifPresent(way -> way.columns.forEach(column -> roles.assign(column, "time")));
         ways.stream().filter(way -> way.columns.get(0).namesTime() || way.columns.get(0).isDates())
-                .forEach(way -> way.columns.forEach(column -> roles.give(column, "another time, not used")));
+                .forEach(way -> way.columns.forEach(column -> roles.assign(column, "another time, not used")));
         return best;
     }
 
     /** If this candidate has no zone, returns another that has one and shows the same moments in the sample. Otherwise returns this. */
-    private TimeColumns orExact(List<TimeColumns> ways, List<ColumnSurvey> usable, TableSurvey table) {
+    private TimeColumns orZoned(List<TimeColumns> ways, List<ColumnSurvey> usable, TableSurvey table) {
         Stream<TimeColumns> unix = usable.stream().filter(column -> NumericTime.epoch(column.first()) != null)
                 .map(column -> new TimeColumns(List.of(column), row -> NumericTime.epoch(row.cell(column.index()))));
         return hasZone(table) ? this : Stream.concat(ways.stream(), unix)
                 .filter(way -> way.hasZone(table) && way.columns.get(0).filled() >= columns.get(0).filled()
-                        && table.sample().stream().allMatch(row -> way.tellsSame(reader.apply(row), row))).findFirst().orElse(this);
+                        && table.sample().stream().allMatch(row -> way.mayBeSameMoment(reader.apply(row), row))).findFirst().orElse(this);
     }
 
     private boolean hasZone(TableSurvey table) {
@@ -75,7 +75,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     /** Whether this candidate's time in the row can be the same moment as {@code local}. Zones differ by multiples of 15 minutes. */
-    private boolean tellsSame(Stamp local, TextRecord row) {
+    private boolean mayBeSameMoment(Stamp local, TextRecord row) {
         if (local == null) {
             return true;
         }
@@ -96,16 +96,16 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     /** Returns a date parser for the column's cells, or null if the column does not hold dates. */
-    private static Function<String, Stamp> cells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
+    private static Function<String, Stamp> dateParser(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         if (column.isDates()) {
             return new TimeCells()::parse;
         }
         boolean isElapsed = column.title().has(Vocabulary.ELAPSED) && !isMapped;
-        return column.isNumbers() && !isElapsed ? numericCells(column, isMapped, table, now) : null;
+        return column.isNumbers() && !isElapsed ? numericParser(column, isMapped, table, now) : null;
     }
 
     /** Returns a parser for numeric dates (202501011200, Unix time or a spreadsheet's serial date), or null if none fits. */
-    private static Function<String, Stamp> numericCells(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
+    private static Function<String, Stamp> numericParser(ColumnSurvey column, boolean isMapped, TableSurvey table, Instant now) {
         List<String> sample = table.sample().stream().map(row -> row.cell(column.index())).filter(cell -> !cell.isEmpty()).toList();
         boolean isNamed = isMapped || column.title().namesTime() || isTitled(column, "ts");
         if (!isNamed) {
@@ -124,7 +124,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
 
     /** Whether a column without a time title may be Unix time: it is the first and changes like a clock, or is titled "t" or "dt". */
     private static boolean mayBeUnixTime(ColumnSurvey column) {
-        boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.counts();
+        boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.countsByOne();
         return (column.index() == 0 && movesLikeClock) || isTitled(column, "dt") || isTitled(column, "t");
     }
 

@@ -47,13 +47,13 @@ final class ValueChecks {
 
     private static boolean isTooHighForPercent(ValueColumn humidity) {
         boolean isInPercent = humidity.main() != null || humidity.title().contains("%");
-        return isInPercent && humidity.values().least() > 105;
+        return isInPercent && humidity.values().min() > 105;
     }
 
     /** Whether the column's unit is hPa, but its values look like air pressure in tenths or hundredths of a hPa. */
     private static boolean looksLikeScaledAirPressure(ValueColumn pressure) {
         Measure measure = pressure.measure();
-        boolean claimsAir = measure.unit().equals("hpa") && measure.saysOnly(Vocabulary.AT_STATION);
+        boolean claimsAir = measure.unit().equals("hpa") && measure.hasOnlyQualifiers(Vocabulary.AT_STATION);
         return claimsAir && (isAir(pressure.mean() / 10) || isAir(pressure.mean() / 100));
     }
 
@@ -66,15 +66,15 @@ final class ValueChecks {
      * if the values are impossible, or if the column seems to measure something ordinary such as room air.
      */
     private static void temperature(ValueColumn column, boolean isOfAir, Findings findings) {
-        double least = column.inMainUnit(column.values().least());
-        double most = column.inMainUnit(column.values().most());
-        boolean isOdd = least > HOTTEST_MILD || most < COLDEST_AIR;
+        double min = column.inMainUnit(column.values().min());
+        double max = column.inMainUnit(column.values().max());
+        boolean isOdd = min > HOTTEST_MILD || max < COLDEST_AIR;
         if (!isOdd) {
             return;
         }
-        boolean isHot = least > 0;
-        boolean hasMildName = Title.of(column.title()).has(MILD) && column.measure().saysOnly(MILD);
-        if (isOfAir || (isHot && hasMildName) || !column.isPossible(isHot ? least : most)) {
+        boolean isHot = min > 0;
+        boolean hasMildName = Title.of(column.title()).has(MILD) && column.measure().hasOnlyQualifiers(MILD);
+        if (isOfAir || (isHot && hasMildName) || !column.isPossible(isHot ? min : max)) {
             ask(column, 60, findings);
         } else {
             findings.note(values(column) + "; if they are in tenths of a degree,"
@@ -82,8 +82,8 @@ final class ValueChecks {
         }
     }
 
-    private static void ask(ValueColumn column, double usualMost, Findings findings) {
-        int places = (int) Math.max(1, Math.min(6, Math.ceil(Math.log10(Math.abs(column.mean()) / usualMost))));
+    private static void ask(ValueColumn column, double usualMax, Findings findings) {
+        int places = (int) Math.max(1, Math.min(6, Math.ceil(Math.log10(Math.abs(column.mean()) / usualMax))));
         findings.ask(Factors.question(values(column) + ", which is unlikely for its unit", column, BigDecimal.ONE.movePointLeft(places)));
     }
 

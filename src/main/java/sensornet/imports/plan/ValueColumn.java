@@ -17,12 +17,12 @@ import sensornet.sensor.source.Quantity;
 /** One quantity in a table column: how it is imported, and statistics on its cells. The planning steps fill it in one by one. */
 final class ValueColumn {
     /** The valid ranges by {@link Quantity}. They are wider than for live readings, to allow for kilns and wet sensors above 100 %. */
-    private static final double[] LEAST = {-273.15, 0, 10};
-    private static final double[] MOST = {2000, 105, 2000};
-    private static final int MOST_SHOWN = 3;
-    private static final int MOST_CONVERTED = 2_000;
+    private static final double[] MIN_VALID = {-273.15, 0, 10};
+    private static final double[] MAX_VALID = {2000, 105, 2000};
+    private static final int MAX_SHOWN = 3;
+    private static final int MAX_CACHED = 2_000;
     /** In a scaled column, smaller "no value" codes are ignored: in tenths of a degree, 85 and -127 are ordinary temperatures. */
-    private static final double LEAST_SCALED_CODE = 900;
+    private static final double MIN_SCALED_CODE = 900;
 
     private final ColumnSurvey column;
     private final ValueSurvey values;
@@ -45,8 +45,8 @@ final class ValueColumn {
     private UnaryOperator<String> converter;
     private Set<Double> codes = Set.of();
     private boolean isChecked;
-    private double least = Double.POSITIVE_INFINITY;
-    private double most = Double.NEGATIVE_INFINITY;
+    private double min = Double.POSITIVE_INFINITY;
+    private double max = Double.NEGATIVE_INFINITY;
     private String lowest = "";
     private String highest = "";
     private long leftOut;
@@ -61,8 +61,8 @@ final class ValueColumn {
         this.rule = rule;
         String own = column.title().text().startsWith(prefix) ? column.title().text().substring(prefix.length()) : column.title().text();
         String bare = Title.withoutSerials(values.label().isEmpty() ? own : values.label());
-        boolean hasIt = unit.isEmpty() || ('_' + FieldNames.of(bare)).endsWith('_' + FieldNames.of(unit));
-        title = hasIt ? bare : (bare + " (" + unit + ")").strip();
+        boolean includesUnit = unit.isEmpty() || ('_' + FieldNames.of(bare)).endsWith('_' + FieldNames.of(unit));
+        title = includesUnit ? bare : (bare + " (" + unit + ")").strip();
         measure = Measure.of(bare, unit);
     }
 
@@ -88,7 +88,7 @@ final class ValueColumn {
         return measure;
     }
 
-    void measures(Measure other) {
+    void setMeasure(Measure other) {
         measure = other;
     }
 
@@ -97,7 +97,7 @@ final class ValueColumn {
         return channel;
     }
 
-    void belongsTo(String own) {
+    void setChannel(String own) {
         channel = own;
     }
 
@@ -114,8 +114,8 @@ final class ValueColumn {
         return values.mean(thousands) * factor.doubleValue();
     }
 
-    double most() {
-        return values.most() * factor.doubleValue();
+    double max() {
+        return values.max() * factor.doubleValue();
     }
 
     void scale(BigDecimal by, String why) {
@@ -135,7 +135,7 @@ final class ValueColumn {
 
     /** Whether a value in the stored unit is within the main quantity's valid range. Always true for an extra field. */
     boolean isPossible(double value) {
-        return main == null || (value >= LEAST[main.ordinal()] && value <= MOST[main.ordinal()]);
+        return main == null || (value >= MIN_VALID[main.ordinal()] && value <= MAX_VALID[main.ordinal()]);
     }
 
     void groupsThousands() {
@@ -151,7 +151,7 @@ final class ValueColumn {
         conversion = how;
     }
 
-    void becomeFurther(String quantity) {
+    void becomeExtra(String quantity) {
         name = quantity;
         if (measure.quantity() == Quantity.TEMPERATURE) {
             scale = measure.unit().isEmpty() ? "c" : measure.unit();
@@ -178,7 +178,7 @@ final class ValueColumn {
     void leaveOut(Iterable<Double> given, boolean check) {
         codes = check ? values.codes(name, scale, thousands) : new TreeSet<>();
         if (!factor.equals(BigDecimal.ONE)) {
-            codes.removeIf(code -> Math.abs(code) < LEAST_SCALED_CODE);
+            codes.removeIf(code -> Math.abs(code) < MIN_SCALED_CODE);
         }
         given.forEach(codes::add);
         isChecked = check;
@@ -186,25 +186,25 @@ final class ValueColumn {
 
     /** Converts a cell and updates the statistics. Returns the number to store as text, or null if the cell is skipped. */
     String take(NumberText cell, String text) {
-        NumberText result = toRecord(cell);
+        NumberText result = toStored(cell);
         if (result == null || (isChecked && !isPossible(result.value()))) {
             skip(text);
             return null;
         }
         double value = result.value();
-        if (value < least) {
-            least = value;
+        if (value < min) {
+            min = value;
             lowest = result.digits();
         }
-        if (value > most) {
-            most = value;
+        if (value > max) {
+            max = value;
             highest = result.digits();
         }
         return result.digits();
     }
 
     /** Returns the number in the stored unit, or null if it is a "no value" code or cannot be converted. */
-    private NumberText toRecord(NumberText cell) {
+    private NumberText toStored(NumberText cell) {
         boolean isGrouped = thousands && cell.isOpen();
         NumberText number = isGrouped ? cell.asThousands() : cell;
         if (!codes.isEmpty() && codes.contains(number.value())) {
@@ -218,7 +218,7 @@ final class ValueColumn {
 
     /** Scales and converts a number. Results are cached, because a sensor has few distinct values and decimal arithmetic is slow. */
     private NumberText converted(String digits) {
-        if (converted.size() > MOST_CONVERTED) {
+        if (converted.size() > MAX_CACHED) {
             converted.clear();
         }
         return converted.computeIfAbsent(digits, number -> Optional.of(number).map(this::scaled)
@@ -236,7 +236,7 @@ final class ValueColumn {
     /** Counts a cell that is not recorded. */
     void skip(String text) {
         leftOut++;
-        if (leftOutCells.size() < MOST_SHOWN) {
+        if (leftOutCells.size() < MAX_SHOWN) {
             leftOutCells.add(text.length() > 12 ? text.substring(0, 12) + "..." : text);
         }
     }

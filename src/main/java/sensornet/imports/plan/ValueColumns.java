@@ -17,18 +17,18 @@ final class ValueColumns {
     static List<ValueColumn> plan(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
         List<ValueColumn> columns = find(table, roles, options);
         if (roles.isOwnFile()) {
-            columns.stream().filter(column -> column.rule().isEmpty()).forEach(ValueColumns::keep);
+            columns.stream().filter(column -> column.rule().isEmpty()).forEach(ValueColumns::nameFromTitle);
         } else {
-            DecimalMarks.settle(columns, options, findings);
+            DecimalMarks.resolve(columns, options, findings);
         }
-        Factors.settle(columns.stream().filter(column -> !roles.isOwnFile() || !options.factors().isEmpty()).toList(), table, options,
+        Factors.resolve(columns.stream().filter(column -> !roles.isOwnFile() || !options.factors().isEmpty()).toList(), table, options,
                 findings);
         new MainQuantities(columns.stream().filter(column -> column.name().isEmpty()).toList(), table, options, findings).choose();
-        nameFurther(columns);
-        if (!roles.isOwnFile() && options.findsCodes()) {
+        nameExtraFields(columns);
+        if (!roles.isOwnFile() && options.detectsNoValueCodes()) {
             ValueChecks.check(columns, findings);
         }
-        columns.forEach(column -> column.leaveOut(options.noValueCodes(), options.findsCodes() && !roles.isOwnFile()));
+        columns.forEach(column -> column.leaveOut(options.noValueCodes(), options.detectsNoValueCodes() && !roles.isOwnFile()));
         return columns;
     }
 
@@ -44,7 +44,7 @@ final class ValueColumns {
             Optional<ColumnRule> rule = roles.rule(column);
             String unused = whyUnused(column, table, rule.isPresent() || roles.isOwnFile());
             if (!unused.isEmpty()) {
-                roles.give(column, unused);
+                roles.assign(column, unused);
                 continue;
             }
             for (ValueSurvey values : column.values()) {
@@ -70,7 +70,7 @@ final class ValueColumns {
         if (isMostlyText(column)) {
             return "mostly text, not recorded";
         }
-        if (numbersRows(column, table)) {
+        if (isRowNumber(column, table)) {
             return "numbers the rows";
         }
         if (isId(column)) {
@@ -87,13 +87,13 @@ final class ValueColumns {
         return !column.isNumbers() && !Measure.isKnown(column.title().text()) && !column.title().is(Vocabulary.ANY_VALUE);
     }
 
-    private static boolean numbersRows(ColumnSurvey column, TableSurvey table) {
+    private static boolean isRowNumber(ColumnSurvey column, TableSurvey table) {
         if (!column.isWholeNumbers() || hasUnitsInCells(column)) {
             return false;
         }
         String title = column.title().text();
         // An EasyLog file titles its row number column with the logger's name, which may look like a quantity: "Temp 3".
-        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.counts() && !Measure.hasUnit(title);
+        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.countsByOne() && !Measure.hasUnit(title);
         boolean isUnitOrEmpty = title.matches("[^#]*[%\u00b0].*|");
         return leads || (column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title));
     }
@@ -112,21 +112,21 @@ final class ValueColumns {
     }
 
     /** In a file that a peer wrote, the title is the name of the quantity. */
-    private static void keep(ValueColumn column) {
+    private static void nameFromTitle(ValueColumn column) {
         for (Quantity quantity : Quantity.values()) {
             if (column.title().equals(quantity.column)) {
                 column.becomeMain(quantity, "", null, "");
                 return;
             }
         }
-        column.becomeFurther(QuantityNames.isName(column.title()) ? column.title() : "");
+        column.becomeExtra(QuantityNames.isName(column.title()) ? column.title() : "");
     }
 
-    private static void nameFurther(List<ValueColumn> columns) {
+    private static void nameExtraFields(List<ValueColumn> columns) {
         Set<String> taken = new HashSet<>();
         for (ValueColumn column : columns) {
             if (column.rule().isPresent() && column.name().isEmpty()) {
-                column.becomeFurther(column.rule().get().name());
+                column.becomeExtra(column.rule().get().name());
             }
             taken.add(column.name());
         }
@@ -136,7 +136,7 @@ final class ValueColumns {
                 String name = n == 1 ? base : base.substring(0, Math.min(base.length(), QuantityNames.MAX_LENGTH - 8)) + '_' + n;
                 if (QuantityNames.isName(name) && !taken.contains(name)) {
                     taken.add(name);
-                    column.becomeFurther(name);
+                    column.becomeExtra(name);
                 }
             }
         }

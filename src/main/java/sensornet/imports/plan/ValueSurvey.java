@@ -12,7 +12,7 @@ import sensornet.sensor.source.NoValueCodes;
 
 /** Statistics on one quantity's numbers in a table. They cover a whole column, or its rows that share a label and unit. */
 final class ValueSurvey {
-    private static final int MOST_SUSPECTS = 64;
+    private static final int MAX_SUSPECTS = 64;
 
     private final String label;
     private final String unit;
@@ -20,13 +20,13 @@ final class ValueSurvey {
     /** Maps each value that may be a code for "no value", such as -9999 or 85, to its text form. */
     private final Map<Double, String> suspects = new HashMap<>();
     /** The smallest value. Like the statistics below, it excludes the {@link #suspects}. */
-    private double least = Double.POSITIVE_INFINITY;
-    private double most = Double.NEGATIVE_INFINITY;
+    private double min = Double.POSITIVE_INFINITY;
+    private double max = Double.NEGATIVE_INFINITY;
     private double sum;
-    private double sumOfOpen;
+    private double ambiguousSum;
     private long count;
     private boolean hasFractions;
-    private String openExample = "";
+    private String ambiguousExample = "";
 
     ValueSurvey(String label, String unit) {
         this.label = label;
@@ -36,19 +36,19 @@ final class ValueSurvey {
     void add(NumberText number, String cell) {
         double value = number.value();
         marks.add(number.mark());
-        if (suspects.size() < MOST_SUSPECTS
+        if (suspects.size() < MAX_SUSPECTS
                 && (MissingValues.isSuspect(value) || (value <= -127 && NoValueCodes.is(number.digits(), "")))) {
             suspects.putIfAbsent(value, number.digits());
             return;
         }
-        least = Math.min(least, value);
-        most = Math.max(most, value);
+        min = Math.min(min, value);
+        max = Math.max(max, value);
         hasFractions |= value % 1 != 0;
         sum += value;
         count++;
         if (number.isOpen()) {
-            sumOfOpen += value;
-            openExample = cell;
+            ambiguousSum += value;
+            ambiguousExample = cell;
         }
     }
 
@@ -64,8 +64,8 @@ final class ValueSurvey {
         return marks.contains(mark);
     }
 
-    String openExample() {
-        return openExample;
+    String ambiguousExample() {
+        return ambiguousExample;
     }
 
     /**
@@ -78,7 +78,7 @@ final class ValueSurvey {
             return suspects.keySet().stream().mapToDouble(Double::doubleValue).filter(value -> value > -127 && value < 999).average()
                     .orElse(Double.NaN);
         }
-        return (sum + (thousands ? 999 * sumOfOpen : 0)) / count;
+        return (sum + (thousands ? 999 * ambiguousSum : 0)) / count;
     }
 
     /** Whether all values are whole numbers, even if they are written as 23.0. */
@@ -86,12 +86,12 @@ final class ValueSurvey {
         return !hasFractions;
     }
 
-    double least() {
-        return least;
+    double min() {
+        return min;
     }
 
-    double most() {
-        return most;
+    double max() {
+        return max;
     }
 
     /**
@@ -104,7 +104,7 @@ final class ValueSurvey {
     Set<Double> codes(String name, String scale, boolean thousands) {
         Set<Double> codes = new HashSet<>();
         suspects.forEach((value, digits) -> {
-            if (MissingValues.isCode(digits, name, scale, new MissingValues.Others(least, most), thousands ? 1000 : 1)) {
+            if (MissingValues.isCode(digits, name, scale, new MissingValues.Others(min, max), thousands ? 1000 : 1)) {
                 codes.add(value);
             }
         });

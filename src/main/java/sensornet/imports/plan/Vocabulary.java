@@ -18,12 +18,12 @@ final class Vocabulary {
     static final Pattern AVERAGE = Pattern.compile("avg|average|mean|mittel(?:wert)?");
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** Marks a weather station's auxiliary measurements, as opposed to its main, outdoor ones. */
-    static final Pattern ASIDE = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
+    static final Pattern AUXILIARY = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
     /** Qualifiers such as a place, the logger itself, a number or a depth. A plain "Temperature" is preferred to a qualified one. */
-    static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + ASIDE
+    static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + AUXILIARY
             + "|int(?:ernal)?|device|logger|ground|\\d+|[a-z]|[cm]m|ft");
     /** Power supply words. They show that a title without a unit, such as "Temp sensor battery", is not a temperature. */
-    static final Pattern OF_SUPPLY = Pattern.compile("batt?(?:ery|erie|eria)?|volt(?:age|s)?|power");
+    static final Pattern POWER_SUPPLY = Pattern.compile("batt?(?:ery|erie|eria)?|volt(?:age|s)?|power");
     static final Pattern AT_STATION = Pattern.compile("abs(?:olute?)?|station|stn");
     static final Pattern WEATHER = Pattern.compile("wind.*|wspd|gust|rain.*|regen.*");
     /** Generic titles of a value column, as used in tables that name the quantity in another column. */
@@ -58,9 +58,9 @@ final class Vocabulary {
     /** Plausible titles for a column already known to hold times, including empty and short ones such as "ts". */
     static final Pattern WHEN = Pattern.compile(".{0,3}|(?:logged|sampled|taken|received)(?:at|on)?|when|stamp|clock|moment");
     /** Typical values of a setting. In a supposed header, they suggest that the line lists settings instead of titles. */
-    static final Pattern CHOICE = Pattern.compile("auto(?:matic)?|manual|default|none|on|off|yes|true|false|(?:en|dis)abled");
+    static final Pattern SETTING_VALUE = Pattern.compile("auto(?:matic)?|manual|default|none|on|off|yes|true|false|(?:en|dis)abled");
     /** Placeholders for a missing value. Such cells do not count as text, and need no warning. */
-    static final Pattern NOTHING = Pattern.compile("(?i)-?nan|null|none|nil|n/?a|#n/a|unavailable|unknown|undefined|mm?|nc|[-.*?_ ]+");
+    static final Pattern NO_VALUE = Pattern.compile("(?i)-?nan|null|none|nil|n/?a|#n/a|unavailable|unknown|undefined|mm?|nc|[-.*?_ ]+");
 
     /** The title of the time column in files from the German weather service (DWD), whose times are in UTC. */
     static final String TIME_IN_UTC = "MESS_DATUM";
@@ -70,14 +70,14 @@ final class Vocabulary {
     static final Pattern ENTITY = Pattern.compile("entityid");
     /** Matches a Home Assistant entity id. The groups capture the name, its last two words, and its last word. */
     private static final Pattern ENTITY_NAME = Pattern.compile("sensor\\.((?:\\w*?_)??((?:[^_]+_)?((?!\\d+$)[^_]+)))(?:_\\d+)?");
-    private static final int LONGEST_ENTITY = 255;
+    private static final int MAX_ENTITY_LENGTH = 255;
 
     private Vocabulary() {
     }
 
     /** Returns what an entity such as {@code sensor.fridge_temperature} measures, or an empty string if its id does not say. */
     static String ofEntity(String id) {
-        Matcher found = ENTITY_NAME.matcher(id.length() > LONGEST_ENTITY ? "" : id);
+        Matcher found = ENTITY_NAME.matcher(id.length() > MAX_ENTITY_LENGTH ? "" : id);
         if (!found.matches()) {
             return "";
         }

@@ -51,10 +51,11 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
             + "|temps universel|(?-i:(?<=[ei]n |\\d |\\()(?:UT|TU)\\b)");
     private static final Pattern AMERICAN = Pattern.compile("\\b(Eastern|Central|Mountain|Pacific)(?: [Tt]ime|$(?<=^\\w{7,8}))");
     /** Text that looks like a zone but usually is not, such as the words WEST and WET, or a signed number. */
-    private static final Pattern ORDINARY = Pattern.compile("\\b(?:WEST|WET|EAT|IST|AST|WAT|ADT)\\b|_[a-z]{3,4}$|(?<!\\S)\\(?[-+]\\d");
+    private static final Pattern ZONE_LOOKALIKE =
+            Pattern.compile("\\b(?:WEST|WET|EAT|IST|AST|WAT|ADT)\\b|_[a-z]{3,4}$|(?<!\\S)\\(?[-+]\\d");
     private static final Pattern NAME = Pattern.compile("(?:UTC|GMT|(?<![^\\s(])) ?[-+\u2212] ?\\d\\d?:\\d\\d"
             + "|(?:UTC|GMT) ?[-+\u2212] ?[\\d.]+|\\b[A-Z][a-zA-Z]+(?:/[A-Z][\\w+-]+){1,2}|(?<!from |to )\\b[A-Z]{3,4}\\b(?!.?(?i:offset))");
-    private static final int MOST_HOURS = 14;
+    private static final int MAX_HOURS = 14;
 
     /** Returns the line's zone remarks. There are several if it states several zones, such as a region and an offset. */
     static List<ZoneRemark> in(String line) {
@@ -89,7 +90,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
 
     /** Returns the remark, if any, for a line that may name a zone without saying what the zone applies to. */
     private static List<ZoneRemark> mentioned(String line) {
-        String text = Title.of(line).namesTime() ? line : ORDINARY.matcher(line).replaceAll("");
+        String text = Title.of(line).namesTime() ? line : ZONE_LOOKALIKE.matcher(line).replaceAll("");
         List<ZoneId> zones = zones(text);
         if (zones.isEmpty()) {
             return List.of();
@@ -121,19 +122,19 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
             return ZoneNames.find(digits);
         }
         long seconds = Math.round(number * secondsPerUnit(Math.abs(number)));
-        return seconds % 900 == 0 && Math.abs(seconds) <= MOST_HOURS * 3600 ? List.of(ZoneOffset.ofTotalSeconds((int) seconds)) : List.of();
+        return seconds % 900 == 0 && Math.abs(seconds) <= MAX_HOURS * 3600 ? List.of(ZoneOffset.ofTotalSeconds((int) seconds)) : List.of();
     }
 
     private static int secondsPerUnit(double size) {
-        if (size <= MOST_HOURS) {
+        if (size <= MAX_HOURS) {
             return 3600;
         }
-        return size <= MOST_HOURS * 60 ? 60 : 1;
+        return size <= MAX_HOURS * 60 ? 60 : 1;
     }
 
-    /** Returns this remark with its weight capped at {@code most}. */
-    ZoneRemark atMost(Weight most) {
-        return weight.compareTo(most) < 0 ? new ZoneRemark(line, meanings, most) : this;
+    /** Returns this remark with its weight capped at {@code max}. */
+    ZoneRemark atMost(Weight max) {
+        return weight.compareTo(max) < 0 ? new ZoneRemark(line, meanings, max) : this;
     }
 
     /** Whether {@code zone} has the UTC offset that this remark implies at {@code time}. */

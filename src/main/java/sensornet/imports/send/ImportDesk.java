@@ -30,10 +30,10 @@ public final class ImportDesk {
     public static final String DECLARE = "/import/declare";
     public static final String ROWS = "/import/rows";
     /** The maximum size of a request body. */
-    static final int MOST_BYTES = 512 << 10;
-    private static final int MOST_SUMMARY = 500;
-    private static final int MOST_LISTED = 50_000;
-    private static final int MOST_NAMES = 20_000;
+    static final int MAX_BYTES = 512 << 10;
+    private static final int MAX_SUMMARY_LENGTH = 500;
+    private static final int MAX_LISTED = 50_000;
+    private static final int MAX_NAMES = 20_000;
     private static final String NOT_DONE = "{\"done\":false}";
 
     /** Work that may wait for the group. */
@@ -47,24 +47,24 @@ public final class ImportDesk {
     private final ImportedSpans spans;
     private final Supplier<Map<String, String>> names;
     private final long keepForMs;
-    private final Duration patience;
+    private final Duration timeout;
     /** Admits one request at a time, because comparing a batch takes several megabytes of memory. */
     private final Semaphore turn = new Semaphore(1, true);
 
     /**
      * @param names supplies the user-assigned sensor names, by sensor id
      * @param keepForMs the retention period, or 0 if nothing expires
-     * @param patience how long a request waits for the group
+     * @param timeout how long a request waits for the group
      */
     public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, Supplier<Map<String, String>> names, long keepForMs,
-            Duration patience) {
+            Duration timeout) {
         this.submitter = submitter;
         this.past = past;
         this.known = new KnownReadings(past, true);
         this.spans = spans;
         this.names = names;
         this.keepForMs = keepForMs;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -75,8 +75,8 @@ public final class ImportDesk {
      * @throws IllegalArgumentException if the path is unknown, or the body is not valid for it
      */
     public String answer(String path, String author, byte[] body) throws IOException {
-        if (body.length > MOST_BYTES) {
-            throw new IllegalArgumentException("an import request can have at most " + MOST_BYTES + " bytes");
+        if (body.length > MAX_BYTES) {
+            throw new IllegalArgumentException("an import request can have at most " + MAX_BYTES + " bytes");
         }
         return inTurn(left -> switch (path) {
             case CHECK -> check(ReadingBatch.parse(body), left);
@@ -89,11 +89,11 @@ public final class ImportDesk {
     private String inTurn(Step step) throws IOException {
         long began = System.nanoTime();
         try {
-            if (!turn.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!turn.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return NOT_DONE;
             }
             try {
-                return step.run(patience.minusNanos(System.nanoTime() - began));
+                return step.run(timeout.minusNanos(System.nanoTime() - began));
             } finally {
                 turn.release();
             }
@@ -120,10 +120,10 @@ public final class ImportDesk {
         answer.endObject();
         if (batch.size() == 0) {
             List<String> sensors = past.sensors();
-            if (sensors.size() <= MOST_LISTED) {
+            if (sensors.size() <= MAX_LISTED) {
                 answer.member("sensors", String.join(" ", sensors));
                 answer.name("names").beginObject();
-                names.get().entrySet().stream().limit(MOST_NAMES).forEach(each -> answer.member(each.getKey(), each.getValue()));
+                names.get().entrySet().stream().limit(MAX_NAMES).forEach(each -> answer.member(each.getKey(), each.getValue()));
                 answer.endObject();
             }
         }
@@ -131,7 +131,7 @@ public final class ImportDesk {
     }
 
     private String declare(String author, List<String> lines, Duration left) throws IOException, InterruptedException {
-        if (lines.size() < 2 || lines.size() > 3 || lines.get(0).length() > MOST_SUMMARY) {
+        if (lines.size() < 2 || lines.size() > 3 || lines.get(0).length() > MAX_SUMMARY_LENGTH) {
             throw new IllegalArgumentException("an import declaration must have a short summary and a line of spans");
         }
         List<ImportSpan> declared = Arrays.stream(lines.get(1).split(" ")).map(text -> ImportSpan.parse(text)

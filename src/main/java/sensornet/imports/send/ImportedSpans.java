@@ -27,7 +27,7 @@ public final class ImportedSpans implements ImportedRows {
     private final Logbook logbook;
     /** For each sensor, maps the start of each span to its end. A span that lies inside another is removed. */
     private volatile Map<String, NavigableMap<Long, Long>> bySensor = new ConcurrentHashMap<>();
-    private final Object learning = new Object();
+    private final Object updateLock = new Object();
     private Set<String> undone = Set.of();
 
     private ImportedSpans(Logbook logbook) {
@@ -80,7 +80,7 @@ public final class ImportedSpans implements ImportedRows {
 
     /** Sets the ids of the undone imports. Their spans are ignored, except where another import covers the same times. */
     public void leaveOut(Set<String> ids) {
-        synchronized (learning) {
+        synchronized (updateLock) {
             if (!ids.equals(undone)) {
                 undone = Set.copyOf(ids);
                 Map<String, NavigableMap<Long, Long>> rest = new ConcurrentHashMap<>();
@@ -91,7 +91,7 @@ public final class ImportedSpans implements ImportedRows {
     }
 
     private void learn(LogbookEvent event) {
-        synchronized (learning) {
+        synchronized (updateLock) {
             learn(event, bySensor);
         }
     }

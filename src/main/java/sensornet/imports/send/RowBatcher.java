@@ -28,7 +28,7 @@ final class RowBatcher implements AutoCloseable {
     private final StringBuilder payloads = new StringBuilder();
     private List<RowSpool.Entry> rows = new ArrayList<>();
     private int bytes;
-    private Future<?> underWay = CompletableFuture.completedFuture(null);
+    private Future<?> inFlight = CompletableFuture.completedFuture(null);
 
     /** @param isWanted whether the peer needs a sensor's rows; if it needs none in a batch, the sink gets empty payloads */
     RowBatcher(Predicate<String> isWanted, Sink sink) {
@@ -40,26 +40,26 @@ final class RowBatcher implements AutoCloseable {
     void add(RowSpool.Entry row) throws IOException {
         rows.add(row);
         bytes += FRAME + row.sensor().length() + row.values().length();
-        if (bytes + Payload.MAX_LENGTH >= ImportDesk.MOST_BYTES) {
-            hand();
+        if (bytes + Payload.MAX_LENGTH >= ImportDesk.MAX_BYTES) {
+            submitBatch();
         }
     }
 
     /** Waits until the sink has processed every row. The sink's writes are then visible to the calling thread. */
     void finish() throws IOException {
         if (!rows.isEmpty()) {
-            hand();
+            submitBatch();
         }
         await();
     }
 
-    private void hand() throws IOException {
+    private void submitBatch() throws IOException {
         List<RowSpool.Entry> batch = rows;
         String text = batch.stream().map(RowSpool.Entry::sensor).anyMatch(isWanted) ? joined(batch) : "";
         rows = new ArrayList<>(batch.size());
         bytes = 0;
         await();
-        underWay = sender.submit(() -> {
+        inFlight = sender.submit(() -> {
             sink.accept(batch, text);
             return null;
         });
@@ -75,7 +75,7 @@ final class RowBatcher implements AutoCloseable {
 
     private void await() throws IOException {
         try {
-            underWay.get();
+            inFlight.get();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {

@@ -28,7 +28,7 @@ public final class RowSpool implements Closeable {
     /** The estimated memory use of a row in bytes, excluding its values. */
     private static final int OVERHEAD = 80;
     /** The maximum number of rows with the same sensor and time that are compared here. The peer finds any remaining duplicates. */
-    private static final int MOST_AT_ONE_TIME = 10_000;
+    private static final int MAX_PER_TIMESTAMP = 10_000;
     private static final Comparator<Entry> ORDER = (one, other) -> {
         int bySensor = one.sensor.compareTo(other.sensor);
         return bySensor != 0 ? bySensor : Long.compare(one.nanos, other.nanos);
@@ -72,7 +72,7 @@ public final class RowSpool implements Closeable {
         }
 
         /** Returns the values in a canonical form, in which 4 and 4.0 are equal. */
-        private String content() {
+        private String canonicalValues() {
             StringBuilder text = new StringBuilder();
             for (String field : values.split("\\|", -1)) {
                 int digits = field.indexOf('=') + 1;
@@ -167,14 +167,14 @@ public final class RowSpool implements Closeable {
         Set<String> seen = new HashSet<>();
         for (Head head = heads.poll(); head != null; head = next(head, heads)) {
             Entry row = head.row;
-            if (first == null || ORDER.compare(first, row) != 0 || seen.size() >= MOST_AT_ONE_TIME) {
+            if (first == null || ORDER.compare(first, row) != 0 || seen.size() >= MAX_PER_TIMESTAMP) {
                 first = row;
                 seen = seen.isEmpty() ? seen : new HashSet<>();
                 reader.row(row);
             } else if (row.values.equals(first.values)) {
                 reader.repeat(row);
             } else {
-                giveFurtherRow(row, first, seen, reader);
+                deliverSameTimeRow(row, first, seen, reader);
             }
         }
     }
@@ -196,11 +196,11 @@ public final class RowSpool implements Closeable {
      *
      * @param seen the canonical values seen at that time; filled only here, because most timestamps have a single row
      */
-    private static void giveFurtherRow(Entry row, Entry first, Set<String> seen, Reader reader) throws IOException {
+    private static void deliverSameTimeRow(Entry row, Entry first, Set<String> seen, Reader reader) throws IOException {
         if (seen.isEmpty()) {
-            seen.add(first.content());
+            seen.add(first.canonicalValues());
         }
-        if (seen.add(row.content())) {
+        if (seen.add(row.canonicalValues())) {
             reader.row(row);
         } else {
             reader.repeat(row);

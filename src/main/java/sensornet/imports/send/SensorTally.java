@@ -14,7 +14,7 @@ public final class SensorTally {
     private long others;
 
     /** Counts a row. Rows must be added in time order. */
-    void add(RowSpool.Entry row, boolean isKnown, boolean clashesWithRecord) {
+    void add(RowSpool.Entry row, boolean isKnown, boolean clashesWithHistory) {
         first = Math.min(first, row.millis());
         last = row.millis();
         if (isKnown) {
@@ -23,7 +23,7 @@ public final class SensorTally {
             fresh++;
             firstNew = Math.min(firstNew, last);
             lastNew = last;
-            clashing += clashesWithRecord || row.nanos() == lastNanos ? 1 : 0;
+            clashing += clashesWithHistory || row.nanos() == lastNanos ? 1 : 0;
         }
         lastNanos = row.nanos();
     }

@@ -21,7 +21,7 @@ import sensornet.submit.KnownReadings.Match;
 public final class Transfer {
     /** Attempts per request. The peer waits 25 s in each, and by default a group needs 20 s to remove a hung member. */
     private static final int ATTEMPTS = 3;
-    private static final int SPANS_AT_ONCE = 1_000;
+    private static final int SPANS_PER_REQUEST = 1_000;
     private static final Match[] MATCHES = Match.values();
 
     /** A running peer, see {@link ImportDesk#answer}. */
@@ -46,7 +46,7 @@ public final class Transfer {
     private final Map<String, String> idsByName = new HashMap<>();
     private long keepForMs;
     private long expiring;
-    private int place;
+    private int rowIndex;
     private long recorded;
     private long refused;
     private String reason = "";
@@ -63,11 +63,11 @@ public final class Transfer {
      */
     public void compare(Desk desk, long now, LongConsumer progress) throws IOException {
         Map<String, Long> repeats = new HashMap<>();
-        Map<?, ?> record = desk == null ? Map.of("sensors", "") : ask(desk, ImportDesk.CHECK, "");
-        keepForMs = number(record, "keep_for_ms");
-        Predicate<String> mayBeKnown = record.get("sensors") instanceof String ids ? new HashSet<>(List.of(ids.split(" ")))::contains
+        Map<?, ?> history = desk == null ? Map.of("sensors", "") : ask(desk, ImportDesk.CHECK, "");
+        keepForMs = number(history, "keep_for_ms");
+        Predicate<String> mayBeKnown = history.get("sensors") instanceof String ids ? new HashSet<>(List.of(ids.split(" ")))::contains
                 : sensor -> true;
-        if (record.get("names") instanceof Map<?, ?> names) {
+        if (history.get("names") instanceof Map<?, ?> names) {
             names.forEach((id, name) -> {
                 if (!mayBeKnown.test(name.toString())) {
                     idsByName.merge(name.toString(), id.toString(), (first, next) -> first + " or " + next);
@@ -76,7 +76,7 @@ public final class Transfer {
         }
         try (RowBatcher batcher = new RowBatcher(mayBeKnown, (rows, payloads) -> {
             count(rows, payloads.isEmpty() ? Map.of() : ask(desk, ImportDesk.CHECK, payloads), now);
-            progress.accept(place);
+            progress.accept(rowIndex);
         })) {
             spool.read(new RowSpool.Reader() {
                 @Override
@@ -101,7 +101,7 @@ public final class Transfer {
             Match match = MATCHES[matches.charAt(i) - '0'];
             tally = i > 0 && rows.get(i).sensor().equals(rows.get(i - 1).sensor()) ? tally : tally(rows.get(i));
             tally.add(rows.get(i), match == Match.KNOWN, match == Match.SAME_TIME);
-            known.set(place++, match == Match.KNOWN);
+            known.set(rowIndex++, match == Match.KNOWN);
             expiring += match != Match.KNOWN && keepForMs > 0 && rows.get(i).millis() < now - keepForMs ? 1 : 0;
         }
         if (answer.get("others") instanceof Map<?, ?> others) {
@@ -147,11 +147,11 @@ public final class Transfer {
     public Sent send(Desk desk, String summary, LongConsumer progress) throws IOException {
         List<ImportSpan> spans = sensors.entrySet().stream().filter(each -> each.getValue().fresh() > 0)
                 .map(each -> each.getValue().span(each.getKey())).toList();
-        for (int from = 0; from < spans.size(); from += SPANS_AT_ONCE) {
-            ask(desk, ImportDesk.DECLARE, summary + '\n' + spans.subList(from, Math.min(spans.size(), from + SPANS_AT_ONCE)).stream()
+        for (int from = 0; from < spans.size(); from += SPANS_PER_REQUEST) {
+            ask(desk, ImportDesk.DECLARE, summary + '\n' + spans.subList(from, Math.min(spans.size(), from + SPANS_PER_REQUEST)).stream()
                     .map(ImportSpan::text).collect(Collectors.joining(" ")));
         }
-        place = 0;
+        rowIndex = 0;
         try (RowBatcher batcher = new RowBatcher(sensor -> true, (rows, payloads) -> {
             Map<?, ?> answer = ask(desk, ImportDesk.ROWS, payloads);
             refused += number(answer, "refused");
@@ -160,7 +160,7 @@ public final class Transfer {
         })) {
             if (!spans.isEmpty()) {
                 spool.read(row -> {
-                    if (!known.get(place++)) {
+                    if (!known.get(rowIndex++)) {
                         batcher.add(row);
                     }
                 });

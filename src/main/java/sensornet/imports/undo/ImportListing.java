@@ -12,7 +12,7 @@ import sensornet.json.JsonWriter;
 @Internal
 public record ImportListing(String id, Signature made, String summary, List<String> sensors, Instant from, Instant to, boolean canUndo,
         Optional<Signature> undone) {
-    private static final int MOST_SENSORS = 200;
+    private static final int MAX_SENSORS = 200;
 
     /** The time and author of an import or of its undo. */
     public record Signature(Instant at, String by) {
@@ -27,7 +27,7 @@ public record ImportListing(String id, Signature made, String summary, List<Stri
 
     static ImportListing of(PastImport past) {
         Signature made = new Signature(Instant.ofEpochMilli(past.at()), past.by());
-        List<String> sensors = past.spans().stream().map(ImportSpan::sensor).limit(MOST_SENSORS).toList();
+        List<String> sensors = past.spans().stream().map(ImportSpan::sensor).limit(MAX_SENSORS).toList();
         Instant from = Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::from).min().orElse(0));
         Instant to = Instant.ofEpochMilli(past.spans().stream().mapToLong(ImportSpan::to).max().orElse(0));
         boolean canUndo = past.undone().isEmpty() && !past.ranges().isEmpty();
@@ -37,10 +37,10 @@ public record ImportListing(String id, Signature made, String summary, List<Stri
 
     /** Parses the response to {@code GET /imports}. Throws various runtime exceptions if the JSON has another structure. */
     public static List<ImportListing> read(Map<?, ?> answer) {
-        return ((List<?>) answer.get("imports")).stream().map(each -> one((Map<?, ?>) each)).toList();
+        return ((List<?>) answer.get("imports")).stream().map(each -> readOne((Map<?, ?>) each)).toList();
     }
 
-    private static ImportListing one(Map<?, ?> json) {
+    private static ImportListing readOne(Map<?, ?> json) {
         return new ImportListing((String) json.get("id"), Signature.read(json), (String) json.get("summary"),
                 ((List<?>) json.get("sensors")).stream().map(String::valueOf).toList(), Instant.parse((String) json.get("from")),
                 Instant.parse((String) json.get("to")), (Boolean) json.get("can_undo"),

@@ -28,7 +28,7 @@ public class ImportUndo {
     public static final String FINISH = "/import/finish";
     public static final String UNDO = "/import/undo";
     public static final String LIST = "/imports";
-    private static final long PATIENCE_SECONDS = 25;
+    private static final long TIMEOUT_SECONDS = 25;
     /** The idle time after which a counter range is closed, because an interrupted command never sends {@link #FINISH}. */
     private static final long IDLE_SECONDS = 30;
 
@@ -80,7 +80,7 @@ public class ImportUndo {
 
     private String inTurn(String path, String id, String author, byte[] body) throws IOException {
         try {
-            if (!turn.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!turn.tryLock(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return "{\"done\":false}";
             }
             try {

@@ -21,28 +21,28 @@ final class ImportUpkeep implements Logbook.Listener {
     private final Logbook logbook;
     private final OldImports old;
     private final LongSupplier wallClock;
-    private final Executor later;
-    private final AtomicBoolean isPlanned = new AtomicBoolean();
+    private final Executor executor;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
 
-    /** @param later runs work that may read the logbook's file, because a listener must not block */
-    ImportUpkeep(Logbook logbook, OldImports old, LongSupplier wallClock, Executor later) {
+    /** @param executor runs work that may read the logbook's file, because a listener must not block */
+    ImportUpkeep(Logbook logbook, OldImports old, LongSupplier wallClock, Executor executor) {
         this.logbook = logbook;
         this.old = old;
         this.wallClock = wallClock;
-        this.later = later;
+        this.executor = executor;
     }
 
     @Override
     public void onEvent(LogbookEvent event) {
         if (event.kind().equals(PastImport.UNDO) || (event.kind().startsWith(PastImport.KIND) && event.action() == Edit.Action.REMOVE)) {
-            plan();
+            schedule();
         }
     }
 
     @Override
     public void onRoster(Roster roster) {
         if (roster.caughtUp() && !logbook.all(PastImport.KIND).isEmpty()) {
-            plan();
+            schedule();
         }
     }
 
@@ -51,10 +51,10 @@ final class ImportUpkeep implements Logbook.Listener {
         append(() -> old.fold(wallClock.getAsLong()));
     }
 
-    private void plan() {
-        if (!isPlanned.getAndSet(true)) {
-            later.execute(() -> {
-                isPlanned.set(false);
+    private void schedule() {
+        if (!isScheduled.getAndSet(true)) {
+            executor.execute(() -> {
+                isScheduled.set(false);
                 append(old::restoreUndone); // Every host does this, since the watcher may run an earlier release.
                 if (logbook.roster().isWatcher()) {
                     fold(); // An earlier release may have accumulated unfolded imports.

@@ -21,16 +21,16 @@ final class JournalMask implements RowMask {
     /** Read attempts per lookup. A {@link JournalFollower} reads nothing in a call that has to switch files. */
     private static final int ATTEMPTS = 3;
 
-    /** @param older the last sequence number known to precede the import; rows up to it (most live readings) need no lookup */
-    record Hidden(UndoneImports.Rows rows, long older) {
+    /** @param lastBeforeImport the last sequence number known to precede the import; rows up to it (most live readings) need no lookup */
+    record Hidden(UndoneImports.Rows rows, long lastBeforeImport) {
     }
 
-    private record Taken(String origin, long counter) {
+    private record RowId(String origin, long counter) {
     }
 
     private final Path directory;
     private final List<Hidden> hidden;
-    private final Map<Long, Taken> window = new HashMap<>();
+    private final Map<Long, RowId> window = new HashMap<>();
 
     JournalMask(Path directory, List<Hidden> hidden) {
         this.directory = directory;
@@ -40,8 +40,8 @@ final class JournalMask implements RowMask {
     @Override
     public boolean hides(long sequence, long millis) {
         for (Hidden each : hidden) {
-            if (sequence > each.older && each.rows.spans(millis)) {
-                Taken row = lookUp(sequence);
+            if (sequence > each.lastBeforeImport && each.rows.spans(millis)) {
+                RowId row = lookUp(sequence);
                 // A row that has expired from the journal will soon leave the CSV file too, and must not reappear meanwhile.
                 if (row == null || each.rows.took(row.origin, row.counter)) {
                     return true;
@@ -51,13 +51,13 @@ final class JournalMask implements RowMask {
         return false;
     }
 
-    private Taken lookUp(long sequence) {
+    private RowId lookUp(long sequence) {
         if (!window.containsKey(sequence)) {
             window.clear();
             try (JournalFollower journal = new JournalFollower(directory, sequence)) {
                 for (int i = 0; i < ATTEMPTS && journal.next() == sequence; i++) {
                     journal.readParsed(sequence + WINDOW - 1, WINDOW,
-                            (number, row) -> window.put(number, new Taken(journal.origin(), journal.counter())));
+                            (number, row) -> window.put(number, new RowId(journal.origin(), journal.counter())));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -38,7 +38,7 @@ public final class OldImports {
     private static final int FOLD_AT_EVENTS = 4 * RECENT;
     private static final int OPEN_GAPS = 1_000;
     /** The maximum number of events kept from one read of the file. It exceeds what release 0.4.0 had room for. */
-    private static final int MOST_READ = 8_000;
+    private static final int MAX_READ = 8_000;
     /** The field in which a restored event keeps the original event's logical clock, time and author. */
     private static final String ORIGINAL = "original";
     private static final Pattern ORIGINAL_FORM = Pattern.compile("(?s)(\\d{1,18}) (\\d{1,18}) (.*)");
@@ -71,15 +71,15 @@ public final class OldImports {
 
     /** Returns the edits that remove an undone import's times from the folded spans, except where another import covers them. */
     private List<Edit> unfold(PastImport past) {
-        Set<String> others = undoneIds();
-        others.addAll(List.of(FOLDED, past.id()));
+        Set<String> excluded = undoneIds();
+        excluded.addAll(List.of(FOLDED, past.id()));
         List<LogbookEvent> old = folded().toList();
         List<ImportSpan> rest = PastImport.spansOf(old);
         for (ImportSpan gone : past.spans()) {
             rest = rest.stream().flatMap(span -> JoinedSpans.without(span, gone)).toList();
         }
         Predicate<ImportSpan> overlaps = span -> past.spans().stream().anyMatch(gone -> JoinedSpans.overlap(span, gone));
-        List<LogbookEvent> sharing = readEvents(event -> !others.contains(PastImport.idOf(event))
+        List<LogbookEvent> sharing = readEvents(event -> !excluded.contains(PastImport.idOf(event))
                 && logbook.get(event.kind(), event.key()).isEmpty() // An event still in force declares its own spans.
                 && PastImport.spansOf(List.of(event)).stream().anyMatch(overlaps));
         Stream<ImportSpan> shared = PastImport.spansOf(sharing).stream().filter(overlaps);
@@ -99,9 +99,9 @@ public final class OldImports {
 
     /** Returns the events of the imports that are neither folded nor undone. */
     private List<LogbookEvent> eventsInUse() {
-        Set<String> others = undoneIds();
-        others.add(FOLDED);
-        return PastImport.eventsInForce(logbook).stream().filter(event -> !others.contains(PastImport.idOf(event))).toList();
+        Set<String> excluded = undoneIds();
+        excluded.add(FOLDED);
+        return PastImport.eventsInForce(logbook).stream().filter(event -> !excluded.contains(PastImport.idOf(event))).toList();
     }
 
     private Set<String> undoneIds() {
@@ -125,10 +125,10 @@ public final class OldImports {
             return new Undo(past, List.of());
         }
         if (isInForce) {
-            return new Undo(past, List.of(past.undoing()));
+            return new Undo(past, List.of(past.undoEdit()));
         }
-        List<Edit> edits = new ArrayList<>(events.stream().map(OldImports::restoring).toList());
-        edits.add(past.undoing());
+        List<Edit> edits = new ArrayList<>(events.stream().map(OldImports::restoreEdit).toList());
+        edits.add(past.undoEdit());
         edits.addAll(unfold(past));
         return new Undo(past, List.copyOf(edits));
     }
@@ -142,7 +142,7 @@ public final class OldImports {
         List<LogbookEvent> events = lost.isEmpty() ? List.of() : read(lost::contains);
         // Do nothing if a damaged file yields only events that are already in force, or each restore would trigger another.
         return events.stream().allMatch(event -> logbook.get(event.kind(), event.key()).isPresent()) ? List.of()
-                : events.stream().map(OldImports::restoring).toList();
+                : events.stream().map(OldImports::restoreEdit).toList();
     }
 
     /** Returns the imports that are not folded and the most recent folded imports, oldest first. */
@@ -163,7 +163,7 @@ public final class OldImports {
                 LogbookEvent event = entry.event();
                 if (event.action() == Edit.Action.PUT && isWanted.test(event)) {
                     found.merge(event.key(), event, BinaryOperator.maxBy(LogbookEvent.ORDER));
-                    if (found.size() > MOST_READ) {
+                    if (found.size() > MAX_READ) {
                         found.remove(found.keySet().iterator().next());
                     }
                 }
@@ -174,7 +174,7 @@ public final class OldImports {
         return List.copyOf(byKey.values());
     }
 
-    private static Edit restoring(LogbookEvent event) {
+    private static Edit restoreEdit(LogbookEvent event) {
         Map<String, String> fields = new HashMap<>(event.fields());
         fields.putIfAbsent(ORIGINAL, event.clock() + " " + event.timeMs() + " " + event.author());
         return Edit.put(event.kind(), event.key(), fields);

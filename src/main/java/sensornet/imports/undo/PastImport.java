@@ -78,7 +78,7 @@ public record PastImport(String id, long at, String by, String summary, List<Imp
         return found;
     }
 
-    Edit undoing() {
+    Edit undoEdit() {
         return Edit.put(UNDO, id, Map.of(Edit.SUMMARY, "undid the " + summary + " (" + id + ")"));
     }
 }

@@ -21,7 +21,7 @@ public final class UndoneRows implements Logbook.Listener {
     private final Logbook logbook;
     private final Path directory;
     private final Supplier<JournalViews> views;
-    /** The cached result of {@link #now}, or null if it must be rebuilt. */
+    /** The cached result of {@link #current}, or null if it must be rebuilt. */
     private UndoneImports undone;
     private volatile Runnable onChange = () -> { };
 
@@ -54,7 +54,7 @@ public final class UndoneRows implements Logbook.Listener {
 
     /** Returns a mask that hides the sensor's undone rows. Use it for a single pass over the rows. */
     public RowMask of(String sensor) {
-        List<UndoneImports.Rows> all = now().of(sensor);
+        List<UndoneImports.Rows> all = current().of(sensor);
         if (all.isEmpty()) {
             return RowMask.NONE;
         }
@@ -64,11 +64,11 @@ public final class UndoneRows implements Logbook.Listener {
     }
 
     /** Returns the currently undone imports. The same instance is returned until an import changes. */
-    public synchronized UndoneImports now() {
+    public synchronized UndoneImports current() {
         if (undone == null) {
             Map<String, List<UndoneImports.Rows>> found = new HashMap<>();
-            List<PastImport> takenBack = PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).toList();
-            for (PastImport past : takenBack) {
+            List<PastImport> undoneImports = PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).toList();
+            for (PastImport past : undoneImports) {
                 for (ImportSpan span : past.spans()) {
                     for (CounterRange range : past.ranges()) {
                         UndoneImports.Rows rows = new UndoneImports.Rows(past.id(), span.from(), span.to(), range.origin(), range.after(),

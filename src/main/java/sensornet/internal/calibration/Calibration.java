@@ -69,7 +69,7 @@ public record Calibration(String id, Optional<BigDecimal> offset, String column,
         });
     }
 
-    public Calibration on(String other) {
+    public Calibration withColumn(String other) {
         return new Calibration(id, offset, other, due, certificate, by, at);
     }
 

@@ -15,10 +15,10 @@ public record CalibrationChange(String offset, String due, String certificate) {
     public static final CalibrationChange UNDO = new CalibrationChange("", "", "");
     private static final Pattern OFFSET = Pattern.compile("([-+]?(?:\\d{1,9}(?:\\.\\d{1,6})?|\\.\\d{1,6})) ?(\\D{0,20})");
     private static final ColumnMeaning DIFFERENCE = ColumnMeaning.of("offset_c");
-    private static final int GREATEST_OFFSET = 50;
+    private static final int MAX_OFFSET = 50;
     private static final int DECIMALS = 3;
-    private static final int LONGEST_CERTIFICATE = 200;
-    private static final int SHOWN = 40;
+    private static final int MAX_CERTIFICATE_LENGTH = 200;
+    private static final int MAX_QUOTED_LENGTH = 40;
 
     public boolean isEmpty() {
         return offset == null && due == null && certificate == null;
@@ -30,9 +30,9 @@ public record CalibrationChange(String offset, String due, String certificate) {
      */
     public Calibration appliedTo(Calibration before, TemperatureScale scale) {
         String text = certificate == null ? before.certificate() : UserText.line(certificate);
-        if (text.length() > LONGEST_CERTIFICATE) {
+        if (text.length() > MAX_CERTIFICATE_LENGTH) {
             throw new IllegalArgumentException("the certificate has " + text.length() + " characters: shorten it to "
-                    + LONGEST_CERTIFICATE);
+                    + MAX_CERTIFICATE_LENGTH);
         }
         return new Calibration(before.id(), offset == null ? before.offset() : given(offset).map(each -> celsius(each, scale)),
                 before.column(), due == null ? before.due() : given(due).map(CalibrationChange::day), text, "", 0);
@@ -56,14 +56,14 @@ public record CalibrationChange(String offset, String due, String certificate) {
         }
         double degrees = DIFFERENCE.typed(Double.parseDouble(parts.group(1)), parts.group(2).isEmpty() ? "C" : parts.group(2))
                 .orElseThrow(() -> refused("the offset", text, "is not a valid temperature: write it as -0.4 or -0.7F"));
-        if (Math.abs(degrees) > GREATEST_OFFSET) {
-            throw refused("the offset", text, "exceeds " + GREATEST_OFFSET + " °C: give the true temperature minus"
+        if (Math.abs(degrees) > MAX_OFFSET) {
+            throw refused("the offset", text, "exceeds " + MAX_OFFSET + " °C: give the true temperature minus"
                     + " the probe's reading");
         }
         return BigDecimal.valueOf(degrees).setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
     }
 
     private static IllegalArgumentException refused(String what, String text, String why) {
-        return new IllegalArgumentException(what + " '" + text.substring(0, Math.min(SHOWN, text.length())) + "' " + why);
+        return new IllegalArgumentException(what + " '" + text.substring(0, Math.min(MAX_QUOTED_LENGTH, text.length())) + "' " + why);
     }
 }

@@ -41,7 +41,7 @@ public final class TemperatureOffsets {
     private volatile CountDownLatch caughtUp = new CountDownLatch(0);
     private volatile Map<String, Offset> byId = Map.of();
     /** All current and past offsets by sensor id. The size is bounded because the logbook is. */
-    private final Map<String, Set<Offset>> ever = new ConcurrentHashMap<>();
+    private final Map<String, Set<Offset>> historyById = new ConcurrentHashMap<>();
     /** The logbook, or null once its past offsets are loaded. They are loaded lazily, because most peers never need them. */
     private volatile Logbook unread;
 
@@ -76,7 +76,7 @@ public final class TemperatureOffsets {
     }
 
     private void remember(Calibration one) {
-        Offset.of(one).ifPresent(offset -> ever.computeIfAbsent(one.id(), id -> ConcurrentHashMap.newKeySet()).add(offset));
+        Offset.of(one).ifPresent(offset -> historyById.computeIfAbsent(one.id(), id -> ConcurrentHashMap.newKeySet()).add(offset));
     }
 
     /** Every offset that the sensor has had. The first call reads the logbook's file. */
@@ -86,7 +86,7 @@ public final class TemperatureOffsets {
             Calibration.history(logbook).forEach(this::remember);
             unread = null;
         }
-        return Set.copyOf(ever.getOrDefault(id, Set.of()));
+        return Set.copyOf(historyById.getOrDefault(id, Set.of()));
     }
 
     /**
@@ -113,12 +113,12 @@ public final class TemperatureOffsets {
     }
 
     /** Returns a reading's extra fields with the sensor's current offset applied. */
-    public SortedMap<String, String> corrected(String id, SortedMap<String, String> further) {
+    public SortedMap<String, String> corrected(String id, SortedMap<String, String> extraFields) {
         Offset offset = byId.get(id);
-        if (offset == null || !further.containsKey(offset.column)) {
-            return further;
+        if (offset == null || !extraFields.containsKey(offset.column)) {
+            return extraFields;
         }
-        SortedMap<String, String> all = new TreeMap<>(further);
+        SortedMap<String, String> all = new TreeMap<>(extraFields);
         all.compute(offset.column, (column, value) -> corrected(id, column, value));
         return all;
     }

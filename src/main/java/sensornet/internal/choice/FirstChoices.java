@@ -30,8 +30,8 @@ public final class FirstChoices {
      * Choices are limited because they share a logbook quota with names and calibrations. Column titles are counted separately from ids,
      * because rules depend on the titles.
      */
-    private static final int MOST_TITLES = 2000;
-    private static final int MOST_IDS = 1000;
+    private static final int MAX_TITLES = 2000;
+    private static final int MAX_IDS = 1000;
     /** The maximum wait for the group's data at startup, because a host that finds no group must still take readings. */
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -39,14 +39,14 @@ public final class FirstChoices {
     private volatile Logbook logbook;
     private volatile OwnProbes probes;
     /** Whether this host has the group's history and logbook. Set to null after {@link #awaitRecord} has waited once. */
-    private BooleanSupplier hasRecord;
-    private final Set<String> toldFull = ConcurrentHashMap.newKeySet();
+    private BooleanSupplier isCaughtUp;
+    private final Set<String> warnedFull = ConcurrentHashMap.newKeySet();
     private final Map<String, Finding> doubts = new ConcurrentSkipListMap<>();
 
     /** @param caughtUp whether this host's files have caught up with the group's history */
     public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
         logbook = followed;
-        hasRecord = () -> caughtUp.getAsBoolean() && followed.roster().caughtUp();
+        isCaughtUp = () -> caughtUp.getAsBoolean() && followed.roster().caughtUp();
     }
 
     public void follow(OwnProbes own) {
@@ -54,14 +54,14 @@ public final class FirstChoices {
     }
 
     /** Returns the sensor id that {@link OwnProbes} assigns to the probe. May wait for the group at startup. */
-    public String idOf(OwnProbes.Probe probe, boolean isThere) {
+    public String idOf(OwnProbes.Probe probe, boolean isConnected) {
         if (probes == null) {
             return probe.id();
         }
         if (ProbeIds.isSerial(probe.address())) {
             awaitRecord();
         }
-        return probes.idOf(probe, isThere);
+        return probes.idOf(probe, isConnected);
     }
 
     /**
@@ -70,11 +70,11 @@ public final class FirstChoices {
      */
     public synchronized void awaitRecord() {
         long began = System.nanoTime();
-        while (hasRecord != null && !hasRecord.getAsBoolean() && System.nanoTime() - began < CATCH_UP_NANOS
+        while (isCaughtUp != null && !isCaughtUp.getAsBoolean() && System.nanoTime() - began < CATCH_UP_NANOS
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(POLL_NANOS);
         }
-        hasRecord = null;
+        isCaughtUp = null;
     }
 
     /** Returns the chosen titles by sensor id. */
@@ -97,7 +97,7 @@ public final class FirstChoices {
             return;
         }
         if (logbook.get(KIND, key).isEmpty() && isFullFor(key)) {
-            sayFull(sensor, key);
+            warnFull(sensor, key);
             return;
         }
         Map<String, String> all = new HashMap<>(fields);
@@ -105,20 +105,20 @@ public final class FirstChoices {
         try {
             logbook.append("", fields.isEmpty() ? Edit.remove(KIND, key, all) : Edit.put(KIND, key, all));
         } catch (LogbookFullException e) {
-            sayFull(sensor, key);
+            warnFull(sensor, key);
         }
     }
 
     /** Adds a finding that a choice may be wrong, once per sensor and topic. It lasts until {@link #endDoubt} or a restart. */
-    public void doubt(String matter, Finding trouble) {
-        if (logbook != null && doubts.size() < MOST_TITLES) {
-            doubts.putIfAbsent(trouble.subject() + ' ' + matter, trouble);
+    public void doubt(String topic, Finding finding) {
+        if (logbook != null && doubts.size() < MAX_TITLES) {
+            doubts.putIfAbsent(finding.subject() + ' ' + topic, finding);
         }
     }
 
     @Internal
-    public void endDoubt(String sensor, String matter) {
-        doubts.remove(sensor + ' ' + matter);
+    public void endDoubt(String sensor, String topic) {
+        doubts.remove(sensor + ' ' + topic);
     }
 
     public List<Finding> doubts() {
@@ -130,7 +130,7 @@ public final class FirstChoices {
         long alike = logbook.all(KIND).stream()
                 .filter(event -> isTitle(event.key()) == isTitle(key) && isModel(event.key()) == isModel(key))
                 .filter(event -> isFields(event.key()) == isFields(key)).count();
-        return alike >= (isTitle(key) ? MOST_TITLES : MOST_IDS);
+        return alike >= (isTitle(key) ? MAX_TITLES : MAX_IDS);
     }
 
     private static boolean isFields(String key) {
@@ -145,9 +145,9 @@ public final class FirstChoices {
         return ChosenTitle.COLUMNS.contains(key.substring(key.indexOf(' ') + 1));
     }
 
-    private void sayFull(String sensor, String key) {
+    private void warnFull(String sensor, String key) {
         String what = isTitle(key) || isFields(key) ? "columns" : "ids";
-        if (!isModel(key) && toldFull.add(what)) { // Models are already logged, and map= cannot set one.
+        if (!isModel(key) && warnedFull.add(what)) { // Models are already logged, and map= cannot set one.
             // The logger is not a constant, because this class is loaded with the options, before logging is configured.
             LoggerFactory.getLogger(FirstChoices.class)
                     .warn("The logbook takes no more choices of {}, from that for {} on: give new sensors map=", what, sensor);

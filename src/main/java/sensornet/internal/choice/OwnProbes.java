@@ -17,9 +17,9 @@ import sensornet.logbook.Roster;
  * looked up for every reading, so a wrong guess is corrected after a merge. Thread-safe.
  */
 public final class OwnProbes {
-    private static final int MOST_CLAIMS = 2_000;
+    private static final int MAX_CLAIMS = 2_000;
     /** Limits the claims per probe and process. Otherwise two hosts configured with the same id would take it back and forth forever. */
-    private static final int MOST_WRITES = 8;
+    private static final int MAX_WRITES = 8;
 
     /**
      * A device, and how this host's options select it.
@@ -34,32 +34,32 @@ public final class OwnProbes {
     }
 
     private final Logbook logbook;
-    private final Set<String> byPlace;
+    private final Set<String> positionalIds;
     private final LongSupplier wallClock;
     private final Map<String, Integer> writes = new HashMap<>();
 
-    /** @param byPlace the ids of the {@code --sensor} options that have no explicit id, and so get one from their position */
-    public OwnProbes(Logbook logbook, Set<String> byPlace, LongSupplier wallClock) {
+    /** @param positionalIds the ids of the {@code --sensor} options that have no explicit id, and so get one from their position */
+    public OwnProbes(Logbook logbook, Set<String> positionalIds, LongSupplier wallClock) {
         this.logbook = logbook;
-        this.byPlace = Set.copyOf(byPlace);
+        this.positionalIds = Set.copyOf(positionalIds);
         this.wallClock = wallClock;
     }
 
     /** Returns the probe's id. An absent probe may have failed or moved to another host, so it never overrides an existing claim. */
-    synchronized String idOf(Probe probe, boolean isThere) {
+    synchronized String idOf(Probe probe, boolean isConnected) {
         Roster roster = logbook.roster(); // Read this first, so that the claims are at least as new as the roster.
         ProbeIds known = new ProbeIds(logbook.all(ProbeClaim.KIND));
-        boolean isWritten = probe.isOnlyOne() && !byPlace.contains(probe.option());
-        String id = isWritten ? probe.id() : choose(probe, known, roster.self());
+        boolean isExplicit = probe.isOnlyOne() && !positionalIds.contains(probe.option());
+        String id = isExplicit ? probe.id() : choose(probe, known, roster.self());
         if (!ProbeIds.isSerial(probe.address()) || !roster.caughtUp()) {
             return id;
         }
         Optional<ProbeClaim> held = known.ofProbe(probe.address());
-        if (isThere || (held.isEmpty() && !known.isTaken(probe.id()))) {
+        if (isConnected || (held.isEmpty() && !known.isTaken(probe.id()))) {
             known.claims().stream().filter(claim -> claim.serial().equals(probe.address()) && !claim.id().equals(id)
                     && claim.mistakenUntil() == 0 && known.isMistake(claim))
                     .forEach(claim -> write(claim.renewed(roster.self(), claim.isSure(), wallClock.getAsLong()), known));
-            boolean isSure = isWritten || roster.keepers().size() > 1;
+            boolean isSure = isExplicit || roster.keepers().size() > 1;
             write(held.filter(claim -> claim.id().equals(id)).map(claim -> claim.renewed(roster.self(), isSure || claim.isSure(), 0))
                     .orElseGet(() -> newClaim(id, probe.address(), roster.self(), isSure, known)), known);
         }
@@ -72,9 +72,9 @@ public final class OwnProbes {
             return held.get().id();
         }
         // A replacement for a host's only thermometer inherits its id, and so stays monitored.
-        boolean takesPlace = probe.isOnlyOne() && probe.isAnyOne()
+        boolean isReplacement = probe.isOnlyOne() && probe.isAnyOne()
                 && known.ofId(probe.id()).map(owner -> owner.host().equals(host)).orElse(true);
-        if (takesPlace || !known.isTaken(probe.id())) {
+        if (isReplacement || !known.isTaken(probe.id())) {
             return probe.id();
         }
         return ProbeIds.isSerial(probe.address()) ? ProbeIds.spareId(host, probe.address()) : ProbeIds.spareId(probe.id(), "other");
@@ -82,21 +82,21 @@ public final class OwnProbes {
 
     private ProbeClaim newClaim(String id, String serial, String host, boolean isSure, ProbeIds known) {
         long generation = known.nextGeneration(id, serial);
-        boolean wasAnothers = known.claims().stream().anyMatch(claim -> claim.has(id) && !claim.serial().equals(serial));
+        boolean wasAnothers = known.claims().stream().anyMatch(claim -> claim.hasId(id) && !claim.serial().equals(serial));
         String inherited = logbook.get(Calibration.KIND, id).filter(event -> wasAnothers).map(event -> event.id().toString()).orElse("");
         return new ProbeClaim(id, serial, host, isSure || generation > 0, generation, wallClock.getAsLong(), inherited, 0);
     }
 
     private void write(ProbeClaim claim, ProbeIds known) {
-        if (known.claims().contains(claim) || writes.getOrDefault(claim.serial(), 0) >= MOST_WRITES) {
+        if (known.claims().contains(claim) || writes.getOrDefault(claim.serial(), 0) >= MAX_WRITES) {
             return;
         }
         writes.merge(claim.serial(), 1, Integer::sum);
         try {
-            if (known.claims().size() < MOST_CLAIMS || logbook.get(ProbeClaim.KIND, claim.edit().key()).isPresent()) {
+            if (known.claims().size() < MAX_CLAIMS || logbook.get(ProbeClaim.KIND, claim.edit().key()).isPresent()) {
                 logbook.append("", claim.edit());
             } else {
-                warn(claim, "it has " + MOST_CLAIMS + " of them");
+                warn(claim, "it has " + MAX_CLAIMS + " of them");
             }
         } catch (LogbookFullException e) {
             warn(claim, e.getMessage());

@@ -49,7 +49,7 @@ public record ProbeClaim(String id, String serial, String host, boolean isSure, 
     }
 
     /** Whether this claim is for the given id. Case is ignored, since on some file systems "A" and "a" would share one file. */
-    boolean has(String other) {
+    boolean hasId(String other) {
         return id.equalsIgnoreCase(other);
     }
 }

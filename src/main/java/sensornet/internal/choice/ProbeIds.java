@@ -38,9 +38,9 @@ public final class ProbeIds {
         return SERIAL.matcher(text).matches();
     }
 
-    /** Returns a fallback id for a device whose default id {@link #isTaken}, shortening {@code begin} if necessary. */
-    public static String spareId(String begin, String end) {
-        return begin.substring(0, Math.min(begin.length(), Ids.MAX_LENGTH - end.length() - 1)) + '-' + end;
+    /** Returns a fallback id for a device whose default id {@link #isTaken}, shortening {@code prefix} if necessary. */
+    public static String spareId(String prefix, String suffix) {
+        return prefix.substring(0, Math.min(prefix.length(), Ids.MAX_LENGTH - suffix.length() - 1)) + '-' + suffix;
     }
 
     /** Returns all claims, including overruled ones, strongest first. */
@@ -55,7 +55,7 @@ public final class ProbeIds {
 
     /** Returns the winning claim for the id, if any. */
     public Optional<ProbeClaim> ofId(String id) {
-        return bySerial.values().stream().filter(claim -> claim.has(id)).findAny();
+        return bySerial.values().stream().filter(claim -> claim.hasId(id)).findAny();
     }
 
     /**
@@ -64,7 +64,7 @@ public final class ProbeIds {
      */
     @Internal
     public List<ProbeClaim> succession(String id) {
-        List<ProbeClaim> own = claims.stream().filter(claim -> claim.has(id)).toList();
+        List<ProbeClaim> own = claims.stream().filter(claim -> claim.hasId(id)).toList();
         Set<Long> skipped = own.stream().filter(claim -> claim.mistakenUntil() != 0).map(ProbeClaim::since)
                 .collect(Collectors.toCollection(HashSet::new));
         // A claim is rewritten with the same time when its probe moves to another host, so keep one claim per time.
@@ -74,7 +74,7 @@ public final class ProbeIds {
 
     /** Whether any probe has or had this id. If so, the id's name, limits and calibration must not pass to an unrelated probe. */
     public boolean isTaken(String id) {
-        return claims.stream().anyMatch(claim -> claim.has(id));
+        return claims.stream().anyMatch(claim -> claim.hasId(id));
     }
 
     /** Whether the claiming host was unaware that the id already belonged to another probe. */
@@ -84,7 +84,7 @@ public final class ProbeIds {
     }
 
     long nextGeneration(String id, String serial) {
-        return claims.stream().filter(claim -> claim.has(id) || claim.serial().equals(serial))
+        return claims.stream().filter(claim -> claim.hasId(id) || claim.serial().equals(serial))
                 .mapToLong(claim -> claim.generation() + 1).max().orElse(0);
     }
 }

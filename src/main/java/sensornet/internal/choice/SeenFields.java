@@ -28,13 +28,13 @@ public final class SeenFields {
     public static final String DISPLACED = "displaced";
     static final String SUBJECT = "fields";
 
-    private static final int MOST_SENSORS = 3000;
+    private static final int MAX_SENSORS = 3000;
     /** The maximum length of one list. All lists of a sensor must fit into one logbook event. */
-    private static final int MOST_CHARACTERS = 750;
+    private static final int MAX_CHARACTERS = 750;
 
     private final FirstChoices group;
     /** This host's own changes take precedence, so that hosts with different options do not overwrite each other for ever. */
-    private final Map<String, Map<String, String>> changes = BoundedMap.of(MOST_SENSORS);
+    private final Map<String, Map<String, String>> changes = BoundedMap.of(MAX_SENSORS);
 
     public SeenFields(FirstChoices group) {
         this.group = group;
@@ -53,7 +53,7 @@ public final class SeenFields {
     /** Replaces a list, unless it would become too long. */
     public void set(String sensor, String list, Collection<String> names) {
         String text = String.join(" ", new TreeSet<>(names));
-        if (text.length() > MOST_CHARACTERS || text.equals(entry(sensor).getOrDefault(list, "")) || !Ids.isId(sensor)) {
+        if (text.length() > MAX_CHARACTERS || text.equals(entry(sensor).getOrDefault(list, "")) || !Ids.isId(sensor)) {
             return;
         }
         changes.computeIfAbsent(sensor, id -> new HashMap<>()).put(list, text);

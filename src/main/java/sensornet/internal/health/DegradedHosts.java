@@ -34,7 +34,7 @@ public record DegradedHosts(Logbook logbook) {
         Stream<String> lag = partners.isEmpty() ? Stream.empty() : Stream.of("cannot bring its logbook level with that of "
                 + partners.stream().limit(5).collect(Collectors.joining(", ")));
         return Edit.put(STALLED, host, Map.of("parts", parts.stream().map(Part::name).collect(Collectors.joining(" ")), Edit.SUMMARY,
-                host + " " + Stream.concat(parts.stream().map(part -> part.trouble), lag).collect(Collectors.joining("; it "))));
+                host + " " + Stream.concat(parts.stream().map(part -> part.stallText), lag).collect(Collectors.joining("; it "))));
     }
 
     private String stalledParts(String host) {

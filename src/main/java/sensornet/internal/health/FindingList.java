@@ -26,7 +26,7 @@ public record FindingList(List<Finding> all) {
         // Avoid distinct(): Java links a record's hashCode on first use, which costs a tenth of the run time of "peer status".
         Set<List<?>> seen = new HashSet<>();
         all = List.copyOf(all.stream()
-                .filter(each -> seen.add(ONCE_PER_SUBJECT.contains(each.kind()) ? List.of(matter(each))
+                .filter(each -> seen.add(ONCE_PER_SUBJECT.contains(each.kind()) ? List.of(key(each))
                         : Arrays.asList(each.kind(), each.severity(), each.subject(), each.text(), each.remedy())))
                 .sorted(Comparator.comparing(Finding::severity)).limit(MAX_LISTED).toList());
     }
@@ -54,11 +54,11 @@ public record FindingList(List<Finding> all) {
 
     /** Returns this list plus those findings whose combination of severity, kind and subject it does not contain yet. */
     public FindingList plus(List<Finding> more) {
-        Set<String> known = all.stream().map(FindingList::matter).collect(Collectors.toSet());
-        return new FindingList(Stream.concat(all.stream(), more.stream().filter(finding -> !known.contains(matter(finding)))).toList());
+        Set<String> known = all.stream().map(FindingList::key).collect(Collectors.toSet());
+        return new FindingList(Stream.concat(all.stream(), more.stream().filter(finding -> !known.contains(key(finding)))).toList());
     }
 
-    private static String matter(Finding finding) {
+    private static String key(Finding finding) {
         return finding.severity() + " " + finding.kind() + " " + finding.subject();
     }
 

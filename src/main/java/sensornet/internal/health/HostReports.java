@@ -34,7 +34,7 @@ public final class HostReports {
 
     private final Logbook logbook;
     /** The steady time at which the full {@link #BURST} of retractions is available again. */
-    private long paidAt = Long.MIN_VALUE;
+    private long refilledAt = Long.MIN_VALUE;
     private long rewordAt = Long.MIN_VALUE;
 
     public HostReports(Logbook logbook) {
@@ -61,15 +61,15 @@ public final class HostReports {
         if (roster.members().isEmpty() || isAllWell) {
             return;
         }
-        FindingList told = new FindingList(of(roster.self()));
-        FindingList present = new FindingList(fitting(roster.self(), own));
-        boolean retracts = !present.plus(told.all()).equals(present);
-        long paid = Math.max(now, paidAt) + RETRACTION_MS;
-        boolean replaces = retracts ? paid <= now + BURST * RETRACTION_MS : now >= rewordAt;
-        List<Finding> next = replaces ? present.all() : fitting(roster.self(), told.plus(present.all()).all());
-        if (!next.equals(told.all())) {
+        FindingList reported = new FindingList(of(roster.self()));
+        FindingList current = new FindingList(fitting(roster.self(), own));
+        boolean retracts = !current.plus(reported.all()).equals(current);
+        long nextRefilledAt = Math.max(now, refilledAt) + RETRACTION_MS;
+        boolean replaces = retracts ? nextRefilledAt <= now + BURST * RETRACTION_MS : now >= rewordAt;
+        List<Finding> next = replaces ? current.all() : fitting(roster.self(), reported.plus(current.all()).all());
+        if (!next.equals(reported.all())) {
             logbook.append("", edit(roster.self(), next));
-            paidAt = replaces && retracts ? paid : paidAt;
+            refilledAt = replaces && retracts ? nextRefilledAt : refilledAt;
             rewordAt = now + REWORDING_MS;
         }
         if (roster.isWatcher()) { // Remove departed hosts' reports. Hosts without a fixed id never return, and others report again.

@@ -10,9 +10,9 @@ public enum Part {
     CATCH_UP("has not got the group's logbook, so it may lack rules");
 
     /** The description of a stall, worded to follow the host's name. */
-    final String trouble;
+    final String stallText;
 
-    Part(String trouble) {
-        this.trouble = trouble;
+    Part(String stallText) {
+        this.stallText = stallText;
     }
 }

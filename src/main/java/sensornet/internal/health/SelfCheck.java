@@ -24,22 +24,22 @@ import sensornet.logbook.Roster;
  * instead of elapsed time, so pausing the process does not make its parts look stalled.
  */
 public final class SelfCheck {
-    public static final long LOOK_MS = 10_000;
+    public static final long INTERVAL_MS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
     /** Consecutive failed checks that count as a stall. It is low enough to detect a hung feed before sensors appear silent. */
-    private static final int STALLED_LOOKS = 3;
+    private static final int STALLED_CHECKS = 3;
     /** How long a past stall or takeover stays in the logbook: one day's checks, so that a daily summary includes it. */
-    private static final int KEPT_LOOKS = (int) (86_400_000 / LOOK_MS);
+    private static final int KEPT_CHECKS = (int) (86_400_000 / INTERVAL_MS);
 
     private final Logbook logbook;
     private final Map<Part, BooleanSupplier> probes = new EnumMap<>(Part.class);
     private final Supplier<List<String>> lagging;
-    private final Map<Part, Integer> idleLooks = new HashMap<>();
-    private final Map<String, Integer> laggingLooks = new HashMap<>();
-    private final Map<EventId, Integer> lapseLooks = new HashMap<>();
+    private final Map<Part, Integer> idleChecks = new HashMap<>();
+    private final Map<String, Integer> laggingChecks = new HashMap<>();
+    private final Map<EventId, Integer> lapseChecks = new HashMap<>();
     private volatile List<Part> stalled = List.of();
     /** Whether this host has just started or recovered, which has probably fixed the cause of any takeover that involved it. */
-    private volatile boolean isMended = true;
+    private volatile boolean justRecovered = true;
 
     /**
      * @param probes for each part, a non-blocking test of whether it has done its work since the last call
@@ -55,12 +55,12 @@ public final class SelfCheck {
         });
     }
 
-    /** Runs one check. Call it every {@link #LOOK_MS}, from one thread. */
-    public void look() {
+    /** Runs one check. Call it every {@link #INTERVAL_MS}, from one thread. */
+    public void run() {
         Roster roster = logbook.roster();
-        stalled = lasting(idleLooks, probes.keySet().stream().filter(part -> !probes.get(part).getAsBoolean()).toList(), STALLED_LOOKS);
-        List<String> partners = lasting(laggingLooks, lagging.get().stream().filter(host -> !host.equals(roster.self())).toList(),
-                STALLED_LOOKS);
+        stalled = lasting(idleChecks, probes.keySet().stream().filter(part -> !probes.get(part).getAsBoolean()).toList(), STALLED_CHECKS);
+        List<String> partners = lasting(laggingChecks, lagging.get().stream().filter(host -> !host.equals(roster.self())).toList(),
+                STALLED_CHECKS);
         try {
             report(roster.self(), partners);
             if (roster.caughtUp()) {
@@ -71,11 +71,11 @@ public final class SelfCheck {
         }
     }
 
-    /** Updates the counts, and returns the items that have appeared in at least {@code least} consecutive checks. */
-    private static <T> List<T> lasting(Map<T, Integer> looks, Collection<T> present, int least) {
-        looks.keySet().retainAll(present);
-        present.forEach(each -> looks.merge(each, 1, Integer::sum));
-        return present.stream().filter(each -> looks.get(each) >= least).toList();
+    /** Updates the counts, and returns the items that have appeared in at least {@code minChecks} consecutive checks. */
+    private static <T> List<T> lasting(Map<T, Integer> counts, Collection<T> current, int minChecks) {
+        counts.keySet().retainAll(current);
+        current.forEach(each -> counts.merge(each, 1, Integer::sum));
+        return current.stream().filter(each -> counts.get(each) >= minChecks).toList();
     }
 
     private void report(String self, List<String> partners) {
@@ -88,21 +88,21 @@ public final class SelfCheck {
         } else if (known.isPresent()) {
             logbook.append("", Edit.remove(DegradedHosts.STALLED, self, Map.of(Edit.SUMMARY, self + " works again")));
             LOG.info("Host {} works again", self);
-            isMended = true;
+            justRecovered = true;
         }
     }
 
     private void forget(Roster roster) {
         List<LogbookEvent> lapses = new ArrayList<>(new DegradedHosts(logbook).all());
         lapses.removeIf(lapse -> lapse.kind().equals(DegradedHosts.STALLED) && roster.keepers().contains(lapse.key()));
-        List<EventId> old = lasting(lapseLooks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_LOOKS);
+        List<EventId> old = lasting(lapseChecks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_CHECKS);
         for (LogbookEvent lapse : lapses) {
             // Either host's recovery clears the entry, since the host that took over may just have missed that the work was done.
-            if (old.contains(lapse.id()) || (isMended && List.of(lapse.key(), lapse.host()).contains(roster.self()))) {
+            if (old.contains(lapse.id()) || (justRecovered && List.of(lapse.key(), lapse.host()).contains(roster.self()))) {
                 logbook.append("", Edit.remove(lapse.kind(), lapse.key()));
             }
         }
-        isMended = false;
+        justRecovered = false;
     }
 
     /** Returns the parts that were stalled at the last check. Thread-safe. */
@@ -111,7 +111,7 @@ public final class SelfCheck {
     }
 
     /** Whether this host would notice an excursion. Thread-safe. */
-    public boolean canJudge() {
+    public boolean canEvaluateRules() {
         return stalled.stream().noneMatch(List.of(Part.ALARM, Part.FEED, Part.CATCH_UP)::contains);
     }
 }

@@ -6,10 +6,10 @@ import sensornet.base.Threads;
 
 /** Runs the {@link SelfCheck} on the thread {@code self-check}, which waits for none of the parts that it checks. */
 public final class SelfCheckThread implements AutoCloseable {
-    private static final long LATE_NANOS = 3 * SelfCheck.LOOK_MS * 1_000_000;
+    private static final long LATE_NANOS = 3 * SelfCheck.INTERVAL_MS * 1_000_000;
 
     private final SelfCheck check;
-    private volatile long lookedAt = System.nanoTime();
+    private volatile long checkedAt = System.nanoTime();
     private volatile boolean isClosed;
 
     public SelfCheckThread(SelfCheck check) {
@@ -18,16 +18,16 @@ public final class SelfCheckThread implements AutoCloseable {
 
     public void start() {
         Threads.start("self-check", () -> {
-            while (Threads.sleep(SelfCheck.LOOK_MS) && !isClosed) {
-                check.look();
-                lookedAt = System.nanoTime();
+            while (Threads.sleep(SelfCheck.INTERVAL_MS) && !isClosed) {
+                check.run();
+                checkedAt = System.nanoTime();
             }
         });
     }
 
     /** Returns the name of a stalled part that restarting this peer might fix, if any. The watchdog uses it. */
     public Optional<String> stalledPart() {
-        if (System.nanoTime() - lookedAt > LATE_NANOS) {
+        if (System.nanoTime() - checkedAt > LATE_NANOS) {
             return Optional.of("The self-check");
         }
         return check.stalled().stream().filter(part -> part != Part.CATCH_UP).findFirst()

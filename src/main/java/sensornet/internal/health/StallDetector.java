@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public final class StallDetector {
     /** The wait before a takeover. It exceeds the duration of any request for an alarm, so a working host is not preempted. */
-    public static final long PATIENCE_MS = 60_000;
+    public static final long TAKEOVER_MS = 60_000;
     /** The extra wait for each successive member, long enough for it to learn that the previous member has acted. */
     private static final long STAGGER_MS = 15_000;
 
@@ -18,7 +18,7 @@ public final class StallDetector {
 
     /** Returns how long a member waits before it takes over. {@code place} is 1 for the first member after the responsible one. */
     public static long waitMs(int place) {
-        return PATIENCE_MS + (place - 1) * STAGGER_MS;
+        return TAKEOVER_MS + (place - 1) * STAGGER_MS;
     }
 
     /**
@@ -26,10 +26,10 @@ public final class StallDetector {
      *
      * @return the time at which the oldest item will have been pending for {@code waitMs}, or {@link Long#MAX_VALUE} if there is none
      */
-    public long at(Collection<?> owed, long waitMs, long now) {
+    public long overdueAt(Collection<?> pending, long waitMs, long now) {
         Map<Object, Long> before = since;
         since = new HashMap<>();
-        owed.forEach(work -> since.put(work, before.getOrDefault(work, now)));
+        pending.forEach(work -> since.put(work, before.getOrDefault(work, now)));
         return since.values().stream().mapToLong(time -> time + waitMs).min().orElse(Long.MAX_VALUE);
     }
 

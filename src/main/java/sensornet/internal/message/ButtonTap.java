@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A tap on a button in a phone notification. It is untrusted, because anyone who knows the topic can forge one.
  *
- * @param ids alarm ids, each optionally followed by a value from {@link #word}; or a test's id, or the key of a summary or drill
+ * @param ids alarm ids, each optionally followed by a value from {@link #encodeValue}; or a test's id, or the key of a summary or drill
  * @param device the name of the phone, or empty if the service does not provide it
  * @param timeMs the time of the tap, on the service's clock
  * @param isFresh false for an old tap that the service replays
@@ -37,12 +37,12 @@ public record ButtonTap(Button button, List<String> ids, String device, long tim
     }
 
     /** Encodes the value that a reminder shows, to be placed after the alarm's id. Release 0.4.0 treats it as an unknown id. */
-    public static String word(double value) {
+    public static String encodeValue(double value) {
         return "-" + HexFormat.of().toHexDigits(Float.floatToIntBits((float) value));
     }
 
     /** Returns the value that the message showed for the alarm, or empty if the tap includes none. */
-    public Optional<Double> shown(String alarm) {
+    public Optional<Double> shownValue(String alarm) {
         return ids.stream().dropWhile(id -> !id.equals(alarm)).skip(1).findFirst().filter(next -> next.matches("-[0-9a-f]{8}"))
                 .map(next -> Double.valueOf(Float.toString(Float.intBitsToFloat(HexFormat.fromHexDigits(next, 1, next.length())))));
     }

@@ -13,8 +13,8 @@ import sensornet.logbook.Roster;
 /** Pairs a logbook with the index of its file. {@link Logbook} is released API, so it cannot gain a method for the index. */
 public record IndexedLogbook(Logbook logbook, Past.Indexed index) implements Logbook, Past.Indexed {
     @Override
-    public <R> R ask(Function<Past, R> question) {
-        return index.ask(question);
+    public <R> R ask(Function<Past, R> query) {
+        return index.ask(query);
     }
 
     @Override

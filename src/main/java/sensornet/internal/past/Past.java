@@ -19,7 +19,7 @@ public interface Past {
     /** A logbook that can run queries without reading its whole history. */
     interface Indexed {
         /** See {@link Past#ask}. */
-        <R> R ask(Function<Past, R> question);
+        <R> R ask(Function<Past, R> query);
     }
 
     /**
@@ -46,13 +46,13 @@ public interface Past {
     }
 
     /** Passes each entry of the index to the consumer, in arrival order. */
-    <T> void each(Index<T> index, Consumer<Entry<T>> taker);
+    <T> void each(Index<T> index, Consumer<Entry<T>> consumer);
 
-    /** Returns the last {@code most} matching events from position {@code from} to {@code to} (exclusive), in arrival order. */
-    List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most);
+    /** Returns the last {@code limit} matching events from position {@code from} to {@code to} (exclusive), in arrival order. */
+    List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int limit);
 
     /** Runs the query on the calling thread. The query restarts if the file turns out to have changed, so it must be repeatable. */
-    static <R> R ask(Logbook logbook, Function<Past, R> question) {
-        return logbook instanceof Indexed indexed ? indexed.ask(question) : question.apply(new ScannedPast(logbook));
+    static <R> R ask(Logbook logbook, Function<Past, R> query) {
+        return logbook instanceof Indexed indexed ? indexed.ask(query) : query.apply(new ScannedPast(logbook));
     }
 }

@@ -12,22 +12,22 @@ import sensornet.logbook.LogbookEvent;
 /** Queries a logbook without an index, as in the simulation, by reading all events on each call. Positions are event numbers. */
 record ScannedPast(Logbook logbook) implements Past {
     @Override
-    public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {
+    public <T> void each(Index<T> index, Consumer<Entry<T>> consumer) {
         scan((event, position) -> {
             if (index.kinds().contains(event.kind())) {
-                index.outline().apply(event).ifPresent(outline -> taker.accept(new Entry<>(outline, position, () -> event)));
+                index.outline().apply(event).ifPresent(outline -> consumer.accept(new Entry<>(outline, position, () -> event)));
             }
         });
     }
 
     @Override
-    public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most) {
+    public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int limit) {
         Deque<LogbookEvent> found = new ArrayDeque<>();
         scan((event, position) -> {
             if (position >= from && position < to && wanted.test(event)) {
                 found.add(event);
             }
-            if (found.size() > most) {
+            if (found.size() > limit) {
                 found.remove();
             }
         });

@@ -22,46 +22,46 @@ import sensornet.logbook.LogbookEvent;
  */
 public record ValidityPeriod(LogbookEvent put, long from, long to, String endedBy) {
     /** The earliest plausible event time. No logbook is older, so an earlier time comes from a host whose clock was not set. */
-    private static final long FIRST = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
+    private static final long EARLIEST_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
     /** Returns the periods of all entries of these kinds, in logbook order. Reads the logbook's file. */
     public static List<ValidityPeriod> all(Logbook logbook, Set<String> kinds, long now) {
         return Past.ask(logbook, past -> {
-            BelievedTimes believed = new BelievedTimes(past, now);
-            past.each(Past.Index.of(kinds), entry -> believed.add(entry.event(), entry.position()));
+            PlausibleTimes plausible = new PlausibleTimes(past, now);
+            past.each(Past.Index.of(kinds), entry -> plausible.add(entry.event(), entry.position()));
             Set<EventId> inForce = new HashSet<>();
             for (LogbookEvent event : kinds.stream().flatMap(kind -> logbook.all(kind).stream()).toList()) {
                 inForce.add(event.id());
-                believed.add(event, Long.MAX_VALUE); // A current event may not be in the file yet.
+                plausible.add(event, Long.MAX_VALUE); // A current event may not be in the file yet.
             }
-            return of(believed.times, inForce, now);
+            return of(plausible.times, inForce, now);
         });
     }
 
     /** Assigns times to events. An implausible time is replaced by the last plausible time of any event that arrived earlier. */
-    private static final class BelievedTimes {
+    private static final class PlausibleTimes {
         private final Map<LogbookEvent, Long> times = new TreeMap<>(LogbookEvent.ORDER);
         private final Past past;
         private final long now;
         /** The last plausible event time up to {@link #position}. */
-        private long believed;
+        private long lastPlausible;
         private long position;
 
-        BelievedTimes(Past past, long now) {
+        PlausibleTimes(Past past, long now) {
             this.past = past;
             this.now = now;
         }
 
         /** Events must be added in arrival order, so that no part of the file is searched twice. */
         void add(LogbookEvent event, long at) {
-            believed = isPossible(event) ? event.timeMs()
-                    : past.last(position, at, this::isPossible, 1).stream().map(LogbookEvent::timeMs).findAny().orElse(believed);
+            lastPlausible = isPlausible(event) ? event.timeMs()
+                    : past.last(position, at, this::isPlausible, 1).stream().map(LogbookEvent::timeMs).findAny().orElse(lastPlausible);
             position = at;
-            times.putIfAbsent(event, Math.min(now, believed));
+            times.putIfAbsent(event, Math.min(now, lastPlausible));
         }
 
-        private boolean isPossible(LogbookEvent event) {
-            return event.timeMs() >= FIRST && event.timeMs() <= now + Duration.ofDays(1).toMillis();
+        private boolean isPlausible(LogbookEvent event) {
+            return event.timeMs() >= EARLIEST_MS && event.timeMs() <= now + Duration.ofDays(1).toMillis();
         }
     }
 

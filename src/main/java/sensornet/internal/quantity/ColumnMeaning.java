@@ -41,12 +41,12 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
             Map.entry("pm25", "PM2.5"), Map.entry("pm2p5", "PM2.5"), Map.entry("rssi", "RSSI"), Map.entry("snr", "SNR"));
     /** The maximum precision of a measurement, in digits. Longer values come from a conversion or a derived quantity. */
     private static final int MEASURED_DIGITS = 12;
-    private static final int MOST_CACHED = 5000;
+    private static final int MAX_CACHED = 5000;
     private static final Map<String, ColumnMeaning> CACHE = new ConcurrentHashMap<>();
 
     /** Returns the column's meaning. Results are cached, so it is fast enough to call for every value. Thread-safe. */
     public static ColumnMeaning of(String column) {
-        if (CACHE.size() > MOST_CACHED) {
+        if (CACHE.size() > MAX_CACHED) {
             CACHE.clear();
         }
         return CACHE.computeIfAbsent(column, ColumnMeaning::read);
@@ -57,7 +57,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
         for (int at = column.indexOf('_'); at > 0 && !endsInSerial; at = column.indexOf('_', at + 1)) {
             UnitOfMeasure unit = UnitOfMeasure.withEnding(column.substring(at + 1));
             String stem = column.substring(0, at);
-            if (unit != UnitOfMeasure.NONE && isMeant(unit, stem)) {
+            if (unit != UnitOfMeasure.NONE && isUnitSuffix(unit, stem)) {
                 return new ColumnMeaning(column, stem.replace('_', ' '), unit, kindOf(column, unit), isProbe(stem, unit));
             }
         }
@@ -73,7 +73,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
     }
 
     /** Whether the suffix really is a unit. A single letter may be an electrical phase, "min" a minimum, and "in" indoors. */
-    private static boolean isMeant(UnitOfMeasure unit, String stem) {
+    private static boolean isUnitSuffix(UnitOfMeasure unit, String stem) {
         if (unit == UnitOfMeasure.MINUTE || unit == UnitOfMeasure.INCH) {
             return unit.dimension().isNamedIn(stem);
         }

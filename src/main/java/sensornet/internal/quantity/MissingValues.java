@@ -8,10 +8,10 @@ public final class MissingValues {
     /** The -127 °C of a disconnected DS18B20, converted to °F. Read as °C, it is a valid temperature for liquid nitrogen. */
     public static final double CUT_PROBE_F = -196.6;
 
-    private static final Pattern ALWAYS = Pattern.compile("-(?:9{4,6}(?:\\.(?:0+|9+0*))?"
+    private static final Pattern ALWAYS_CODE = Pattern.compile("-(?:9{4,6}(?:\\.(?:0+|9+0*))?"
             + "|888\\.8+0*|999\\.9+0*|3276\\.80*|32768(?:\\.0+)?)");
     /** Codes that can be real values in some columns. The DS18B20 library writes -127, and Campbell loggers -6999 and -7999. */
-    private static final Pattern MOSTLY = Pattern.compile("-(?:127|888|999|6999|7999)(?:\\.0+)?");
+    private static final Pattern USUALLY_CODE = Pattern.compile("-(?:127|888|999|6999|7999)(?:\\.0+)?");
     /** Quantities for which numbers like -127 are normal, such as the power of a house that exports to the grid. */
     private static final Pattern SIGNED = Pattern.compile(".*(?:power|current|energy|accel|gyro|magn|lon|orp|balance).*"
             + "|(?:.*_)?(?:w|va|var|ma|mv|dbm?|x|y|z)");
@@ -31,22 +31,22 @@ public final class MissingValues {
     private static final double FAR_DEGREES = 40;
 
     /** The range of a column's values, excluding suspected codes. */
-    public record Others(double least, double most) {
+    public record Others(double min, double max) {
         public static final Others NONE = new Others(Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
 
         boolean exist() {
-            return least <= most;
+            return min <= max;
         }
 
         /** Whether the value lies more than {@code distance} outside this range. Always true if the range is empty. */
         boolean areFurtherThan(double distance, double value) {
-            return value < least - distance || value > most + distance;
+            return value < min - distance || value > max + distance;
         }
 
         /** Whether the value's magnitude is several times the largest in this range, or it is negative while the range is not. */
         boolean areDwarfedBy(double value, double factor) {
-            double size = exist() ? Math.max(Math.abs(least), Math.abs(most)) * factor : 0;
-            return Math.abs(value) > NEAR * size || (value < 0 && least >= 0);
+            double size = exist() ? Math.max(Math.abs(min), Math.abs(max)) * factor : 0;
+            return Math.abs(value) > NEAR * size || (value < 0 && min >= 0);
         }
     }
 
@@ -59,7 +59,7 @@ public final class MissingValues {
         if (!number.startsWith("-") || number.lastIndexOf('.', 3) >= 0) {
             return false;
         }
-        return ALWAYS.matcher(number).matches() || (MOSTLY.matcher(number).matches() && !takesAnyNumber(column));
+        return ALWAYS_CODE.matcher(number).matches() || (USUALLY_CODE.matcher(number).matches() && !takesAnyNumber(column));
     }
 
     /** Whether such numbers as -127 or 327.67 are ordinary values of the column, as they are of a power or a signal strength. */
@@ -93,16 +93,16 @@ public final class MissingValues {
         if (isConverted) {
             return false; // only temperatures are converted
         }
-        return measured == Dimension.PERCENTAGE || !mayBeTrue(value, meaning, measured);
+        return measured == Dimension.PERCENTAGE || !mayBeReal(value, meaning, measured);
     }
 
     /** Whether a suspected code may be a real value, for a quantity other than temperature and humidity. */
-    private static boolean mayBeTrue(double value, ColumnMeaning meaning, Dimension measured) {
+    private static boolean mayBeReal(double value, ColumnMeaning meaning, Dimension measured) {
         String column = meaning.column();
         if (meaning.kind() == ValueKind.COUNTER) {
             return true;
         }
-        if ((value > 0 && LIGHT.matcher(column).matches()) || (measured == Dimension.PRESSURE && mayBeOfAir(value))) {
+        if ((value > 0 && LIGHT.matcher(column).matches()) || (measured == Dimension.PRESSURE && mayBeAirPressure(value))) {
             return true;
         }
         if (Math.abs(value) > OVERRANGE_CODE) {
@@ -115,7 +115,7 @@ public final class MissingValues {
     }
 
     /** Whether the value is a plausible air pressure in either hPa or Pa. */
-    private static boolean mayBeOfAir(double pressure) {
+    private static boolean mayBeAirPressure(double pressure) {
         return (pressure > 0 && pressure < 2000) || (pressure > 10_000 && pressure < 110_000);
     }
 
@@ -158,7 +158,7 @@ public final class MissingValues {
     private static boolean isPowerUpValue(double value, String scale, Others others) {
         boolean isCelsius = value == 85;
         double warm = isCelsius ? WARM : WARM * 1.8 + 32;
-        return others.exist() && scale.equals(isCelsius ? "c" : "f") && others.most < warm;
+        return others.exist() && scale.equals(isCelsius ? "c" : "f") && others.max < warm;
     }
 
     private static boolean isPeak(double value, String column) {

@@ -41,7 +41,7 @@ public record StateWords(String zero, String one) {
     private static final Set<String> ALL = Stream.concat(Stream.of(ONES, ZEROS, RESTING).flatMap(Set::stream),
             KNOWN.stream().flatMap(each -> Stream.of(each.words.zero, each.words.one))).map(word -> word.toLowerCase(Locale.ROOT))
             .collect(Collectors.toSet());
-    private static final int LONGEST = 12;
+    private static final int MAX_WORD_LENGTH = 12;
 
     static Optional<StateWords> of(String column) {
         List<String> parts = Arrays.asList(column.split("[_\\d]+"));
@@ -55,7 +55,7 @@ public record StateWords(String zero, String one) {
      * @param column the column's name, or empty. Its own state words take precedence: "closed" is 1 in {@code door_closed}
      */
     public static OptionalInt parse(String text, String column) {
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_WORD_LENGTH) {
             return OptionalInt.empty();
         }
         String word = text.strip().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -40,18 +40,18 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return !UnitsInText.temperature(TitleWords.plain(title)).isEmpty();
     }
 
-    /** Interprets a column's title. {@code written} is the unit in the column's cells, or empty; it overrides the title's unit. */
-    public static TitleMeaning of(String text, String written) {
+    /** Interprets a column's title. {@code cellUnit} is the unit in the column's cells, or empty; it overrides the title's unit. */
+    public static TitleMeaning of(String text, String cellUnit) {
         String plain = TitleWords.plain(text);
         String title = plain.replaceAll("(?i)\\d+ ?min\\b", " ");
-        String both = plain + ' ' + written;
-        String scale = scale(plain, written);
+        String both = plain + ' ' + cellUnit;
+        String scale = scale(plain, cellUnit);
         if (!scale.isEmpty()) {
             return of(Dimension.TEMPERATURE, scale, title, TitleWords.TEMPERATURE, both);
         }
-        String pressure = pressureUnit(plain, written);
+        String pressure = pressureUnit(plain, cellUnit);
         boolean isPercent = both.contains("%");
-        boolean hasOtherUnit = hasOtherUnit(plain, written);
+        boolean hasOtherUnit = hasOtherUnit(plain, cellUnit);
         if (pressure.isEmpty() && !isPercent && !hasOtherUnit && names(title, TitleWords.TEMPERATURE)) {
             return of(Dimension.TEMPERATURE, "", title, TitleWords.TEMPERATURE, both);
         }
@@ -64,25 +64,25 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return new TitleMeaning(null, "", List.of(), false, false, false);
     }
 
-    private static String scale(String title, String written) {
-        if (!written.isEmpty()) {
-            return UnitsInText.temperature(written);
+    private static String scale(String title, String cellUnit) {
+        if (!cellUnit.isEmpty()) {
+            return UnitsInText.temperature(cellUnit);
         }
         return title.strip().equals("K") ? "" : UnitsInText.temperature(title); // a column "K" is potassium
     }
 
     /** Returns the pressure unit, or "". A bare "bar" is a unit only in a cell; in a title, it is short for barometer. */
-    private static String pressureUnit(String title, String written) {
-        if (written.equals("bar")) {
-            return written;
+    private static String pressureUnit(String title, String cellUnit) {
+        if (cellUnit.equals("bar")) {
+            return cellUnit;
         }
-        return UnitsInText.pressure(written.isEmpty() ? title : written);
+        return UnitsInText.pressure(cellUnit.isEmpty() ? title : cellUnit);
     }
 
     /** Returns whether the cells, or else the title, state a unit that is more specific than "degrees". */
-    private static boolean hasOtherUnit(String title, String written) {
-        if (!written.isEmpty()) {
-            return !written.matches("(?i)deg(?:rees)?|\u00b0");
+    private static boolean hasOtherUnit(String title, String cellUnit) {
+        if (!cellUnit.isEmpty()) {
+            return !cellUnit.matches("(?i)deg(?:rees)?|\u00b0");
         }
         return hasUnit(title) && !title.matches("(?i).*[(\\[](?:deg(?:rees)?|\u00b0|in)[)\\]].*");
     }
@@ -102,16 +102,16 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     }
 
     /**
-     * @param said the explicitly stated unit. If it is empty, a temperature takes its unit from the title's first bare C, F or K
+     * @param statedUnit the explicitly stated unit. If it is empty, a temperature takes its unit from the title's first bare C, F or K
      * @param stem the pattern of the words that name the quantity
      */
-    private static TitleMeaning of(Dimension quantity, String said, String title, Pattern stem, String withUnit) {
-        List<String> ofSerials = new ArrayList<>(TitleWords.of(title));
-        ofSerials.removeAll(TitleWords.of(TitleWords.withoutHexIds(title)));
+    private static TitleMeaning of(Dimension quantity, String statedUnit, String title, Pattern stem, String withUnit) {
+        List<String> serialWords = new ArrayList<>(TitleWords.of(title));
+        serialWords.removeAll(TitleWords.of(TitleWords.withoutHexIds(title)));
         List<String> qualifiers = new ArrayList<>();
-        String unit = said;
+        String unit = statedUnit;
         for (String word : TitleWords.of(title)) {
-            boolean maySayScale = quantity == Dimension.TEMPERATURE && !ofSerials.contains(word);
+            boolean maySayScale = quantity == Dimension.TEMPERATURE && !serialWords.contains(word);
             for (String part : around(stem, word)) {
                 if (maySayScale && SCALE_LETTER.matcher(part).matches()) {
                     unit = unit.isEmpty() ? part.substring(part.length() - 1) : unit;
@@ -125,7 +125,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
             qualifiers.remove("in"); // In "Temperature in °F", "in" does not mean indoors.
         }
         boolean isMeasured = withoutPlaces(title, stem, qualifiers)
-                .noneMatch(word -> !ofSerials.contains(word) && makesItAnotherValue(word, quantity));
+                .noneMatch(word -> !serialWords.contains(word) && makesItAnotherValue(word, quantity));
         TitleMeaning part = new TitleMeaning(quantity, unit, qualifiers, isMeasured, names(title, stem), false);
         return new TitleMeaning(quantity, unit, qualifiers, isMeasured, part.isNamed, isMeasured && part.isWhole(title, stem, withUnit));
     }
@@ -163,7 +163,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     private boolean isWhole(String title, Pattern stem, String withUnit) {
         boolean isPercent = withUnit.contains("%");
         boolean isOneLetter = title.strip().length() < 2 && !isPercent;
-        if (isOneLetter || says(SCALED) || (quantity == Dimension.PRESSURE && says(TitleWords.MEDIUM))) {
+        if (isOneLetter || hasQualifier(SCALED) || (quantity == Dimension.PRESSURE && hasQualifier(TitleWords.MEDIUM))) {
             return false;
         }
         if (unitLeavesNoDoubt(withUnit)) {
@@ -197,16 +197,16 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
 
     /**
      * Returns whether a temperature title that looks like a limit, such as "Fridge upper", could also name a probe. The words alone cannot
-     * decide this, so the titles of the other columns ({@code beside}) are considered too.
+     * decide this, so the titles of the other columns ({@code others}) are considered too.
      */
-    public boolean mayBeProbe(Stream<TitleMeaning> beside) {
-        if (quantity != Dimension.TEMPERATURE || isMeasured || says(TitleWords.OF_LOGGER)) {
+    public boolean mayBeProbe(Stream<TitleMeaning> others) {
+        if (quantity != Dimension.TEMPERATURE || isMeasured || hasQualifier(TitleWords.OF_LOGGER)) {
             return false;
         }
         List<String> place = qualifiers.stream().filter(word -> !word.matches("upper|lower|" + EXTREME)).toList();
         boolean saysMore = place.stream().anyMatch(word -> makesItAnotherValue(word, quantity) || word.matches(TitleWords.BOUND));
         return place.size() == qualifiers.size() - 1 && !saysMore && place.stream().anyMatch(this::mayBePlace)
-                && beside.noneMatch(other -> isExplainedBy(other, place));
+                && others.noneMatch(other -> isExplainedBy(other, place));
     }
 
     /**
@@ -216,7 +216,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     private boolean mayBePlace(String word) {
         boolean leads = EXTREME.matcher(qualifiers.get(0)).matches() && isNamed && !unit.isEmpty();
         boolean isKnown = mayFollowQuantity(word) || word.matches(TitleWords.FIXTURE);
-        return !word.matches(TitleWords.VAGUE) && (!says(EXTREME) || leads || isKnown);
+        return !word.matches(TitleWords.VAGUE) && (!hasQualifier(EXTREME) || leads || isKnown);
     }
 
     /**
@@ -225,10 +225,10 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
      */
     private boolean isExplainedBy(TitleMeaning other, List<String> place) {
         boolean isOfPlace = other.quantity == quantity && other.qualifiers.containsAll(place) && !other.qualifiers.equals(qualifiers);
-        return isOfPlace && (says(EXTREME) || place.containsAll(other.qualifiers));
+        return isOfPlace && (hasQualifier(EXTREME) || place.containsAll(other.qualifiers));
     }
 
-    public boolean says(Pattern word) {
+    public boolean hasQualifier(Pattern word) {
         return qualifiers.stream().anyMatch(each -> word.matcher(each).matches());
     }
 }

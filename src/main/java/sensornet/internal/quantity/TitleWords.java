@@ -74,7 +74,7 @@ public final class TitleWords {
             + "|wert"
             + "|atmospheric|barometric|baro|reading|deg|degrees?|rh|rf|r|h|hg|de|del|smp|data|sensor");
     /** Maps the column codes of weather services and loggers to plain titles. */
-    private static final Map<String, String> MAKERS = Map.ofEntries(
+    private static final Map<String, String> VENDOR_CODES = Map.ofEntries(
             Map.entry("tt_tu", "temperature \u00b0C"), Map.entry("tt_10", "temperature \u00b0C"), Map.entry("tmk", "temperature \u00b0C"),
             Map.entry("rf_tu", "humidity"), Map.entry("rf_10", "humidity"), Map.entry("upm", "humidity"), // German Weather Service
             Map.entry("pp_10", "pressure hPa"), Map.entry("p0", "pressure"),
@@ -98,29 +98,29 @@ public final class TitleWords {
             + "(?:\\p{XDigit}{2}(?:[-:_. ]\\p{XDigit}{2}){2,}|(?=[a-fA-F]*\\d)(?:0x)?\\p{XDigit}{4,})(?=[^\\p{L}\\d]|(?i:temp)|$)"
             + "|(?:(?:(?<!\\p{L})|(?<=\\p{Ll})(?=\\p{Lu}))[a-fA-FkK]+)?"
             + "(?:(" + ENDS_LIKE_A_UNIT + ")|\\d+(?:(?:[a-fA-F]+|\\p{L})\\d+)+|\\d{4,})");
-    private static final Pattern GAPS = Pattern.compile(
+    private static final Pattern WORD_BREAK = Pattern.compile(
             "[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})|(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
     /** Titles are truncated to this many characters, because longer text is prose rather than a title. */
-    private static final int LONGEST = 300;
+    private static final int MAX_LENGTH = 300;
 
     private TitleWords() {
     }
 
     /** The words of a title, without units of temperature and pressure. */
     public static List<String> of(String text) {
-        String bare = UnitsInText.without(withoutSerials(text.substring(0, Math.min(text.length(), LONGEST))));
+        String bare = UnitsInText.without(withoutSerials(text.substring(0, Math.min(text.length(), MAX_LENGTH))));
         String plain = MARKS.matcher(Normalizer.normalize(bare, Normalizer.Form.NFKD)).replaceAll("");
-        return Arrays.stream(GAPS.split(plain)).filter(word -> !word.isEmpty()).map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        return Arrays.stream(WORD_BREAK.split(plain)).filter(word -> !word.isEmpty()).map(word -> word.toLowerCase(Locale.ROOT)).toList();
     }
 
     /** Replaces each unlabelled serial number with a space, so that its letters are not mistaken for units or words. */
     public static String withoutHexIds(String text) {
-        return HEX_ID.matcher(text.substring(0, Math.min(text.length(), LONGEST))).replaceAll(" ");
+        return HEX_ID.matcher(text.substring(0, Math.min(text.length(), MAX_LENGTH))).replaceAll(" ");
     }
 
     /** Returns whether the text contains a serial number that ends in C, F or K, as in {@code Temperature TL0451F}. */
     static boolean hasSerialThatEndsLikeAUnit(String text) {
-        return HEX_ID.matcher(text.substring(0, Math.min(text.length(), LONGEST))).results().anyMatch(found -> found.group(1) != null);
+        return HEX_ID.matcher(text.substring(0, Math.min(text.length(), MAX_LENGTH))).results().anyMatch(found -> found.group(1) != null);
     }
 
     public static String withoutSerials(String text) {
@@ -130,7 +130,7 @@ public final class TitleWords {
     /** Replaces a vendor's code at the start of the title with plain words: {@code rh2m} becomes "humidity". */
     static String plain(String title) {
         String code = title.replaceFirst("(?i)(?:_avg)?(?:[ (\\[].*)?$", "");
-        String words = MAKERS.get(code.toLowerCase(Locale.ROOT));
+        String words = VENDOR_CODES.get(code.toLowerCase(Locale.ROOT));
         return words == null ? title : words + ' ' + title.substring(code.length());
     }
 }

@@ -71,14 +71,14 @@ public final class UnitsInText {
     public static boolean isUnit(String text) {
         String bare = bare(text);
         return WHOLE_UNITS.stream().anyMatch(unit -> unit.matcher(bare).matches())
-                || UnitOfMeasure.parse(bare).filter(unit -> isSure(unit, bare)).isPresent();
+                || UnitOfMeasure.parse(bare).filter(unit -> isUnambiguous(unit, bare)).isPresent();
     }
 
     /**
      * Returns whether the text clearly means this unit. In a title, "min" and "h" usually mean minimum and humidity, and a single letter in
      * the wrong case names a channel.
      */
-    private static boolean isSure(UnitOfMeasure unit, String text) {
+    private static boolean isUnambiguous(UnitOfMeasure unit, String text) {
         return switch (unit) {
             case MINUTE, HOUR, JOULE -> false;
             default -> text.length() > 1 || text.equals(unit.symbol());

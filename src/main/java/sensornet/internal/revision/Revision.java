@@ -30,10 +30,10 @@ public record Revision(String sensor, long from, long to, Optional<CommittedRead
         if (!parts.matches() || !Ids.isId(parts.group(1))) {
             return Optional.empty();
         }
-        Optional<CommittedReading> present = Optional.ofNullable(parts.group(4)).map(sequence ->
+        Optional<CommittedReading> current = Optional.ofNullable(parts.group(4)).map(sequence ->
                 new CommittedReading(Long.parseLong(sequence), parts.group(1), parts.group(5), values(parts.group(6)), "", 0));
         return Optional.of(new Revision(parts.group(1), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)),
-                present.filter(reading -> reading.millis() != CommittedReading.NO_TIME)));
+                current.filter(reading -> reading.millis() != CommittedReading.NO_TIME)));
     }
 
     private static List<Value> values(String text) {

@@ -7,11 +7,11 @@ package sensornet.internal.series;
  */
 public final class CounterGrowth {
     /** A drop below this fraction of the previous level may be a reset. A smaller drop is jitter. */
-    private static final double RESET = 0.9;
+    private static final double RESET_RATIO = 0.9;
     /** Around a drop, growth is plausible up to this multiple of the fastest rate seen so far. */
-    private static final double FASTER = 10;
+    private static final double MAX_SPEEDUP = 10;
     /** Growth above this multiple of the fastest rate seen is suspect. The factor is large because a storm can follow drizzle. */
-    private static final double LEAP = 1_000;
+    private static final double LEAP_FACTOR = 1_000;
 
     private double reached = Double.NaN;
     private long reachedAt;
@@ -26,18 +26,18 @@ public final class CounterGrowth {
     /** Accepts the next reading, and returns the counter's growth since the previous one. */
     public double next(long time, double value) {
         long ms = Math.max(1, time - reachedAt);
-        boolean falls = value < RESET * reached;
-        double doubted = leap;
+        boolean falls = value < RESET_RATIO * reached;
+        double pendingLeap = leap;
         leap = 0;
         double grown = 0;
         if (Double.isNaN(reached)) {
             reached = value;
         } else if (falls) {
-            grown = fallTo(value, ms, doubted);
+            grown = fallTo(value, ms, pendingLeap);
         } else if (value > reached && !Double.isNaN(fellFrom)) {
             grown = riseAfterFallTo(value, ms);
         } else {
-            grown = riseTo(Math.max(reached, value), ms, doubted);
+            grown = riseTo(Math.max(reached, value), ms, pendingLeap);
         }
         hasJustFallen = falls;
         reachedAt = time;
@@ -45,56 +45,56 @@ public final class CounterGrowth {
     }
 
     /** Handles a drop, and returns the growth. A drop is a reset unless it follows a single outlier, as in 100, 9000, 101. */
-    private double fallTo(double value, long ms, double doubted) {
+    private double fallTo(double value, long ms, double pendingLeap) {
         double before = reached;
-        double beforeLeap = before - doubted;
+        double beforeLeap = before - pendingLeap;
         reached = value;
-        if (doubted > 0 && value >= RESET * beforeLeap) {
-            return ifPossible(Math.max(0, value - beforeLeap), ms);
+        if (pendingLeap > 0 && value >= RESET_RATIO * beforeLeap) {
+            return ifPlausible(Math.max(0, value - beforeLeap), ms);
         }
         if (Double.isNaN(fellFrom)) {
             fellFrom = before;
         }
-        return value > 0 ? ifPossible(value, ms) : 0;
+        return value > 0 ? ifPlausible(value, ms) : 0;
     }
 
     /** Returns the growth at the first rise after a drop. The drop was either a dropout (100, 0, 101) or a reset (100, 0, 1). */
     private double riseAfterFallTo(double value, long ms) {
         double step = value - reached;
-        boolean isBack = value >= RESET * fellFrom && (hasJustFallen || !isPossible(step, ms));
+        boolean isBack = value >= RESET_RATIO * fellFrom && (hasJustFallen || !isPlausible(step, ms));
         double grown;
         if (isBack) {
             reached = Math.max(fellFrom, value);
             grown = reached - fellFrom;
         } else {
             reached = value;
-            grown = ifPossible(step, ms);
+            grown = ifPlausible(step, ms);
         }
         fellFrom = Double.NaN;
         return grown;
     }
 
     /** Returns the growth at a rise. A sudden leap is withheld, and added to the next reading's growth if the rate continues. */
-    private double riseTo(double level, long ms, double doubted) {
+    private double riseTo(double level, long ms, double pendingLeap) {
         double step = level - reached;
-        boolean isLeap = fastest > 0 && step > LEAP * fastest * ms && step > (1 - RESET) * reached;
+        boolean isLeap = fastest > 0 && step > LEAP_FACTOR * fastest * ms && step > (1 - RESET_RATIO) * reached;
         reached = level;
-        if (isLeap && doubted == 0) {
+        if (isLeap && pendingLeap == 0) {
             leap = step;
             return 0;
         }
         fastest = Math.max(fastest, step / ms);
-        boolean keepsPace = FASTER * step >= doubted;
-        return keepsPace ? step + doubted : step;
+        boolean keepsPace = MAX_SPEEDUP * step >= pendingLeap;
+        return keepsPace ? step + pendingLeap : step;
     }
 
-    private double ifPossible(double amount, long ms) {
-        return isPossible(amount, ms) ? amount : 0;
+    private double ifPlausible(double amount, long ms) {
+        return isPlausible(amount, ms) ? amount : 0;
     }
 
     /** Returns whether this much growth is plausible in {@code ms}. If no rate is known yet, a tenth of the old level is allowed. */
-    private boolean isPossible(double amount, long ms) {
-        return amount <= (fastest > 0 ? FASTER * fastest * ms : (1 - RESET) * fellFrom);
+    private boolean isPlausible(double amount, long ms) {
+        return amount <= (fastest > 0 ? MAX_SPEEDUP * fastest * ms : (1 - RESET_RATIO) * fellFrom);
     }
 
     /** Forgets the current level, so that any growth up to the next reading is not counted. */

@@ -14,7 +14,7 @@ public final class Gaps {
     /** The number of readings that are examined on each side of a pause. */
     public static final int NEIGHBOURS = 126;
     /** A pause up to this length is not a gap, because a leader change or a slow device can cause it. */
-    static final long LEAST_MS = 60_000;
+    static final long MIN_GAP_MS = 60_000;
     private static final long HOUR = 3_600_000;
     private static final int RECURRENCES = 4;
     /** This many long pauses in a row indicate a slower reporting interval rather than lost radio packets. */
@@ -44,7 +44,7 @@ public final class Gaps {
      */
     static boolean isGap(IntToLongFunction pauses, int before, int after) {
         long length = pauses.applyAsLong(0);
-        if (length <= LEAST_MS) {
+        if (length <= MIN_GAP_MS) {
             return false;
         }
         if (isBesideSlowerPace(pauses, before, after)) {
@@ -144,10 +144,10 @@ public final class Gaps {
             return false;
         }
         double emptyMs = (distance - 1) * partMs;
-        if (limitMs > 0 && emptyMs > Math.max(limitMs, IntervalEstimator.MOST_MS)) {
+        if (limitMs > 0 && emptyMs > Math.max(limitMs, IntervalEstimator.MAX_MS)) {
             return true;
         }
-        if (isDense && emptyMs >= LEAST_MS) {
+        if (isDense && emptyMs >= MIN_GAP_MS) {
             return true;
         }
         return isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i));

@@ -11,8 +11,8 @@ import sensornet.internal.quantity.ValueKind;
 public final class HeldState {
     /** Radio sensors repeat each message within this time. */
     static final long REPEAT_MS = 2_000;
-    private static final int POLLED = 3;
-    private static final int MOST_REPEATS = 8;
+    private static final int POLLED_REPEATS = 3;
+    private static final int MAX_REPEATS = 8;
 
     private boolean canBeState;
     private boolean isState;
@@ -43,7 +43,7 @@ public final class HeldState {
             isState |= !Double.isNaN(last);
             repeats = Math.max(0, repeats - 1);
         } else if (time - lastTime > REPEAT_MS) {
-            repeats = Math.min(MOST_REPEATS, repeats + 1);
+            repeats = Math.min(MAX_REPEATS, repeats + 1);
         }
         last = value;
         lastTime = time;
@@ -52,6 +52,6 @@ public final class HeldState {
 
     /** Returns whether the column reports only changes, so that any device reading shows it is alive, even before its first value. */
     public boolean isHeld() {
-        return canBeState && isState && repeats < POLLED;
+        return canBeState && isState && repeats < POLLED_REPEATS;
     }
 }

@@ -17,7 +17,7 @@ public final class HeldValues {
     /** How long a state stays in effect. A door may stay shut over the holidays, but a failed contact must show in a monthly report. */
     private static final long MAX_STATE_MS = 7 * 24 * 3_600_000L;
     /** The ring buffer's size: a power of two with room for {@link Gaps#NEIGHBOURS} readings on each side of a pause. */
-    private static final int RING = 256;
+    private static final int RING_SIZE = 256;
 
     /** The readings with one timestamp (usually just one), combined with the values of other probes that are still in effect. */
     public static final class Held {
@@ -52,7 +52,7 @@ public final class HeldValues {
          * Returns whether a probe of a pair is still on schedule at {@code end}. Two alternating probes halve the pauses, so a longer pause
          * is not a gap while one probe keeps its own interval.
          */
-        private boolean hasLivingProbeUpTo(long end) {
+        private boolean hasActiveProbeUpTo(long end) {
             return !standing.isEmpty() && standing.stream().anyMatch(each -> each.countsUpTo(end));
         }
 
@@ -88,7 +88,7 @@ public final class HeldValues {
         void hold(Held held, long until);
     }
 
-    private final Held[] ring = new Held[RING];
+    private final Held[] ring = new Held[RING_SIZE];
     private final ColumnMeaning meaning;
     private final LongFunction<SilenceLimit.Terms> terms;
     private final Sink sink;
@@ -111,7 +111,7 @@ public final class HeldValues {
     }
 
     private Held at(long index) {
-        return ring[(int) (index & RING - 1)];
+        return ring[(int) (index & RING_SIZE - 1)];
     }
 
     /** @param value NaN for a reading of the device that lacks this quantity */
@@ -179,7 +179,7 @@ public final class HeldValues {
         int before = (int) Math.min(Gaps.NEIGHBOURS, passed);
         int after = (int) Math.max(0, Math.min(Gaps.NEIGHBOURS, taken - passed - 2));
         IntToLongFunction pauses = k -> k == 0 ? length : pause(k);
-        boolean missedThree = taken == 1 || (Gaps.isGap(pauses, before, after) && !held.hasLivingProbeUpTo(next));
+        boolean missedThree = taken == 1 || (Gaps.isGap(pauses, before, after) && !held.hasActiveProbeUpTo(next));
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);
         }
@@ -187,14 +187,14 @@ public final class HeldValues {
         SilenceLimit limit = estimator.limit().under(terms.apply(held.time));
         boolean mayStillBeUploaded = awaitsUpload && passed + 1 == taken && length <= limit.millis();
         boolean isGap = limit.isGap(length, missedThree) && !mayStillBeUploaded;
-        long most = longestHold(length, isGap, limit, before, after);
+        long maxHoldMs = longestHold(length, isGap, limit, before, after);
         if (held.confirmed > held.time) {
-            most = held.confirmed - held.time + Math.max(most, MAX_HOLD_MS);
+            maxHoldMs = held.confirmed - held.time + Math.max(maxHoldMs, MAX_HOLD_MS);
         }
         if (!isGap && !missedThree) {
             learnInterval(length);
         }
-        long until = held.time + Math.min(length, most);
+        long until = held.time + Math.min(length, maxHoldMs);
         held.includeOtherProbes(until);
         held.silenceLimitMs = limit.millis();
         sink.hold(held, until);
@@ -240,7 +240,7 @@ public final class HeldValues {
         if (interval > 0) {
             return interval;
         }
-        return after > 1 ? Math.min(pause(1), pause(2)) : Gaps.LEAST_MS;
+        return after > 1 ? Math.min(pause(1), pause(2)) : Gaps.MIN_GAP_MS;
     }
 
     /**

@@ -12,23 +12,23 @@ public final class IntervalEstimator {
     /** The number of days of gap history: today and the previous seven. */
     private static final int DAYS = 8;
     /** The gap history is split into at least this many periods, so that a single gap never counts as routine. */
-    private static final int LEAST_PERIODS = 3;
+    private static final int MIN_PERIODS = 3;
     private static final int HOURS = 24 * DAYS;
     /** The length of the history that determines the silence limit. */
     public static final long MEMORY_MS = HOURS * HOUR;
     /** The maximum number of past rows that callers read to train an estimator: about a week at one reading per ten seconds. */
-    public static final long MOST_ROWS = 70_000;
+    public static final long MAX_ROWS = 70_000;
 
-    /** A learned limit is capped at this duration, or at {@link #MOST_INTERVALS} proven intervals if that is longer. */
-    static final long MOST_MS = 4 * HOUR;
-    private static final int MOST_INTERVALS = 6;
+    /** A learned limit is capped at this duration, or at {@link #MAX_INTERVALS} proven intervals if that is longer. */
+    static final long MAX_MS = 4 * HOUR;
+    private static final int MAX_INTERVALS = 6;
     /** The cap until an interval is proven. It allows for a daily sensor, but not for two readings that are a month apart. */
-    private static final long MOST_UNPROVEN_MS = 78 * HOUR;
+    private static final long MAX_UNPROVEN_MS = 78 * HOUR;
     /** A gap longer than both this duration and {@link #LONGEST_ROUTINE_INTERVALS} intervals is an outage, not a routine gap. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
     /** A longer interval replaces the proven one after this many readings, provided that they span a week. */
-    private static final int PROOF = 24;
+    private static final int PROOF_READINGS = 24;
     private static final long PROOF_MS = 7 * 24 * HOUR;
 
     private final UsualInterval interval = new UsualInterval();
@@ -66,7 +66,7 @@ public final class IntervalEstimator {
         prove(usual, length);
         if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * (proven > 0 ? proven : usual))) {
             // A short gap is recorded as 0: even when doubled, it is within the three usual intervals that are allowed anyway.
-            note(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
+            recordGap(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
                     2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
         }
     }
@@ -80,12 +80,12 @@ public final class IntervalEstimator {
         paceMs += Math.min(length, usual);
         pacePauses++;
         if (proven == 0 || pace <= proven ? paceMs >= HOUR && pacePauses > UsualInterval.MISSED
-                : paceMs >= PROOF_MS && pacePauses >= PROOF) {
+                : paceMs >= PROOF_MS && pacePauses >= PROOF_READINGS) {
             proven = pace;
         }
     }
 
-    private void note(long hours, int gap) {
+    private void recordGap(long hours, int gap) {
         long from = hour;
         hour += hours;
         longest = longest == null && gap > 0 ? new int[HOURS] : longest;
@@ -105,8 +105,8 @@ public final class IntervalEstimator {
     /** Returns twice the median of each day's longest gap. During the first three days, thirds of the history replace the days. */
     private long routine() {
         if (routine < 0) {
-            int period = (int) Math.min(HOURS / DAYS, hour / LEAST_PERIODS + 1);
-            int[] gaps = new int[(int) Math.max(LEAST_PERIODS, Math.min(DAYS, hour / period + 1))];
+            int period = (int) Math.min(HOURS / DAYS, hour / MIN_PERIODS + 1);
+            int[] gaps = new int[(int) Math.max(MIN_PERIODS, Math.min(DAYS, hour / period + 1))];
             for (int back = 0; back < gaps.length * period && back <= hour; back++) {
                 gaps[back / period] = Math.max(gaps[back / period], longest[slot(hour - back)]);
             }
@@ -126,10 +126,10 @@ public final class IntervalEstimator {
      * @param extraMs an additional allowance for a new sensor that may turn out to upload in batches
      */
     public SilenceLimit limit(long uploadMs, long extraMs) {
-        long most = proven == 0 ? MOST_UNPROVEN_MS : Math.max(MOST_MS, MOST_INTERVALS * proven);
-        long usual = Math.max(Math.min(interval.millis(), most), uploadMs);
-        long missed = usual <= 0 ? SilenceLimit.LONG_MS : Math.max(Math.min(UsualInterval.quietAfter(usual), most),
+        long maxMs = proven == 0 ? MAX_UNPROVEN_MS : Math.max(MAX_MS, MAX_INTERVALS * proven);
+        long usual = Math.max(Math.min(interval.millis(), maxMs), uploadMs);
+        long missed = usual <= 0 ? SilenceLimit.LONG_MS : Math.max(Math.min(UsualInterval.quietAfter(usual), maxMs),
                 UsualInterval.quietAfter(uploadMs)) + extraMs;
-        return new SilenceLimit(usual, missed, Math.min(routine(), most), most, SilenceLimit.Terms.NONE);
+        return new SilenceLimit(usual, missed, Math.min(routine(), maxMs), maxMs, SilenceLimit.Terms.NONE);
     }
 }

@@ -24,7 +24,7 @@ public final class LatestProbeValues {
          * possible, because only later readings show that two probes run side by side.
          */
         boolean countsUpTo(long end) {
-            return probe.takesTurns && end <= until;
+            return probe.alternates && end <= until;
         }
     }
 
@@ -34,7 +34,7 @@ public final class LatestProbeValues {
         private Standing newest;
         private boolean isExcluded;
         /** Whether this probe alternates with another: it has reported again after the other probe, without going silent in between. */
-        private boolean takesTurns;
+        private boolean alternates;
     }
 
     private final boolean mayBePair;
@@ -59,7 +59,7 @@ public final class LatestProbeValues {
         }
         Probe probe = probes.computeIfAbsent(stint.id(), id -> new Probe());
         boolean wasAlive = probe.newest != null && time <= probe.newest.until;
-        probe.takesTurns |= wasAlive && lastHeard != probe;
+        probe.alternates |= wasAlive && lastHeard != probe;
         lastHeard = probe;
         probe.estimator.take(time);
         probe.newest = new Standing(probe, time, value, Math.min(stint.to(), time + probe.estimator.limit().missedMs()));
@@ -79,6 +79,6 @@ public final class LatestProbeValues {
 
     /** Whether at least two probes have run side by side so far. */
     public boolean hasPair() {
-        return probes.values().stream().filter(probe -> probe.takesTurns).count() > 1;
+        return probes.values().stream().filter(probe -> probe.alternates).count() > 1;
     }
 }

@@ -7,14 +7,14 @@ package sensornet.internal.series;
  * @param usualMs the usual time between two reports, or 0 or less while it is unknown
  * @param missedMs the time after which the sensor has missed three readings
  * @param routineMs twice the longest gap of a typical day, or 0 if the sensor has no such gaps
- * @param mostMs the longest pause that can be learned as normal
+ * @param maxMs the longest pause that can be learned as normal
  */
-public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mostMs, Terms terms) {
+public record SilenceLimit(long usualMs, long missedMs, long routineMs, long maxMs, Terms terms) {
     /**
      * The minimum learned limit. A host that loses power stalls all readings until the group removes it (20 s by default), and that must
      * not raise an alarm for every sensor.
      */
-    public static final long LEAST_MS = 60_000;
+    public static final long MIN_MS = 60_000;
     /** A rule's {@code for} delay extends the silence limit to at most this. A longer learned limit is pointed out to the user. */
     public static final long LONG_MS = 3_600_000;
 
@@ -29,7 +29,7 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mos
     }
 
     public SilenceLimit under(Terms other) {
-        return new SilenceLimit(usualMs, missedMs, routineMs, mostMs, other);
+        return new SilenceLimit(usualMs, missedMs, routineMs, maxMs, other);
     }
 
     public boolean isKnown() {
@@ -48,7 +48,7 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mos
 
     /** Returns the limit based on the reporting interval alone: the time after a reading within which another can be expected. */
     public long paceMs() {
-        return Math.max(LEAST_MS, missedMs);
+        return Math.max(MIN_MS, missedMs);
     }
 
     /**
@@ -57,6 +57,6 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long mos
      * @param missedThree whether three readings were missed according to {@link Gaps}, which detects a new interval from its first pause
      */
     boolean isGap(long lengthMs, boolean missedThree) {
-        return terms.setMs() > 0 ? lengthMs > terms.setMs() : lengthMs > mostMs || missedThree;
+        return terms.setMs() > 0 ? lengthMs > terms.setMs() : lengthMs > maxMs || missedThree;
     }
 }

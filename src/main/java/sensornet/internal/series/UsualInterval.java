@@ -14,7 +14,7 @@ public final class UsualInterval {
     /** The number of missed readings after which a sensor counts as silent. */
     public static final int MISSED = 3;
     /** The minimum time before a sensor counts as silent, because a leader change briefly delays all readings. */
-    public static final long LEAST_QUIET_MS = 5_000;
+    public static final long MIN_QUIET_MS = 5_000;
 
     private static final long HOUR = 3_600_000;
     /** Pauses whose lengths differ by at most this factor count as similar. */
@@ -96,8 +96,8 @@ public final class UsualInterval {
     private void remember(long length) {
         boolean isUsual = length >= usual - usual / 4 && length <= ALIKE * usual;
         if (isUsual) {
-            long most = Math.max(MEMORY * Math.min(usual, HOUR), ALIKE * usual);
-            remembered = Math.min(Math.max(0, remembered) + CREDIT * usual, most);
+            long maxMs = Math.max(MEMORY * Math.min(usual, HOUR), ALIKE * usual);
+            remembered = Math.min(Math.max(0, remembered) + CREDIT * usual, maxMs);
         } else if (length < usual) {
             remembered -= length;
         }
@@ -136,6 +136,6 @@ public final class UsualInterval {
 
     /** Returns how long a sensor with this usual interval may go without a reading before it counts as silent. */
     public static long quietAfter(long usualMs) {
-        return Math.max(LEAST_QUIET_MS, MISSED * usualMs);
+        return Math.max(MIN_QUIET_MS, MISSED * usualMs);
     }
 }

@@ -10,11 +10,11 @@ import sensornet.query.SensorHistory;
 /** Supplies a {@link SensorTimeline} per chart. The dashboard requests many, so the parsed logbook is cached. Thread-safe. */
 public final class LiveTimeline implements Supplier<SensorTimeline> {
     /** The cache expires because some changes go undetected, such as a rule that was added and removed again, or a clock change. */
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long CACHE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<Catalog> catalog;
     private final SensorHistory history;
-    private SensorTimeline known;
+    private SensorTimeline cached;
     private List<LogbookEvent> rules;
     private long readAt;
 
@@ -29,11 +29,11 @@ public final class LiveTimeline implements Supplier<SensorTimeline> {
     public synchronized SensorTimeline get() {
         Catalog now = catalog.get();
         List<LogbookEvent> inForce = now.logbook().map(logbook -> logbook.all(SensorTimeline.RULE)).orElse(List.of());
-        if (known == null || known.catalog() != now || !inForce.equals(rules) || System.nanoTime() - readAt > KEPT_NANOS) {
-            known = SensorTimeline.of(now, history, () -> { });
+        if (cached == null || cached.catalog() != now || !inForce.equals(rules) || System.nanoTime() - readAt > CACHE_NANOS) {
+            cached = SensorTimeline.of(now, history, () -> { });
             rules = inForce;
             readAt = System.nanoTime();
         }
-        return known.again();
+        return cached.copy();
     }
 }

@@ -19,7 +19,7 @@ import sensornet.internal.series.UsualInterval;
  */
 final class NamingHistory {
     /** If another probe takes a renamed probe's old name within this time, that is a probe replacement, not a sensor rename. */
-    private static final long HANDED_ON_MS = 24 * 3_600_000L;
+    private static final long HANDOVER_MS = 24 * 3_600_000L;
 
     /** Assigns a name to an id. A name equal to the id means "unnamed". The logbook's {@code order} breaks ties in time. */
     record Naming(long time, String id, String name, int order) {
@@ -39,7 +39,7 @@ final class NamingHistory {
     }
 
     /** Replays the namings, and returns the resulting sensors. Each of {@code ids} gets a sensor even if it was never named. */
-    Collection<SensorLife> play(Collection<String> ids) throws IOException {
+    Collection<SensorLife> replay(Collection<String> ids) throws IOException {
         for (int i = 0; i < namings.size(); i++) {
             apply(namings.get(i), namings.subList(i + 1, namings.size()));
         }
@@ -91,7 +91,7 @@ final class NamingHistory {
         List<String> ids = old.idsAt(SensorTimeline.TODAY);
         List<String> staying = new ArrayList<>(ids);
         staying.remove(naming.id);
-        for (int i = 0; i < later.size() && later.get(i).time < naming.time + HANDED_ON_MS; i++) {
+        for (int i = 0; i < later.size() && later.get(i).time < naming.time + HANDOVER_MS; i++) {
             Naming next = later.get(i);
             if (next.name.equals(old.name()) && !ids.contains(next.id)) {
                 return false;
@@ -106,8 +106,8 @@ final class NamingHistory {
     /** Returns when an added probe's readings start to count: after its predecessors' last reading, or at its naming if both report. */
     private long start(Naming naming, SensorLife old, SensorLife target) throws IOException {
         List<Stint> others = target.stints().stream().filter(stint -> !stint.id().equals(naming.id)).toList();
-        if (others.stream().allMatch(stint -> stint.to() < naming.time - HANDED_ON_MS) || naming.name.equals(naming.id)
-                || wasAnotherFreezer(naming, old)) {
+        if (others.stream().allMatch(stint -> stint.to() < naming.time - HANDOVER_MS) || naming.name.equals(naming.id)
+                || wasAnotherSensor(naming, old)) {
             return naming.time;
         }
         Optional<Extent> before = rowsBefore(others, naming.time);
@@ -131,7 +131,7 @@ final class NamingHistory {
     }
 
     /** Returns whether a rule has monitored the probe as a different sensor. If so, its earlier readings stay with that sensor. */
-    private boolean wasAnotherFreezer(Naming naming, SensorLife old) {
+    private boolean wasAnotherSensor(Naming naming, SensorLife old) {
         return timeline.rules().stream().filter(each -> each.validity().from() <= naming.time).map(each -> each.rule().subject())
                 .anyMatch(subject -> subject.matches(old.name()) && !(old.name().equals(naming.id) && subject.matches(naming.name)));
     }

@@ -25,7 +25,7 @@ import sensornet.internal.quantity.WatchedColumns;
 import sensornet.internal.series.Extent;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.timeline.SensorTimeline.PastRule;
-import sensornet.internal.timeline.SensorTimeline.Said;
+import sensornet.internal.timeline.SensorTimeline.Setting;
 import sensornet.query.Selection.Span;
 
 /** Reconstructs which rules monitored which columns of one sensor over time, using the names that were valid at each time. */
@@ -46,7 +46,7 @@ public final class PastRules {
     private final SensorTimeline timeline;
     private final SensorLife sensor;
     private final Map<Stint, Extent> readings;
-    private final List<Said> names;
+    private final List<Setting> names;
     private final NavigableSet<Long> changes = new TreeSet<>(List.of(Long.MIN_VALUE, Long.MAX_VALUE));
     private final List<Part> parts = new ArrayList<>();
 
@@ -108,11 +108,11 @@ public final class PastRules {
      * readings ended before it.
      */
     boolean isHiddenFrom(long from, long to) {
-        List<ValidityPeriod> watched = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
+        List<ValidityPeriod> monitored = parts.stream().filter(part -> !columns(part.whole.rule().quantity(), to).isEmpty())
                 .map(Part::validity).toList();
-        boolean wasWatched = watched.stream().anyMatch(part -> part.within(from, to).isPresent())
-                || (!watched.isEmpty() && watched.stream().allMatch(part -> part.from() >= to));
-        return !wasWatched || (sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
+        boolean wasMonitored = monitored.stream().anyMatch(part -> part.within(from, to).isPresent())
+                || (!monitored.isEmpty() && monitored.stream().allMatch(part -> part.from() >= to));
+        return !wasMonitored || (sensor.isHidden(from) && changes.subSet(from, to).stream().allMatch(sensor::isHidden)
                 && readings.values().stream().allMatch(rows -> rows.latest() < from));
     }
 
@@ -127,26 +127,26 @@ public final class PastRules {
     }
 
     /** Returns when monitoring of the column ended: {@link Long#MAX_VALUE} if it continues, {@link Long#MIN_VALUE} if it never began. */
-    public long watchedUntil(String column, long before) {
+    public long monitoredUntil(String column, long before) {
         return partsOn(column, before).stream().mapToLong(part -> part.validity.to()).max().orElse(Long.MIN_VALUE);
     }
 
     private List<Part> partsOn(String column, long before) {
-        Map<String, Boolean> meant = new HashMap<>(Map.of(Rule.ANY, true, column, true));
-        return parts.stream().filter(part -> meant.computeIfAbsent(part.whole.rule().quantity(),
+        Map<String, Boolean> applies = new HashMap<>(Map.of(Rule.ANY, true, column, true));
+        return parts.stream().filter(part -> applies.computeIfAbsent(part.whole.rule().quantity(),
                 quantity -> columns(quantity, before).containsKey(column))).toList();
     }
 
     /** Returns every threshold rule that has applied to a column. Only readings earlier than {@code before} map rules to columns. */
     public List<Limit> limits(String column, long before) {
-        Map<String, List<Span>> meant = new HashMap<>();
+        Map<String, List<Span>> spans = new HashMap<>();
         List<Part> fitting = parts.stream().filter(part -> part.whole.rule().condition() instanceof Condition.Limits
-                && !meant.computeIfAbsent(part.whole.rule().quantity(), quantity -> quantity.equals(column) ? List.of(ALWAYS)
+                && !spans.computeIfAbsent(part.whole.rule().quantity(), quantity -> quantity.equals(column) ? List.of(ALWAYS)
                         : columns(quantity, before).getOrDefault(column, List.of())).isEmpty()).toList();
         long first = fitting.stream().filter(part -> !wasCorrected(part, fitting)).mapToLong(part -> part.validity.from()).min()
                 .orElse(Long.MAX_VALUE);
         return fitting.stream().filter(part -> part.validity.from() - SensorTimeline.AT_ONCE_MS >= first || !wasCorrected(part, fitting))
-                .flatMap(part -> meant.get(part.whole.rule().quantity()).stream()
+                .flatMap(part -> spans.get(part.whole.rule().quantity()).stream()
                         .map(span -> new Limit(part.whole.rule().onColumn(column), part.validity, span))).toList();
     }
 
@@ -188,7 +188,7 @@ public final class PastRules {
             began.forEach((column, start) -> {
                 // A substitute column counts only until a better match appears, and not at all if both appear at about the same time.
                 long until = rivals.contains(column) ? Long.MAX_VALUE : began.values().stream().filter(time -> time >= start
-                        && !isMeant(quantity, column, began, time)).min(Long::compare).orElse(Long.MAX_VALUE);
+                        && !refersTo(quantity, column, began, time)).min(Long::compare).orElse(Long.MAX_VALUE);
                 if (until > start + SensorTimeline.AT_ONCE_MS) {
                     columns.computeIfAbsent(column, same -> new ArrayList<>()).add(new Span(stint.from(), Math.min(stint.to(), until)));
                 }
@@ -197,7 +197,7 @@ public final class PastRules {
         return columns;
     }
 
-    private static boolean isMeant(String quantity, String column, Map<String, Long> began, long time) {
+    private static boolean refersTo(String quantity, String column, Map<String, Long> began, long time) {
         Collection<String> known = began.keySet().stream().filter(each -> began.get(each) <= time).toList();
         return quantity.equals(Rule.ANY) || WatchedColumns.of(quantity, known).contains(column);
     }

@@ -52,8 +52,8 @@ public final class SensorLife {
         return this;
     }
 
-    SensorLife join(String id, long start, long time, String was) {
-        probes.add(new Probe(new Stint(id, start, Long.MAX_VALUE), time, Long.MAX_VALUE, was));
+    SensorLife join(String id, long start, long time, String formerName) {
+        probes.add(new Probe(new Stint(id, start, Long.MAX_VALUE), time, Long.MAX_VALUE, formerName));
         return this;
     }
 
@@ -176,7 +176,7 @@ public final class SensorLife {
     public List<PastNote> everNoted() {
         return timeline.notes().stream().flatMap(past -> {
             Note note = past.note();
-            Stream<Note> parts = meantBy(past).stream().filter(span -> note.touches(span.from(), span.to()))
+            Stream<Note> parts = scopeOf(past).stream().filter(span -> note.touches(span.from(), span.to()))
                     .map(span -> new Note(note.sensor(), Math.max(note.from(), span.from()), Math.min(note.to(), span.to()), note.text(),
                             note.excludes(), note.author(), note.written()));
             return parts.map(part -> new PastNote(part, past.byName(), past.written(), past.removed(), past.removedBy()));
@@ -188,15 +188,15 @@ public final class SensorLife {
      * was written; a pattern is also matched at the note's start, if that is later. A note on an id follows that probe's readings to
      * whichever sensor they count for. So does any note on a spare probe whose earlier readings a later naming moved here.
      */
-    private List<Span> meantBy(PastNote past) {
+    private List<Span> scopeOf(PastNote past) {
         SensorPattern pattern = new SensorPattern(past.note().sensor());
-        if (meansWholeSensor(past, pattern)) {
+        if (coversWholeSensor(past, pattern)) {
             return List.of(PastRules.ALWAYS);
         }
-        return union(probes.stream().map(probe -> new Span(probe.stint.from(), meantUntil(past, pattern, probe))));
+        return union(probes.stream().map(probe -> new Span(probe.stint.from(), appliesUntil(past, pattern, probe))));
     }
 
-    private boolean meansWholeSensor(PastNote past, SensorPattern pattern) {
+    private boolean coversWholeSensor(PastNote past, SensorPattern pattern) {
         if (past.byName()) {
             return idsAt(past.written()).contains(pattern.text());
         }
@@ -205,7 +205,7 @@ public final class SensorLife {
     }
 
     /** Returns the time until which the note applies to the probe's readings, or {@link Long#MIN_VALUE} if it applies to none. */
-    private static long meantUntil(PastNote past, SensorPattern pattern, Probe probe) {
+    private static long appliesUntil(PastNote past, SensorPattern pattern, Probe probe) {
         boolean matchesId = pattern.matches(probe.stint.id());
         if (matchesId && !past.byName()) {
             return probe.stint.to();

@@ -47,7 +47,7 @@ public final class SensorTimeline {
     static final String RULE = "rule";
 
     /** An id's name or a hide pattern, with the period in which it was in force. {@code key} is the id or the pattern. */
-    record Said(String key, String name, long from, long to) {
+    record Setting(String key, String name, long from, long to) {
         boolean contains(long time) {
             return time >= from && time < to;
         }
@@ -64,8 +64,8 @@ public final class SensorTimeline {
     private final SensorHistory history;
     private final Heartbeat heartbeat;
     // The next six fields do not change once the logbook is read, so copies of this timeline can share them.
-    private List<Said> names = new ArrayList<>();
-    private List<Said> hidings = new ArrayList<>();
+    private List<Setting> names = new ArrayList<>();
+    private List<Setting> hidings = new ArrayList<>();
     private List<PastRule> rules = new ArrayList<>();
     private List<PastNote> notes = new ArrayList<>();
     private List<ValidityPeriod> calibrations = new ArrayList<>();
@@ -86,8 +86,8 @@ public final class SensorTimeline {
     public static SensorTimeline of(Catalog catalog, SensorHistory history, Heartbeat heartbeat) {
         SensorTimeline timeline = new SensorTimeline(catalog, history, heartbeat);
         catalog.logbook().ifPresentOrElse(logbook -> timeline.read(logbook, System.currentTimeMillis()), () -> {
-            catalog.names().forEach((id, name) -> timeline.names.add(new Said(id, name, 0, Long.MAX_VALUE)));
-            catalog.hidings().forEach(each -> timeline.hidings.add(new Said(each.pattern().text(), "", 0, Long.MAX_VALUE)));
+            catalog.names().forEach((id, name) -> timeline.names.add(new Setting(id, name, 0, Long.MAX_VALUE)));
+            catalog.hidings().forEach(each -> timeline.hidings.add(new Setting(each.pattern().text(), "", 0, Long.MAX_VALUE)));
             catalog.notes().forEach(note -> timeline.notes.add(new PastNote(note, false, note.written(), Long.MAX_VALUE, "")));
         });
         return timeline.indexNamings();
@@ -101,7 +101,7 @@ public final class SensorTimeline {
     }
 
     /** Returns a copy for another query, which shares the parsed logbook but rereads the readings. Safe to call from any thread. */
-    SensorTimeline again() {
+    SensorTimeline copy() {
         SensorTimeline next = new SensorTimeline(catalog, history, heartbeat);
         next.names = names;
         next.hidings = hidings;
@@ -115,8 +115,8 @@ public final class SensorTimeline {
     private void read(Logbook logbook, long now) {
         for (ValidityPeriod each : ValidityPeriod.all(logbook, Set.of(NAME, HIDE, NOTE, RULE, Calibration.KIND), now)) {
             switch (each.put().kind()) {
-                case NAME -> names.add(new Said(each.put().key(), each.put().field(NAME), each.from(), each.to()));
-                case HIDE -> hidings.add(new Said(each.put().key(), "", each.from(), each.to()));
+                case NAME -> names.add(new Setting(each.put().key(), each.put().field(NAME), each.from(), each.to()));
+                case HIDE -> hidings.add(new Setting(each.put().key(), "", each.from(), each.to()));
                 case NOTE -> Note.of(each.put()).ifPresent(note -> notes.add(
                         new PastNote(note, each.put().field(Note.BY_NAME).equals("true"), each.from(), each.to(), each.endedBy())));
                 case RULE -> AlarmRecords.rule(each.put()).filter(rule -> !rule.isAboutHosts())
@@ -130,7 +130,7 @@ public final class SensorTimeline {
     private SensorTimeline indexNamings() {
         Map<String, List<Naming>> byId = new LinkedHashMap<>();
         for (int order = 0; order < names.size(); order++) {
-            Said name = names.get(order);
+            Setting name = names.get(order);
             List<Naming> own = byId.computeIfAbsent(name.key, id -> new ArrayList<>());
             Naming last = own.isEmpty() ? null : own.get(own.size() - 1);
             if (last != null && last.name().equals(name.key) && last.time() >= name.from) {
@@ -150,7 +150,7 @@ public final class SensorTimeline {
         for (int i = 0; i < all.size(); i++) {
             Naming naming = all.get(i);
             boolean isLast = i + 1 == all.size() || !all.get(i + 1).id().equals(naming.id());
-            if (isLast || !isSlip(naming, all.get(i + 1), builtOn, all)) {
+            if (isLast || !isMistake(naming, all.get(i + 1), builtOn, all)) {
                 Stream.of(naming.id(), naming.name()).forEach(word -> namings.computeIfAbsent(word, same -> new ArrayList<>()).add(naming));
             }
         }
@@ -161,7 +161,7 @@ public final class SensorTimeline {
      * Returns whether a naming was corrected within minutes and can be ignored. It is kept if something depends on it: a rule or note added
      * in between, a rename of the whole sensor, or another id that took this id as its name.
      */
-    private static boolean isSlip(Naming naming, Naming next, NavigableSet<Long> builtOn, List<Naming> all) {
+    private static boolean isMistake(Naming naming, Naming next, NavigableSet<Long> builtOn, List<Naming> all) {
         return next.time() - naming.time() < AT_ONCE_MS && builtOn.subSet(naming.time(), next.time()).isEmpty()
                 && all.stream().filter(other -> !other.id().equals(naming.id())).noneMatch(other -> (other.time() == next.time()
                         && other.name().equals(next.name())) || (other.time() == naming.time() && other.name().equals(naming.id())));
@@ -205,7 +205,7 @@ public final class SensorTimeline {
                     List.of(naming.id(), naming.name()).stream().filter(words::add).forEach(open::add);
                 }
             }
-            Collection<SensorLife> family = new NamingHistory(this, related).play(related.isEmpty() ? words
+            Collection<SensorLife> family = new NamingHistory(this, related).replay(related.isEmpty() ? words
                     : words.stream().filter(recorded()::contains).toList());
             words.forEach(word -> families.put(word, family));
         }
@@ -234,11 +234,11 @@ public final class SensorTimeline {
                 .anyMatch(next -> next.from() == rule.to() && next.put().clock() > rule.put().clock() && next.to() > rule.to());
     }
 
-    List<Said> names() {
+    List<Setting> names() {
         return names;
     }
 
-    List<Said> hidings() {
+    List<Setting> hidings() {
         return hidings;
     }
 

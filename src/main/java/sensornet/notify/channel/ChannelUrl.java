@@ -152,7 +152,7 @@ final class ChannelUrl {
         known.add("after");
         List<String> unknown = query.keySet().stream().filter(key -> !isAllowed(key)).toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("unknown parameter" + (isNoSecret(unknown) ? " " + unknown.get(0) + "=" : "") + ": "
+            throw new IllegalArgumentException("unknown parameter" + (isSafeToQuote(unknown) ? " " + unknown.get(0) + "=" : "") + ": "
                     + scheme + ":// accepts " + String.join(", ", known) + "; " + ESCAPES);
         }
     }
@@ -168,7 +168,7 @@ final class ChannelUrl {
      * Returns whether an error may name the first unknown parameter. After an unescaped {@code ?} or {@code &}, the rest of a password
      * looks like a parameter, as {@code two} does in {@code user:one?two=three@host} and in {@code ?pass=one&two=three}.
      */
-    private boolean isNoSecret(List<String> unknown) {
+    private boolean isSafeToQuote(List<String> unknown) {
         String first = unknown.get(0);
         if (ONLY_OFF.contains(first) || first.equals("email")) {
             return true; // These are known Apprise parameter names.

@@ -46,16 +46,16 @@ abstract class ChatSender extends ReadableSender {
 
     @Override
     SendResult checkConnection() {
-        return new WebCall(uri, "", null).reach();
+        return new WebCall(uri, "", null).testConnection();
     }
 
-    /** Converts the reply to a result. {@code said} is the service's error text, from which the URL's secrets are removed. */
-    SendResult judge(WebCall.Reply reply, Object said) {
+    /** Converts the reply to a result. {@code errorText} is the service's error text, from which the URL's secrets are removed. */
+    SendResult resultOf(WebCall.Reply reply, Object errorText) {
         if (reply.status() / 100 == 2 && reply.body().strip().startsWith("<")) {
             return SendResult.failed(reply.problem("but not from " + service + ": is a login page in the way?"));
         }
         List<String> path = List.of(uri.getRawPath().split("/"));
         String signature = String.valueOf(uri.getRawQuery()).replaceFirst(".*\\bsig=([^&]*).*", "$1");
-        return reply.result(Problems.quote(said, path.get(path.size() - 1), signature));
+        return reply.result(Problems.quote(errorText, path.get(path.size() - 1), signature));
     }
 }

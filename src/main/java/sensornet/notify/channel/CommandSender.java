@@ -110,7 +110,7 @@ final class CommandSender implements Sender {
         Threads.start("notify-stdin", () -> feed(process, input + "\n"));
         try {
             if (process.waitFor(limitMs, TimeUnit.MILLISECONDS)) {
-                return judge(process.exitValue());
+                return resultOf(process.exitValue());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -129,7 +129,7 @@ final class CommandSender implements Sender {
         }
     }
 
-    private static SendResult judge(int exitCode) {
+    private static SendResult resultOf(int exitCode) {
         return switch (exitCode) {
             case 0 -> SendResult.SENT;
             case 126 -> SendResult.refused("the command is not executable (exit code 126)" + Sandbox.hint());

@@ -45,7 +45,7 @@ final class DiscordSender extends ChatSender {
             json.member("username", name);
         }
         return new WebCall(confirmingUri(), "application/json", json.endObject().toString()).send(reply -> {
-            SendResult result = judge(reply, reply.json().get("message"));
+            SendResult result = resultOf(reply, reply.json().get("message"));
             return !result.isSent() && reply.json().get("retry_after") instanceof Double seconds
                     ? SendResult.failed(result.problem(), (long) Math.ceil(seconds * 1_000)) : result;
         });
@@ -68,7 +68,7 @@ final class DiscordSender extends ChatSender {
     SendResult checkConnection() {
         return new WebCall(uri, "", null).send(reply -> {
             boolean isFromRelay = reply.status() < 500 && !reply.json().containsKey("code");
-            return reply.declinesQuestion() || isFromRelay ? SendResult.SENT : judge(reply, reply.json().get("message"));
+            return reply.declinesCheck() || isFromRelay ? SendResult.SENT : resultOf(reply, reply.json().get("message"));
         });
     }
 

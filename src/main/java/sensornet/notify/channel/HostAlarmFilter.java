@@ -12,21 +12,21 @@ final class HostAlarmFilter {
     }
 
     /** @param notices the notices that are about to be sent together in one message */
-    static List<Notice> withoutNeedless(List<Notice> notices) {
-        Set<String> untold = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
+    static List<Notice> withoutRedundant(List<Notice> notices) {
+        Set<String> unreported = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
                 .collect(Collectors.toSet());
         List<Notice> ends = notices.stream().filter(notice -> notice.state() == Notice.State.CLEARED).toList();
-        List<Notice> allClears = ends.stream().filter(end -> !untold.contains(end.alarm())).toList();
-        Set<String> needless = ends.stream().filter(end -> !end.details().missing().isEmpty() && isNeedless(end, allClears))
+        List<Notice> allClears = ends.stream().filter(end -> !unreported.contains(end.alarm())).toList();
+        Set<String> redundant = ends.stream().filter(end -> !end.details().missing().isEmpty() && isRedundant(end, allClears))
                 .map(Notice::alarm).collect(Collectors.toSet());
-        return notices.stream().filter(notice -> !needless.contains(notice.alarm())).toList();
+        return notices.stream().filter(notice -> !redundant.contains(notice.alarm())).toList();
     }
 
     /**
      * Returns whether an ended missing-host alarm can be omitted. One all-clear is enough for all duplicates of an alarm. An alarm that was
      * caused by a network outage and never sent is omitted too, since the outage itself is reported.
      */
-    private static boolean isNeedless(Notice end, List<Notice> allClears) {
+    private static boolean isRedundant(Notice end, List<Notice> allClears) {
         Optional<Notice> firstOfCopies = allClears.stream()
                 .filter(other -> other.subject().equals(end.subject()) && end.since() < other.details().measured()).findFirst();
         if (firstOfCopies.isPresent()) {

@@ -26,8 +26,8 @@ public final class MailLogin {
     synchronized SendResult checkConnection(MailAccount account, String receiver) {
         if (results.isEmpty() || System.nanoTime() - checkedAt > FRESH_NANOS) {
             results.clear();
-            SendResult rest = new SmtpCall(account, null).checkConnection(receivers, results::put);
-            receivers.forEach(each -> results.putIfAbsent(each, rest));
+            SendResult sessionResult = new SmtpCall(account, null).checkConnection(receivers, results::put);
+            receivers.forEach(each -> results.putIfAbsent(each, sessionResult));
             checkedAt = System.nanoTime();
         }
         return results.get(receiver);

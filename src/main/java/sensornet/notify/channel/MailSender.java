@@ -91,9 +91,9 @@ final class MailSender extends ReadableSender {
 
     private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
         // Use the shared login check first. Otherwise a wrong password would cause one failed login for each recipient.
-        SendResult way = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
-        if (SendProblem.parse(way.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
-            return way;
+        SendResult check = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
+        if (SendProblem.parse(check.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
+            return check;
         }
         String text = message.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");
         // Mail servers drop duplicates by message id. The id includes the recipient, since two recipients may share a mailbox.

@@ -14,7 +14,7 @@ import sensornet.notify.delivery.SendResult;
 final class NtfyConnectionCheck {
     private static final Double DELAY_WITHOUT_CACHE = 40_002.0;
     private static final Double TOO_MANY_LOGINS = 42_909.0;
-    private static final long AGAIN_MS = 300_000;
+    private static final long RECHECK_MS = 300_000;
     private static final Pattern LOOPBACK = Pattern.compile("(.*\\.)?localhost\\.?|127\\.[\\d.]+|0\\.0\\.0\\.0|\\[[0:]*1?]");
     private static final Pattern LOCAL_NAME = Pattern.compile("[\\w-]+|.*\\.(local|lan|internal|home\\.arpa)\\.?");
 
@@ -33,32 +33,32 @@ final class NtfyConnectionCheck {
     SendResult checkConnection() {
         hasLocalAddress |= traits.darkMs() > 0 && !host.equals(NtfyEndpoint.HOSTED) && WebConnection.addresses(host, 1).stream()
                 .allMatch(address -> !address.isUnresolved() && isLocal(address.getAddress()));
-        SendResult result = rehearsal(topic.call(URI.create(topic.uri + "/publish"), null)).send(this::judge);
+        SendResult result = dryRun(topic.call(URI.create(topic.uri + "/publish"), null)).send(this::resultOf);
         if (!result.isSent() || !traits.hasButtons()) {
             return result;
         }
         // Check the reply topic without a login, because that is how a phone's buttons post to it.
-        rehearsal(new WebCall(URI.create(topic.replies() + "/publish"), "", null)).send(reply -> {
+        dryRun(new WebCall(URI.create(topic.replies() + "/publish"), "", null)).send(reply -> {
             if (reply.status() < 429) {
                 refusesButtons = reply.status() == 401 || reply.status() == 403;
             }
             return SendResult.SENT;
         });
-        return refusesButtons ? new SendResult(SendResult.Verdict.SENT, "", AGAIN_MS) : result;
+        return refusesButtons ? new SendResult(SendResult.Verdict.SENT, "", RECHECK_MS) : result;
     }
 
     /**
      * Turns the call into a dry run by requesting a delay without caching, which ntfy always rejects. The server rejects it after checking
      * the login and the write permission, but before it counts the message or notifies a phone.
      */
-    private static WebCall rehearsal(WebCall call) {
+    private static WebCall dryRun(WebCall call) {
         return call.header("X-Delay", "1h").header("X-Cache", "no").header("X-Priority", "min");
     }
 
-    private SendResult judge(WebCall.Reply reply) {
+    private SendResult resultOf(WebCall.Reply reply) {
         Object code = reply.json().get("code");
-        return DELAY_WITHOUT_CACHE.equals(code) || (reply.declinesQuestion() && !TOO_MANY_LOGINS.equals(code)) ? SendResult.SENT
-                : topic.judge(reply);
+        return DELAY_WITHOUT_CACHE.equals(code) || (reply.declinesCheck() && !TOO_MANY_LOGINS.equals(code)) ? SendResult.SENT
+                : topic.resultOf(reply);
     }
 
     private static boolean isLocal(InetAddress address) {
@@ -77,12 +77,12 @@ final class NtfyConnectionCheck {
         if (refusesButtons) {
             found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
                     + ", which send no credentials (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")
-                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " cannot be acknowledged with their button"));
+                    .meaning("alarms to " + ChannelSpec.label(channel) + " cannot be acknowledged with their button"));
         }
         if (traits.hasButtons() && isLoopback) {
             found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
                     + " phone is the phone itself", "run peer setup, and enter the server address that the phone uses")
-                    .meaning("the buttons in messages to " + ChannelSpec.spoken(channel) + ", such as Acknowledge, may not work"));
+                    .meaning("the buttons in messages to " + ChannelSpec.label(channel) + ", such as Acknowledge, may not work"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
             found.add(Finding.advice(Finding.DARK_LOCAL, channel, "the server of channel " + channel + " is in the local network,"

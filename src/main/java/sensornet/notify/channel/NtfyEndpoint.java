@@ -51,7 +51,7 @@ final class NtfyEndpoint {
     }
 
     /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name cannot be guessed without knowing this topic. */
-    URI beside(String suffix) {
+    URI sibling(String suffix) {
         String name = topic + suffix;
         String unique = Notice.digest(topic) + suffix;
         return uri.resolve("/" + (name.length() <= MAX_NAME ? name : topic.substring(0, MAX_NAME - unique.length()) + unique));
@@ -59,7 +59,7 @@ final class NtfyEndpoint {
 
     /** Returns the URL of the topic to which the buttons post their taps. */
     URI replies() {
-        return beside("-reply");
+        return sibling("-reply");
     }
 
     /** Creates a request with this endpoint's login. {@code text} is the body, or null for a GET. */
@@ -67,7 +67,7 @@ final class NtfyEndpoint {
         return new WebCall(address, text == null ? "" : "text/plain; charset=utf-8", text).header("Authorization", authorization);
     }
 
-    SendResult judge(WebCall.Reply reply) {
+    SendResult resultOf(WebCall.Reply reply) {
         Map<?, ?> json = reply.json();
         // An empty reply is accepted, since it may come from a relay or be truncated. Any other reply without an id is not from ntfy.
         if (reply.status() / 100 == 2 && !json.containsKey("id") && !reply.body().strip().matches("(\\{})?")) {

@@ -36,7 +36,7 @@ final class NtfyQuota {
 
     /** Converts the reply to a publish request into a result, and updates the message count and the server's clock. */
     synchronized SendResult published(WebCall.Reply reply) {
-        SendResult result = topic.judge(reply);
+        SendResult result = topic.resultOf(reply);
         offsetMs = reply.dateMs() - steadyMs();
         isKnownServer |= reply.json().containsKey("expires");
         used = usedToday() + (result.isSent() ? 1 : 0);
@@ -44,7 +44,7 @@ final class NtfyQuota {
     }
 
     /** Fetches the quota, if the server is known to be ntfy. This counts against neither the message quota nor the request limit. */
-    void ask() {
+    void refresh() {
         if (isKnownServer()) {
             topic.call(topic.uri.resolve("/v1/account"), null).send(this::learn);
         }
@@ -56,14 +56,14 @@ final class NtfyQuota {
 
     private synchronized SendResult learn(WebCall.Reply reply) {
         Map<?, ?> json = reply.json();
-        if (member(json, "limits", "messages") instanceof Double most && most > 0
+        if (member(json, "limits", "messages") instanceof Double dailyLimit && dailyLimit > 0
                 && member(json, "stats", "messages_remaining") instanceof Double remaining) {
             if (member(json, "stats", "reset_at") instanceof Double seconds && Math.abs(seconds * 1_000 - serverMs()) < 2 * DAY_MS) {
                 dayEndsMs = (long) (seconds * 1_000);
             }
             beginNewDayIfDue();
-            limit = most;
-            used = most - remaining;
+            limit = dailyLimit;
+            used = dailyLimit - remaining;
         }
         return SendResult.SENT;
     }
@@ -94,7 +94,7 @@ final class NtfyQuota {
     }
 
     /** Returns the shortest interval for routine messages that keeps today's quota reserve intact, or 0 if plenty of quota is left. */
-    synchronized long affordableMs() {
+    synchronized long minIntervalMs() {
         double left = left().left();
         double spare = Math.max(1, (left - ServiceAnswer.Quota.RESERVE) * limit);
         return left >= ServiceAnswer.Quota.SCARCE ? 0 : (long) ((dayEndsMs - serverMs()) / spare);

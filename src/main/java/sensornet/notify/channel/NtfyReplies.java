@@ -22,7 +22,7 @@ final class NtfyReplies {
     /** A tap made up to this long before the stream opened still counts as fresh, so that taps survive a failover between hosts. */
     private static final long TAKEOVER_MS = 10_000;
     /** A stream that ends after more than this time has not failed, because proxies routinely close long-lived connections. */
-    private static final long LASTED_MS = 30_000;
+    private static final long HEALTHY_STREAM_MS = 30_000;
 
     private final Consumer<ButtonTap> taps;
     private final long openedMs;
@@ -42,7 +42,7 @@ final class NtfyReplies {
             context.closeOnAbort(connection);
             WebResponse response = connection.exchange("GET", call.headers, null);
             if (response.status / 100 != 2) {
-                return topic.judge(WebCall.Reply.of(response));
+                return topic.resultOf(WebCall.Reply.of(response));
             }
             connection.keepOpen(IDLE_MS);
             replies = new NtfyReplies(response.dateMs(), context::tapped);
@@ -50,7 +50,7 @@ final class NtfyReplies {
         } catch (IOException e) {
             problem = Problems.of(e);
         }
-        return replies != null && replies.elapsedMs() > LASTED_MS ? SendResult.SENT : SendResult.failed(problem);
+        return replies != null && replies.elapsedMs() > HEALTHY_STREAM_MS ? SendResult.SENT : SendResult.failed(problem);
     }
 
     private long elapsedMs() {
@@ -63,7 +63,7 @@ final class NtfyReplies {
         for (int c = in.read(); c >= 0; c = in.read()) {
             if (c == '\n') {
                 if (length <= MAX_LINE) {
-                    take(WebCall.object(new String(line, 0, length, UTF_8)));
+                    onEvent(WebCall.object(new String(line, 0, length, UTF_8)));
                 }
                 length = 0;
             } else if (length < MAX_LINE) {
@@ -71,12 +71,12 @@ final class NtfyReplies {
             } else if (length++ == MAX_LINE) {
                 taps.accept(ButtonTap.UNREADABLE);
             } else if (length > MAX_SKIPPED) {
-                throw new Problems.ToldException("the server sends an endless line");
+                throw new Problems.SafeException("the server sends an endless line");
             }
         }
     }
 
-    private void take(Map<?, ?> json) {
+    private void onEvent(Map<?, ?> json) {
         Object event = json.get("event");
         if ("message".equals(event) && json.get("message") instanceof String body && json.get("time") instanceof Double seconds) {
             long timeMs = (long) (seconds * 1_000);

@@ -18,11 +18,11 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * A host postpones it by sending a replacement with the same sequence id. Not thread-safe.
  */
 final class NtfySchedule {
-    private static final long LEAST_MS = 30_000;
+    private static final long MIN_MS = 30_000;
     /** The longest delay that an ntfy server allows by default. */
-    private static final long MOST_MS = 3 * 86_400_000L;
+    private static final long MAX_MS = 3 * 86_400_000L;
     /** When the quota runs low, the delay is extended up to this limit. A later message would be too late to save a freezer. */
-    private static final long STRETCHED_MS = 3 * 3_600_000L;
+    private static final long MAX_EXTENDED_MS = 3 * 3_600_000L;
     /** The space for the sensors' last values, chosen so that the whole escaped message fits into a push; see {@link NtfySender}. */
     private static final int VALUES_BYTES = 1_000;
     private static final SendResult TOO_OLD = SendResult.refused("the server cannot replace a scheduled message (no sequence_id in its"
@@ -48,7 +48,7 @@ final class NtfySchedule {
         } catch (IllegalArgumentException e) {
             ms = -1; // The exception is dropped because it quotes the text, which may be a misplaced secret.
         }
-        require(text.isEmpty() || (ms >= LEAST_MS && ms <= MOST_MS), "dark= must be a duration from 30s to 3d, such as 45m");
+        require(text.isEmpty() || (ms >= MIN_MS && ms <= MAX_MS), "dark= must be a duration from 30s to 3d, such as 45m");
         return ms;
     }
 
@@ -59,8 +59,8 @@ final class NtfySchedule {
         }
         String id = nextId(renew.last(), group);
         long usual = renew.darkMs() / 3;
-        long extra = Math.max(0, Math.min(quota.affordableMs() - usual, STRETCHED_MS - renew.darkMs()));
-        long delayMs = Math.min(MOST_MS, renew.darkMs() + extra) / 1_000 * 1_000;
+        long extra = Math.max(0, Math.min(quota.minIntervalMs() - usual, MAX_EXTENDED_MS - renew.darkMs()));
+        long delayMs = Math.min(MAX_MS, renew.darkMs() + extra) / 1_000 * 1_000;
         String text = (title.isEmpty() ? "The group " + group : title) + " has not been heard for " + DurationText.words(delayMs)
                 + ". Its power or its internet may be down, or it cannot record, judge or send. No alarm can reach you."
                 + (lastValues.isEmpty() ? "" : "\n" + String.join("\n", MessageText.fit(lastValues, VALUES_BYTES)));
@@ -81,17 +81,17 @@ final class NtfySchedule {
         if (last == null) {
             return "dark-" + Notice.digest(group);
         }
-        return hasGoneOut(last) ? "dark-" + Notice.digest(last.id()) : last.id();
+        return isDelivered(last) ? "dark-" + Notice.digest(last.id()) : last.id();
     }
 
     /** Deletes the scheduled message, unless it is already delivered: deleting it then would remove it from the phones. */
     SendResult cancel(ServiceAnswer.Scheduled message) {
         SendResult probe = probe();
-        return !probe.isSent() || hasGoneOut(message) ? probe
+        return !probe.isSent() || isDelivered(message) ? probe
                 : topic.call(URI.create(topic.uri + "/" + message.id()), null).method("DELETE").send(quota::published);
     }
 
-    private boolean hasGoneOut(ServiceAnswer.Scheduled message) {
+    private boolean isDelivered(ServiceAnswer.Scheduled message) {
         return quota.serverMs() >= message.dueMs();
     }
 
@@ -101,12 +101,12 @@ final class NtfySchedule {
      */
     private SendResult probe() {
         if (!isProbed) {
-            SendResult result = schedule(topic.beside("-probe"), "probe", LEAST_MS, "probe");
+            SendResult result = schedule(topic.sibling("-probe"), "probe", MIN_MS, "probe");
             if (result.verdict() == Verdict.FAILED) {
                 return result;
             }
             isProbed = true;
-            quota.ask();
+            quota.refresh();
         }
         return isTooOld ? TOO_OLD : SendResult.SENT;
     }

@@ -80,11 +80,11 @@ final class NtfySender extends ReadableSender {
     static List<Sender> of(ChannelUrl url) {
         String mode = url.choice("mode", "cloud", "private");
         // A port or a login also implies a private server, whose messages must never go to the public ntfy.sh.
-        boolean named = url.hasPath() || url.authority.contains(":") || !(url.user + url.password).isEmpty();
+        boolean namesServer = url.hasPath() || url.authority.contains(":") || !(url.user + url.password).isEmpty();
         boolean hosted = url.authority.equalsIgnoreCase(NtfyEndpoint.HOSTED);
         List<String> topics = new ArrayList<>(url.targets());
         String base = "https://" + NtfyEndpoint.HOSTED;
-        if (!hosted && (mode.isEmpty() ? named : mode.equals("private"))) {
+        if (!hosted && (mode.isEmpty() ? namesServer : mode.equals("private"))) {
             base = (url.scheme.equals("ntfys") ? "https://" : "http://") + ChannelUrl.Server.of(url.authority);
         } else if (!hosted) {
             topics.add(0, url.authority);
@@ -134,7 +134,7 @@ final class NtfySender extends ReadableSender {
         if (!priority.matches("max|urgent|5")) {
             found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5",
                     "set priority=5 in its URL, and let the ntfy app override Do Not Disturb")
-                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " do not ring during Do Not Disturb"));
+                    .meaning("alarms to " + ChannelSpec.label(channel) + " do not ring during Do Not Disturb"));
         }
         return found;
     }
@@ -146,13 +146,13 @@ final class NtfySender extends ReadableSender {
     private WebCall request(ReadableMessage message, String link) {
         String title = message.title();
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
-        boolean isAnyRinging = traits.hasButtons() && message.isAnyRinging();
+        boolean anyUnacked = traits.hasButtons() && message.hasUnacknowledged();
         ReadableMessage.Excerpt shown = message.excerpt(MAX_BYTES);
         // A summary without alarms is kept for reference, so it is not shortened to fit into a push.
         if (message.news() != ReadableMessage.News.SUMMARY || !shown.alarms().isEmpty()) {
             int room = PUSH_BYTES - jsonBytes(title + tags) - (traits.hasButtons() ? BUTTON_IDS_BYTES : 0);
             shown = message.excerpt(
-                    excerpt -> jsonBytes(excerpt.text() + click(excerpt, link) + buttons(message, excerpt, link, isAnyRinging)) <= room);
+                    excerpt -> jsonBytes(excerpt.text() + click(excerpt, link) + buttons(message, excerpt, link, anyUnacked)) <= room);
         }
         String asciiTitle = isPlain ? title : "=?UTF-8?B?" + Base64.getEncoder().encodeToString(title.getBytes(UTF_8)) + "?=";
         return topic.call(topic.uri, shown.text())
@@ -160,7 +160,7 @@ final class NtfySender extends ReadableSender {
                 .header("X-Priority", priorityOf(message))
                 .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
                 .header("X-Click", click(shown, link))
-                .header("X-Actions", buttons(message, shown, link, isAnyRinging))
+                .header("X-Actions", buttons(message, shown, link, anyUnacked))
                 // With this id, a duplicate replaces the original on the phone. The alarm's id would let the all-clear erase the alarm.
                 .header("X-Sequence-ID", message.key());
     }
@@ -218,9 +218,9 @@ final class NtfySender extends ReadableSender {
      * buttons on all notifications. So while an alarm is unacknowledged, a message without alarms gets no buttons, to keep Acknowledge
      * visible.
      */
-    private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, String link, boolean isAnyRinging) {
+    private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, String link, boolean anyUnacked) {
         List<String> alarms = shown.alarms();
-        if (!traits.hasButtons() || (alarms.isEmpty() && isAnyRinging)) {
+        if (!traits.hasButtons() || (alarms.isEmpty() && anyUnacked)) {
             return "";
         }
         JsonWriter json = new JsonWriter().beginArray();
@@ -260,7 +260,7 @@ final class NtfySender extends ReadableSender {
         } else if (errand instanceof Errand.Unschedule cancel) {
             return schedule.cancel(cancel.message());
         } else if (errand instanceof Errand.AskQuota) {
-            quota.ask();
+            quota.refresh();
             return new SendResult(quota.left());
         } else if (errand instanceof Errand.Tell tell && tell.memo().isDrill()) {
             SendResult result = super.perform(errand, context);

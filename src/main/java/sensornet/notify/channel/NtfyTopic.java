@@ -53,7 +53,7 @@ public record NtfyTopic(URI address) {
     }
 
     /** Returns a {@code --notify} URL for {@code topic}, with the same server and login as the ntfy URL {@code channel}. */
-    public static String beside(String channel, String topic) {
+    public static String siblingUrl(String channel, String topic) {
         URI address = in(channel).get(0).address();
         String login = LOGIN.matcher(channel).results().map(MatchResult::group).findFirst().orElse("");
         String query = LOGIN_PARAMETER.matcher(channel).results().map(MatchResult::group).collect(Collectors.joining("&"));

@@ -15,33 +15,33 @@ import sensornet.base.Internal;
 @Internal
 public final class Problems {
     public static final String TIMEOUT = "the server did not answer in time";
-    private static final String NO_NAME = "the name of the server cannot be resolved";
-    private static final String NO_WAY = "the server cannot be reached";
-    private static final String BROKE = "the connection broke, or the server speaks another protocol";
+    private static final String UNKNOWN_HOST = "the name of the server cannot be resolved";
+    private static final String UNREACHABLE = "the server cannot be reached";
+    private static final String CONNECTION_BROKEN = "the connection broke, or the server speaks another protocol";
     private static final int MAX_QUOTE = 200;
 
     private Problems() {
     }
 
     /** An exception whose message is written by Sensornet, and is safe to show. */
-    static final class ToldException extends IOException {
+    static final class SafeException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        ToldException(String problem) {
+        SafeException(String problem) {
             super(problem);
         }
     }
 
     static String of(Throwable failure) {
-        String words = BROKE;
+        String words = CONNECTION_BROKEN;
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < 10; depth++, cause = cause.getCause()) {
-            if (cause instanceof ToldException) {
+            if (cause instanceof SafeException) {
                 return cause.getMessage();
             } else if (cause instanceof UnknownHostException) {
-                return NO_NAME;
+                return UNKNOWN_HOST;
             } else if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
-                return NO_WAY;
+                return UNREACHABLE;
             } else if (cause instanceof SocketTimeoutException) {
                 return TIMEOUT;
             } else if (cause instanceof CertificateException) {
@@ -54,13 +54,13 @@ public final class Problems {
     }
 
     /** Returns whether the problem text means that the server did not answer, as when the Internet connection is down. */
-    public static boolean isUnreached(String problem) {
-        return Stream.of(TIMEOUT, NO_NAME, NO_WAY, BROKE).anyMatch(problem::contains);
+    public static boolean isUnreachable(String problem) {
+        return Stream.of(TIMEOUT, UNKNOWN_HOST, UNREACHABLE, CONNECTION_BROKEN).anyMatch(problem::contains);
     }
 
-    /** Returns a service's error text as one short line with the secrets masked, or "" if {@code said} is not a string. */
-    static String quote(Object said, String... secrets) {
-        if (!(said instanceof String text)) {
+    /** Returns a service's error text as one short line with the secrets masked, or "" if {@code errorText} is not a string. */
+    static String quote(Object errorText, String... secrets) {
+        if (!(errorText instanceof String text)) {
             return "";
         }
         String rest = text;

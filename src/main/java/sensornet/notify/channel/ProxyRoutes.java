@@ -32,20 +32,20 @@ final class ProxyRoutes {
     }
 
     /** One route to the server. It is not a record, because the generated {@code toString} would reveal the proxy's login. */
-    static final class Way {
+    static final class Route {
         /** The proxy, or null if the environment variable is malformed. */
         final Proxy proxy;
         final String authorization;
 
-        Way(Proxy proxy, String authorization) {
+        Route(Proxy proxy, String authorization) {
             this.proxy = proxy;
             this.authorization = authorization;
         }
     }
 
-    static List<Way> to(URI uri, Map<String, String> environment) {
+    static List<Route> to(URI uri, Map<String, String> environment) {
         ProxySelector selector = ProxySelector.getDefault();
-        Way usual = new Way(selector == null || uri.getHost() == null ? Proxy.NO_PROXY : selector.select(uri).get(0), "");
+        Route usual = new Route(selector == null || uri.getHost() == null ? Proxy.NO_PROXY : selector.select(uri).get(0), "");
         String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
         String proxy = variable(environment, scheme + "_proxy");
         ChannelUrl.Server server = ChannelUrl.Server.of(uri);
@@ -61,16 +61,16 @@ final class ProxyRoutes {
         return environment.getOrDefault(name, environment.getOrDefault(name.toUpperCase(Locale.ROOT), "")).strip();
     }
 
-    private static Way parse(String text) {
+    private static Route parse(String text) {
         Matcher form = PROXY.matcher(text);
         try {
             require(form.matches(), "no proxy");
             ChannelUrl.Server server = ChannelUrl.Server.of(form.group(3));
             InetSocketAddress address = InetSocketAddress.createUnresolved(server.host(), server.port() < 0 ? HTTP_PORT : server.port());
-            return new Way(new Proxy(Proxy.Type.HTTP, address), WebCall.basic(ChannelUrl.decode(Objects.toString(form.group(1), "")),
+            return new Route(new Proxy(Proxy.Type.HTTP, address), WebCall.basic(ChannelUrl.decode(Objects.toString(form.group(1), "")),
                     ChannelUrl.decode(Objects.toString(form.group(2), ""))));
         } catch (IllegalArgumentException e) {
-            return new Way(null, "");
+            return new Route(null, "");
         }
     }
 

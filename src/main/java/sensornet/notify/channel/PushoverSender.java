@@ -90,12 +90,12 @@ final class PushoverSender extends ReadableSender {
         };
     }
 
-    private static int seconds(String text, int byDefault, String name, int least) {
+    private static int seconds(String text, int byDefault, String name, int min) {
         if (text.isEmpty()) {
             return byDefault;
         }
         int seconds = text.matches("\\d{1,5}") ? Integer.parseInt(text) : -1;
-        require(seconds >= least && seconds <= 10_800, name + "= must be a number of seconds from " + least + " to 10800");
+        require(seconds >= min && seconds <= 10_800, name + "= must be a number of seconds from " + min + " to 10800");
         return seconds;
     }
 
@@ -164,7 +164,7 @@ final class PushoverSender extends ReadableSender {
         SendResult result;
         if (errand instanceof Errand.AskReceipt ask) {
             result = call(new WebCall(receipt(ask.emergency(), ".json?token=" + token), "", null),
-                    json -> follow(ask.emergency(), json, context));
+                    json -> onReceipt(ask.emergency(), json, context));
         } else if (errand instanceof Errand.StopRepeats stop) {
             result = call(new WebCall(receipt(stop.emergency(), "/cancel.json"), FORM, "token=" + token), json -> SendResult.SENT);
         } else {
@@ -177,7 +177,7 @@ final class PushoverSender extends ReadableSender {
     @Override
     SendResult checkConnection() {
         return new WebCall(uri.resolve("users/validate.json"), FORM, "token=" + token + "&user=" + user)
-                .send(reply -> reply.declinesQuestion() ? SendResult.SENT : judge(reply, json -> SendResult.SENT));
+                .send(reply -> reply.declinesCheck() ? SendResult.SENT : resultOf(reply, json -> SendResult.SENT));
     }
 
     private URI receipt(ServiceAnswer.Emergency emergency, String rest) {
@@ -185,7 +185,7 @@ final class PushoverSender extends ReadableSender {
     }
 
     /** Handles an emergency message's status. An acknowledgement names the device, since {@code acknowledged_by} is a secret key. */
-    private SendResult follow(ServiceAnswer.Emergency emergency, Map<?, ?> json, Errand.Context context) {
+    private SendResult onReceipt(ServiceAnswer.Emergency emergency, Map<?, ?> json, Errand.Context context) {
         if (YES.equals(json.get("acknowledged"))) {
             String device = Notice.line(Problems.quote(json.get("acknowledged_by_device"), token, user), MAX_DEVICE);
             long timeMs = json.get("acknowledged_at") instanceof Double seconds ? (long) (seconds * 1_000) : 0;
@@ -196,13 +196,13 @@ final class PushoverSender extends ReadableSender {
     }
 
     private SendResult call(WebCall call, Function<Map<?, ?>, SendResult> accepted) {
-        SendResult result = call.send(reply -> judge(reply, accepted));
+        SendResult result = call.send(reply -> resultOf(reply, accepted));
         return result.verdict() == SendResult.Verdict.FAILED
                 ? SendResult.failed(result.problem(), Math.max(PAUSE_MS, result.retryAfterMs())) : result;
     }
 
     /** Converts the reply to a result. Any 4xx, even 429, is forbidden, because Pushover blocks clients that repeat such a request. */
-    private SendResult judge(WebCall.Reply reply, Function<Map<?, ?>, SendResult> accepted) {
+    private SendResult resultOf(WebCall.Reply reply, Function<Map<?, ?>, SendResult> accepted) {
         Map<?, ?> json = reply.json();
         Object status = json.get("status");
         if (reply.status() == 200 && YES.equals(status)) {

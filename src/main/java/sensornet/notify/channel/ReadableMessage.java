@@ -28,14 +28,14 @@ import sensornet.internal.message.SensorLabel;
  */
 final class ReadableMessage {
     /** The approximate length limit of the list of names in a title. The list of places has the same limit. */
-    private static final int MAX_NAMES = 64;
+    private static final int MAX_NAMES_LENGTH = 64;
     private static final int MAX_SUBJECT = 150;
 
     private final List<Line> lines = new ArrayList<>();
     private final String key;
     /** The title without the names: the kind of message, such as "Alarm", or counts, such as "2 alarms" and "1 cleared". */
     private final List<String> heading;
-    private final Supplier<Map<String, SensorLabel>> ringing;
+    private final Supplier<Map<String, SensorLabel>> unacked;
     private final boolean textRepeatsTitle;
 
     /** The kinds of line, in the order in which they appear in a message. */
@@ -64,7 +64,7 @@ final class ReadableMessage {
     /** One line of the text. {@code alarms} lists the line's alarms that can be acknowledged, in the format of {@link ButtonTap}. */
     private record Line(News news, String text, List<String> alarms, SensorLabel label) {
         /** Merges two identical lines that different rules produced for one sensor, so that the button acknowledges both alarms. */
-        Line and(Line same) {
+        Line merge(Line same) {
             return new Line(news, text, Stream.concat(alarms.stream(), same.alarms.stream()).toList(), label);
         }
     }
@@ -77,19 +77,19 @@ final class ReadableMessage {
         this(notices, notice -> SensorLabel.NONE, Map::of);
     }
 
-    /** @param ringing supplies the labels of the open alarms that are neither acknowledged nor snoozed, by alarm id */
-    ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> ringing) {
-        this.ringing = ringing;
+    /** @param unacked supplies the labels of the open alarms that are neither acknowledged nor snoozed, by alarm id */
+    ReadableMessage(List<Notice> notices, Function<Notice, SensorLabel> labels, Supplier<Map<String, SensorLabel>> unacked) {
+        this.unacked = unacked;
         textRepeatsTitle = false;
         Map<String, Map<String, List<Notice>>> bySubject = new LinkedHashMap<>();
-        HostAlarmFilter.withoutNeedless(notices).forEach(notice -> bySubject
+        HostAlarmFilter.withoutRedundant(notices).forEach(notice -> bySubject
                 .computeIfAbsent(notice.subject(), subject -> new LinkedHashMap<>())
                 .computeIfAbsent(notice.alarm(), alarm -> new ArrayList<>()).add(notice));
         Map<List<Object>, Line> distinct = new LinkedHashMap<>();
         for (Map<String, List<Notice>> alarms : bySubject.values()) {
             Notice any = alarms.values().iterator().next().get(0);
             linesOf(alarms.values(), labels.apply(any))
-                    .forEach(line -> distinct.merge(List.of(any.sensor(), any.host(), line.news, line.text), line, Line::and));
+                    .forEach(line -> distinct.merge(List.of(any.sensor(), any.host(), line.news, line.text), line, Line::merge));
         }
         lines.addAll(distinct.values());
         lines.sort(Comparator.comparing(Line::news));
@@ -105,9 +105,9 @@ final class ReadableMessage {
     }
 
     /** Creates the message for a memo. For a summary, the Acknowledge button covers the sensors and hosts shown with an open alarm. */
-    ReadableMessage(Memo memo, Supplier<Map<String, SensorLabel>> ringing) {
-        this.ringing = ringing;
-        Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? ringing.get() : Map.of());
+    ReadableMessage(Memo memo, Supplier<Map<String, SensorLabel>> unacked) {
+        this.unacked = unacked;
+        Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? unacked.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {
             int index = lines.size();
             List<String> named = open.keySet().stream().filter(id -> showsAlarm(memo, index, line, open.get(id).name())).toList();
@@ -157,7 +157,7 @@ final class ReadableMessage {
         if (!open.isEmpty()) {
             List<Notice> newest = last(open);
             lines.add(new Line(newsOfOpen(newest.get(0).state()), last(newest).text(),
-                    open.stream().flatMap(alarm -> tapped(alarm.get(0).alarm(), last(newest))).toList(), label));
+                    open.stream().flatMap(alarm -> buttonWords(alarm.get(0).alarm(), last(newest))).toList(), label));
         }
         return lines;
     }
@@ -172,8 +172,9 @@ final class ReadableMessage {
     }
 
     /** Returns what the Acknowledge button sends for the alarm: its id and, for a reminder, the value shown. */
-    private static Stream<String> tapped(String alarm, Notice shown) {
-        return shown.state() == State.REMINDER && shown.value() != null ? Stream.of(alarm, ButtonTap.word(shown.value().doubleValue()))
+    private static Stream<String> buttonWords(String alarm, Notice shown) {
+        return shown.state() == State.REMINDER && shown.value() != null
+                ? Stream.of(alarm, ButtonTap.encodeValue(shown.value().doubleValue()))
                 : Stream.of(alarm);
     }
 
@@ -219,8 +220,8 @@ final class ReadableMessage {
     }
 
     /** Returns whether the group has an open alarm that is neither acknowledged nor snoozed. */
-    boolean isAnyRinging() {
-        return !ringing.get().isEmpty();
+    boolean hasUnacknowledged() {
+        return !unacked.get().isEmpty();
     }
 
     /** Returns a title such as "2 alarms: Freezer 1, Freezer 2 (Cellar); 1 cleared". A locked phone may show only the title. */
@@ -251,10 +252,10 @@ final class ReadableMessage {
     private static String listed(List<Line> some, Function<SensorLabel, String> part) {
         StringBuilder list = new StringBuilder();
         for (String name : some.stream().map(Line::label).map(part).filter(text -> !text.isEmpty()).distinct().toList()) {
-            if (!list.isEmpty() && list.length() + name.length() > MAX_NAMES) {
+            if (!list.isEmpty() && list.length() + name.length() > MAX_NAMES_LENGTH) {
                 return list + ", ...";
             }
-            list.append(list.isEmpty() ? "" : ", ").append(MessageText.line(name, MAX_NAMES));
+            list.append(list.isEmpty() ? "" : ", ").append(MessageText.line(name, MAX_NAMES_LENGTH));
         }
         return list.toString();
     }
@@ -301,9 +302,10 @@ final class ReadableMessage {
     private Excerpt excerptOfLines(Predicate<Excerpt> fits) {
         int nameable = (int) lines.stream().takeWhile(line -> line.news.compareTo(News.REMINDER) <= 0 && !line.label.name().isEmpty())
                 .count();
-        int named = most(nameable, n -> fits.test(excerpt(1, n, Memo.MAX_BYTES)));
-        int whole = most(lines.size(), n -> fits.test(excerpt(n, named, Memo.MAX_BYTES)));
-        return excerpt(whole, named, Math.max(MAX_NAMES, most(Memo.MAX_BYTES, n -> n < MAX_NAMES || fits.test(excerpt(whole, named, n)))));
+        int named = largest(nameable, n -> fits.test(excerpt(1, n, Memo.MAX_BYTES)));
+        int whole = largest(lines.size(), n -> fits.test(excerpt(n, named, Memo.MAX_BYTES)));
+        return excerpt(whole, named,
+                Math.max(MAX_NAMES_LENGTH, largest(Memo.MAX_BYTES, n -> n < MAX_NAMES_LENGTH || fits.test(excerpt(whole, named, n)))));
     }
 
     /**
@@ -325,7 +327,7 @@ final class ReadableMessage {
     }
 
     /** Finds the largest number up to {@code limit} that fits, by binary search. Returns at least 1. */
-    private static int most(int limit, IntPredicate fits) {
+    private static int largest(int limit, IntPredicate fits) {
         int low = limit > 1 && fits.test(limit) ? limit : 1;
         int high = limit;
         while (high - low > 1) {

@@ -68,7 +68,7 @@ final class SlackSender extends ChatSender {
             json.member("username", name);
         }
         return new WebCall(uri, "application/json; charset=utf-8", json.endObject().toString())
-                .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken).send(this::judge);
+                .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken).send(this::resultOf);
     }
 
     /** Converts the target from Apprise's notation to Slack's: {@code +ID} becomes {@code ID}, and a bare name gets a {@code #}. */
@@ -87,16 +87,16 @@ final class SlackSender extends ChatSender {
                 .header("Authorization", botToken.isEmpty() ? "" : "Bearer " + botToken)
                 .send(reply -> {
                     boolean isRevoked = REVOKED.matcher(reply.body()).find();
-                    boolean isDown = reply.status() >= 500 && !reply.declinesQuestion();
-                    return isRevoked || isDown ? judge(reply) : SendResult.SENT;
+                    boolean isDown = reply.status() >= 500 && !reply.declinesCheck();
+                    return isRevoked || isDown ? resultOf(reply) : SendResult.SENT;
                 });
     }
 
     /** Converts the reply to a result. A webhook's error is a one-word body; the bot API reports errors in JSON with HTTP 200. */
-    private SendResult judge(WebCall.Reply reply) {
+    private SendResult resultOf(WebCall.Reply reply) {
         if (reply.status() == 200 && Boolean.FALSE.equals(reply.json().get("ok"))) {
             return SendResult.refused(reply.problem(Problems.quote(reply.json().get("error"), botToken)));
         }
-        return judge(reply, reply.body().matches("[a-z_]{1,60}") ? reply.body() : "");
+        return resultOf(reply, reply.body().matches("[a-z_]{1,60}") ? reply.body() : "");
     }
 }

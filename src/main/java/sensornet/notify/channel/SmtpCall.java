@@ -40,7 +40,7 @@ final class SmtpCall {
     /** The timeout of a connection check. It is shorter than the time for which {@code alarm test} waits. */
     private static final int CHECK_MS = 20_000;
     private static final int CONNECT_MS = 10_000;
-    private static final int MAX_ANSWERS = 256 * 1024;
+    private static final int MAX_REPLY_BYTES = 256 * 1024;
 
     private final MailAccount account;
     private final SummaryHooks.Attachment file;
@@ -54,7 +54,7 @@ final class SmtpCall {
     /** The SMTP commands to run after the login. */
     @FunctionalInterface
     private interface Dialogue {
-        void hold(Session session, SMTPTransport transport) throws MessagingException, IOException;
+        void run(Session session, SMTPTransport transport) throws MessagingException, IOException;
     }
 
     SendResult send(String to, String id, String subject, String text) {
@@ -75,8 +75,8 @@ final class SmtpCall {
             transport.issueCommand("MAIL FROM:<" + account.from + ">", 250);
             for (String to : receivers) {
                 if (transport.simpleCommand("RCPT TO:<" + to + ">") >= 500) {
-                    String said = Problems.quote(transport.getLastServerResponse(), account.password, to, account.from);
-                    refused.accept(to, SendResult.refused("SMTP " + said));
+                    String errorText = Problems.quote(transport.getLastServerResponse(), account.password, to, account.from);
+                    refused.accept(to, SendResult.refused("SMTP " + errorText));
                 }
             }
         });
@@ -92,9 +92,9 @@ final class SmtpCall {
             try {
                 boolean login = !account.password.isEmpty();
                 transport.connect(account.host, account.port, login ? account.login : null, login ? account.password : null);
-                dialogue.hold(session, transport);
+                dialogue.run(session, transport);
             } catch (MessagingException e) {
-                return fuse.isBurnt() ? SendResult.failed(Problems.TIMEOUT) : judge(e, transport.getLastReturnCode(), to);
+                return fuse.isBurnt() ? SendResult.failed(Problems.TIMEOUT) : resultOf(e, transport.getLastReturnCode(), to);
             }
             quit(transport);
             return SendResult.SENT;
@@ -164,7 +164,7 @@ final class SmtpCall {
     }
 
     /** Converts the exception to a result. In SMTP, 4xx is a temporary failure and 5xx is a permanent one. */
-    private SendResult judge(MessagingException failure, int lastCode, String to) {
+    private SendResult resultOf(MessagingException failure, int lastCode, String to) {
         Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;
         int code = replyCode(cause, lastCode);
         if (failure instanceof AuthenticationFailedException && code > 0) {
@@ -220,7 +220,7 @@ final class SmtpCall {
                 public int read(byte[] bytes, int offset, int length) throws IOException {
                     int n = in.read(bytes, offset, length);
                     received += Math.max(0, n);
-                    if (received > MAX_ANSWERS) {
+                    if (received > MAX_REPLY_BYTES) {
                         throw new IOException("the server says too much");
                     }
                     return n;

@@ -51,7 +51,7 @@ final class TeamsSender extends ChatSender {
                     .member("url", link).endObject().endArray();
         }
         return new WebCall(uri, "application/json", json.endObject().endObject().endArray().endObject().toString())
-                .send(reply -> judge(reply, reply.json().get("error") instanceof Map<?, ?> error ? error.get("code") : ""));
+                .send(reply -> resultOf(reply, reply.json().get("error") instanceof Map<?, ?> error ? error.get("code") : ""));
     }
 
     /** Adds one line to the card. It uses a TextRun, because Teams would interpret a TextBlock as Markdown. */

@@ -81,7 +81,7 @@ final class TelegramSender extends ReadableSender {
 
     @Override
     SendResult post(ReadableMessage message, String link) {
-        return request(message, link).send(this::judge);
+        return request(message, link).send(this::resultOf);
     }
 
     /** Sends a "typing" action, which needs write permission. {@code getChat} would succeed even for a bot removed from the chat. */
@@ -89,14 +89,14 @@ final class TelegramSender extends ReadableSender {
     SendResult checkConnection() {
         String topic = thread.isEmpty() ? "" : "&message_thread_id=" + thread;
         return new WebCall(uri.resolve("sendChatAction?chat_id=" + chat + "&action=typing" + topic), "", null)
-                .send(this::judgeCheck);
+                .send(this::checkResult);
     }
 
-    private SendResult judgeCheck(WebCall.Reply reply) {
+    private SendResult checkResult(WebCall.Reply reply) {
         if (reply.status() == 400) {
-            return askWhetherBroadcast() ? SendResult.SENT : judge(reply);
+            return askWhetherBroadcast() ? SendResult.SENT : resultOf(reply);
         }
-        return reply.declinesQuestion() ? SendResult.SENT : judge(reply);
+        return reply.declinesCheck() ? SendResult.SENT : resultOf(reply);
     }
 
     /** Asks Telegram whether the chat is a broadcast channel, which accepts messages but rejects the "typing" action. */
@@ -105,21 +105,21 @@ final class TelegramSender extends ReadableSender {
                 instanceof Map<?, ?> about && "channel".equals(about.get("type")) ? SendResult.SENT : SendResult.failed("none")).isSent();
     }
 
-    private SendResult judge(WebCall.Reply reply) {
+    private SendResult resultOf(WebCall.Reply reply) {
         Map<?, ?> json = reply.json();
         if (reply.status() == 200 && Boolean.TRUE.equals(json.get("ok"))) {
             return SendResult.SENT;
         }
-        String said = Problems.quote(json.get("description"), secret);
+        String errorText = Problems.quote(json.get("description"), secret);
         if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("retry_after") instanceof Double seconds) {
-            return SendResult.failed(reply.problem(said), (long) (seconds * 1_000));
+            return SendResult.failed(reply.problem(errorText), (long) (seconds * 1_000));
         }
         if (json.get("parameters") instanceof Map<?, ?> parameters && parameters.get("migrate_to_chat_id") instanceof Double id) {
-            return SendResult.refused(reply.problem(said + ": write the new chat id " + id.longValue() + " into the URL"));
+            return SendResult.refused(reply.problem(errorText + ": write the new chat id " + id.longValue() + " into the URL"));
         }
         if (reply.status() / 100 == 2) {
-            return SendResult.failed(reply.problem(said.isEmpty() ? "but not from Telegram" : said));
+            return SendResult.failed(reply.problem(errorText.isEmpty() ? "but not from Telegram" : errorText));
         }
-        return reply.result(said);
+        return reply.result(errorText);
     }
 }

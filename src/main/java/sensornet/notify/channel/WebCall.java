@@ -15,9 +15,9 @@ import sensornet.notify.delivery.SendResult;
 
 /** One HTTP request with a deadline and a reply size limit. It follows no redirects, which could leak a secret to another host. */
 final class WebCall {
-    private static final int LIMIT_MS = 10_000;
+    private static final int TIMEOUT_MS = 10_000;
     /** The reply size limit. It is large because Telegram echoes the whole message, with six bytes for each non-ASCII character. */
-    private static final int MAX_ANSWER = 64 * 1024;
+    private static final int MAX_REPLY_BYTES = 64 * 1024;
     /** The 4xx statuses that are temporary: Request Timeout, Too Early and Too Many Requests. */
     private static final Set<Integer> TRY_LATER = Set.of(408, 425, 429);
 
@@ -38,7 +38,7 @@ final class WebCall {
         static Reply of(WebResponse response) {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             try {
-                for (int c = response.read(); c >= 0 && body.size() < MAX_ANSWER; c = response.read()) {
+                for (int c = response.read(); c >= 0 && body.size() < MAX_REPLY_BYTES; c = response.read()) {
                     body.write(c);
                 }
             } catch (IOException e) {
@@ -58,15 +58,15 @@ final class WebCall {
                 return SendResult.SENT;
             }
             String problem = problem(status / 100 == 3 ? "a redirect; give the final URL" : detail);
-            boolean passing = status >= 500 || TRY_LATER.contains(status) || retryAfterMs > 0;
-            return passing ? SendResult.failed(problem, retryAfterMs) : SendResult.refused(problem);
+            boolean isTemporary = status >= 500 || TRY_LATER.contains(status) || retryAfterMs > 0;
+            return isTemporary ? SendResult.failed(problem, retryAfterMs) : SendResult.refused(problem);
         }
 
         /**
          * Returns whether the server was reached but declined a connection check's request, because it is busy or is a relay that accepts
          * only POST. The check still passes then. A wrong address gives 404 instead, which fails the check.
          */
-        boolean declinesQuestion() {
+        boolean declinesCheck() {
             return status == 405 || status == 429 || status == 501;
         }
 
@@ -115,13 +115,13 @@ final class WebCall {
         return (user + password).isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
     }
 
-    SendResult send(Function<Reply, SendResult> judge) {
-        return send(judge, LIMIT_MS);
+    SendResult send(Function<Reply, SendResult> toResult) {
+        return send(toResult, TIMEOUT_MS);
     }
 
-    SendResult send(Function<Reply, SendResult> judge, int limitMs) {
+    SendResult send(Function<Reply, SendResult> toResult, int limitMs) {
         try (WebConnection connection = WebConnection.open(uri, environment, limitMs)) {
-            return judge.apply(Reply.of(connection.exchange(method, headers, body)));
+            return toResult.apply(Reply.of(connection.exchange(method, headers, body)));
         } catch (IOException e) {
             return SendResult.failed(Problems.of(e));
         }
@@ -131,8 +131,8 @@ final class WebCall {
      * Tests the connection, including TLS, without sending a request, which might sound a siren or count as a ping. A proxy for plain HTTP
      * contacts the server only when it gets a request, so in that case an OPTIONS request goes to an unrelated path.
      */
-    SendResult reach() {
-        try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, LIMIT_MS)) {
+    SendResult testConnection() {
+        try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, TIMEOUT_MS)) {
             int status = connection.isForwarded() ? connection.exchange("OPTIONS", Map.of(), null).status : 0;
             return status == 407 || status >= 502 ? SendResult.failed("through the proxy, HTTP " + status) : SendResult.SENT;
         } catch (IOException e) {
@@ -142,6 +142,6 @@ final class WebCall {
 
     /** Opens the connection without sending the request, for callers that read the response as a stream. */
     WebConnection connect() throws IOException {
-        return WebConnection.open(uri, environment, LIMIT_MS);
+        return WebConnection.open(uri, environment, TIMEOUT_MS);
     }
 }

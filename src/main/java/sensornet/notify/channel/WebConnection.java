@@ -36,14 +36,14 @@ final class WebConnection implements Closeable {
     private final Socket socket;
     private final Fuse fuse;
     private final URI uri;
-    private final ProxyRoutes.Way way;
+    private final ProxyRoutes.Route route;
     /** The socket used for I/O: {@link #socket} itself, or the TLS socket that wraps it. */
     private Socket channel;
 
-    private WebConnection(Socket socket, long deadline, URI uri, ProxyRoutes.Way way) {
+    private WebConnection(Socket socket, long deadline, URI uri, ProxyRoutes.Route route) {
         this.socket = socket;
         this.uri = uri;
-        this.way = way;
+        this.route = route;
         channel = socket;
         fuse = Fuse.lit(socket, deadline);
     }
@@ -51,38 +51,38 @@ final class WebConnection implements Closeable {
     /** Connects over the first route that works. Each attempt gets {@code limitMs}, after which its connection closes automatically. */
     static WebConnection open(URI uri, Map<String, String> environment, int limitMs) throws IOException {
         List<String> problems = new ArrayList<>();
-        for (ProxyRoutes.Way way : ProxyRoutes.to(uri, environment)) {
+        for (ProxyRoutes.Route route : ProxyRoutes.to(uri, environment)) {
             long deadline = System.nanoTime() + limitMs * 1_000_000L;
             try {
-                return open(uri, way, deadline);
+                return open(uri, route, deadline);
             } catch (IOException e) {
                 String problem = System.nanoTime() - deadline >= 0 ? Problems.TIMEOUT : Problems.of(e);
-                problems.add(nameOf(way, problems.isEmpty()) + problem);
+                problems.add(nameOf(route, problems.isEmpty()) + problem);
             }
         }
-        throw new Problems.ToldException(String.join("; ", problems));
+        throw new Problems.SafeException(String.join("; ", problems));
     }
 
     /** Returns the prefix that names the route in an error message. The direct route is named only after a proxy has failed. */
-    private static String nameOf(ProxyRoutes.Way way, boolean isFirst) {
-        if (!Proxy.NO_PROXY.equals(way.proxy)) {
+    private static String nameOf(ProxyRoutes.Route route, boolean isFirst) {
+        if (!Proxy.NO_PROXY.equals(route.proxy)) {
             return "through the proxy, ";
         }
         return isFirst ? "" : "directly, ";
     }
 
-    private static WebConnection open(URI uri, ProxyRoutes.Way way, long deadline) throws IOException {
-        if (way.proxy == null) {
-            throw new Problems.ToldException("its variable must be like http://USER:PASSWORD@HOST:PORT");
+    private static WebConnection open(URI uri, ProxyRoutes.Route route, long deadline) throws IOException {
+        if (route.proxy == null) {
+            throw new Problems.SafeException("its variable must be like http://USER:PASSWORD@HOST:PORT");
         }
         ChannelUrl.Server server = ChannelUrl.Server.of(uri);
         Socket socket;
-        if (way.proxy.type() == Proxy.Type.HTTP && way.proxy.address() instanceof InetSocketAddress proxy) {
+        if (route.proxy.type() == Proxy.Type.HTTP && route.proxy.address() instanceof InetSocketAddress proxy) {
             socket = dial(addresses(proxy.getHostString(), proxy.getPort()), () -> new Socket(Proxy.NO_PROXY), deadline);
         } else {
-            socket = dial(addresses(server.host(), server.port()), () -> new Socket(way.proxy), deadline);
+            socket = dial(addresses(server.host(), server.port()), () -> new Socket(route.proxy), deadline);
         }
-        WebConnection connection = new WebConnection(socket, deadline, uri, way);
+        WebConnection connection = new WebConnection(socket, deadline, uri, route);
         try {
             socket.setTcpNoDelay(true);
             if (connection.isSecure()) {
@@ -128,15 +128,15 @@ final class WebConnection implements Closeable {
 
     /** Returns whether this is plain HTTP through an HTTP proxy, which contacts the server only when it gets a request. */
     boolean isForwarded() {
-        return way.proxy.type() == Proxy.Type.HTTP && !isSecure();
+        return route.proxy.type() == Proxy.Type.HTTP && !isSecure();
     }
 
     private void secure(ChannelUrl.Server server) throws IOException {
-        if (way.proxy.type() == Proxy.Type.HTTP) {
-            write("CONNECT " + server, Map.of("Host", server.toString(), "Proxy-Authorization", way.authorization), "");
+        if (route.proxy.type() == Proxy.Type.HTTP) {
+            write("CONNECT " + server, Map.of("Host", server.toString(), "Proxy-Authorization", route.authorization), "");
             int status = new WebResponse(socket.getInputStream()).status;
             if (status / 100 != 2) {
-                throw new Problems.ToldException("HTTP " + status + (status == 407 ? ": check the login in https_proxy" : ""));
+                throw new Problems.SafeException("HTTP " + status + (status == 407 ? ": check the login in https_proxy" : ""));
             }
         }
         SSLSocket tls = (SSLSocket) ((SSLSocketFactory) SSLSocketFactory.getDefault())
@@ -156,7 +156,7 @@ final class WebConnection implements Closeable {
         all.put("User-Agent", "Sensornet");
         all.put("Accept", "*/*");
         all.put("Connection", "close");
-        all.put("Proxy-Authorization", forwarded ? way.authorization : "");
+        all.put("Proxy-Authorization", forwarded ? route.authorization : "");
         all.put("Content-Length", body == null ? "" : Integer.toString(body.getBytes(UTF_8).length));
         all.putAll(headers);
         String path = (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath()) + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());

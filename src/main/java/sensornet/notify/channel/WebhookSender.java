@@ -13,7 +13,7 @@ import sensornet.notify.delivery.SendResult;
 public final class WebhookSender implements Sender {
     private static final Pattern FORM = Pattern.compile("((?i:https?)://)(?:([^:/?#]*)(?::([^/?#]*))?@)?(.*)");
     /** The pause after a rate-limited ping. healthchecks.io accepts five pings a minute. */
-    private static final long LIMITED_MS = 12_000;
+    private static final long RATE_LIMIT_PAUSE_MS = 12_000;
 
     private final Kind kind;
     private final URI uri;
@@ -57,14 +57,14 @@ public final class WebhookSender implements Sender {
 
     @Override
     public SendResult send(List<Notice> notices, String link) {
-        return kind == Kind.PING ? new WebCall(uri, "", null).header("Authorization", authorization).send(WebhookSender::judgePing)
+        return kind == Kind.PING ? new WebCall(uri, "", null).header("Authorization", authorization).send(WebhookSender::pingResult)
                 : post(notices.get(0).key(), NoticeJson.of(notices.get(0), link));
     }
 
     @Override
     public SendResult perform(Errand errand, Errand.Context context) {
         if (errand instanceof Errand.Prove) {
-            return new WebCall(uri, "", null).reach();
+            return new WebCall(uri, "", null).testConnection();
         }
         return errand instanceof Errand.Tell tell && tell.memo().isSummary() ? post(tell.memo().key(), NoticeJson.of(tell.memo()))
                 : SendResult.SENT;
@@ -77,10 +77,11 @@ public final class WebhookSender implements Sender {
     }
 
     /** Converts a ping's reply to a result. It checks the body, because healthchecks.io answers 200 even to a ping that it drops. */
-    private static SendResult judgePing(WebCall.Reply reply) {
+    private static SendResult pingResult(WebCall.Reply reply) {
         return switch (reply.body().strip()) {
             case "OK (not found)" -> SendResult.refused(reply.problem("but the check was not found: copy its URL again"));
-            case "OK (rate limited)" -> SendResult.failed(reply.problem("but rate limited: choose a longer --ping-interval"), LIMITED_MS);
+            case "OK (rate limited)" -> SendResult.failed(reply.problem("but rate limited: choose a longer --ping-interval"),
+                    RATE_LIMIT_PAUSE_MS);
             default -> reply.result("");
         };
     }

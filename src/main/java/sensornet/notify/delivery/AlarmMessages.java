@@ -21,7 +21,7 @@ import sensornet.alarm.Notice.State;
 record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies,
         AlarmMessages twin) {
     /** An alarm replaces another if it begins within this time of the other's end. The two events are written together. */
-    private static final long TOGETHER_MS = 5_000;
+    private static final long REPLACE_WINDOW_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
             .thenComparingLong(m -> m.value().number());
 
@@ -40,7 +40,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
             boolean hasOnlyReminders = first.value().state() == State.REMINDER && last.state() == State.REMINDER;
             List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(last.subject(), subject -> new ArrayList<>());
             ofSubject.add(new AlarmMessages(messages, ofSubject.stream()
-                    .filter(old -> old.last().value().unresolved() && Math.abs(first.since() - old.last().since()) < TOGETHER_MS)
+                    .filter(old -> old.last().value().unresolved() && Math.abs(first.since() - old.last().since()) < REPLACE_WINDOW_MS)
                     .flatMap(old -> old.messages.stream()).toList(), hasOnlyReminders && !isOpen.test(last.alarm()), messages, null));
         }
         List<AlarmMessages> alarms = new ArrayList<>();
@@ -51,7 +51,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
                 // An alarm that has ended cannot be the twin of an open alarm.
                 AlarmMessages twin = ofSubject.stream().filter(other -> one.isOver() || !other.isOver())
                         .filter(other -> one.blamesHostFor(other) || other.blamesHostFor(one)).findAny().orElse(null);
-                boolean hasCopies = one.missesHost() || (twin != null && !one.isOver());
+                boolean hasCopies = one.isForMissingHost() || (twin != null && !one.isOver());
                 alarms.add(new AlarmMessages(one.messages, one.replaces, one.isForgotten, hasCopies ? copies : one.messages, twin));
             }
         }
@@ -92,7 +92,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
     }
 
     /** Returns whether the alarm is open and is caused by a missing host. */
-    boolean missesHost() {
+    boolean isForMissingHost() {
         return !isOver() && namesMissingHost();
     }
 

@@ -16,7 +16,7 @@ import sensornet.logbook.Logbook;
 interface BackgroundTask {
 
     /** The arguments that all {@link KindReader}s share during one read of the logbook. */
-    record Reading(Logbook logbook, long now, long wallMs, boolean catchingUp) {
+    record LogbookRead(Logbook logbook, long now, long wallMs, boolean catchingUp) {
         <T> List<Seen<T>> of(KindReader<T> reader) {
             return reader.read(logbook, now, wallMs, catchingUp);
         }
@@ -28,7 +28,7 @@ interface BackgroundTask {
     /** Returns the name of the task as shown in error messages. */
     String name();
 
-    default void read(Reading reading) {
+    default void read(LogbookRead reading) {
     }
 
     /** Returns whether the task has anything to do, now or later. If not, an earlier failure no longer matters. */
@@ -41,7 +41,7 @@ interface BackgroundTask {
      * Returns the work that the host with the turn should be doing now, as far as the logbook shows, so that a standby host can detect a
      * stall. Schedules a step for work that is due later. Called only if {@link #hasWork} is true.
      */
-    default Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+    default Optional<Takeover.Owed> trackOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         return Optional.empty();
     }
 

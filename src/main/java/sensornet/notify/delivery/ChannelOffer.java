@@ -21,10 +21,10 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param channels the host's channels, by channel id
  * @param checksConnections whether the host runs a {@link ConnectionCheck} after a test message; releases before 0.5.0 do not
- * @param tellsFaults whether the host writes its {@link SendFault}s to the logbook; releases before 0.6.0 do not
+ * @param reportsFaults whether the host writes its {@link SendFault}s to the logbook; releases before 0.6.0 do not
  */
 @Internal
-public record ChannelOffer(Map<String, Entry> channels, boolean checksConnections, boolean tellsFaults) {
+public record ChannelOffer(Map<String, Entry> channels, boolean checksConnections, boolean reportsFaults) {
     public static final String KIND = "channels";
 
     /**
@@ -48,7 +48,7 @@ public record ChannelOffer(Map<String, Entry> channels, boolean checksConnection
                     .map(String::valueOf).collect(Collectors.joining(" ")));
         }
         fields.put("proves", Boolean.toString(checksConnections));
-        fields.put("faults", Boolean.toString(tellsFaults));
+        fields.put("faults", Boolean.toString(reportsFaults));
         fields.put(Edit.SUMMARY, Notice.line(host + " has the channels " + String.join(", ", channels.keySet()), 500));
         return Edit.put(KIND, host, fields);
     }

@@ -25,7 +25,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  */
 final class ChannelState {
     /** How long a test message stays valid. Nobody waits longer, and a late test message would only confuse people. */
-    static final long TEST_MS = 120_000;
+    static final long TEST_TIMEOUT_MS = 120_000;
 
     final ChannelSpec spec;
     final ChannelTraits traits;
@@ -37,7 +37,7 @@ final class ChannelState {
     private final Map<String, Seen<SendRecord>> sent = new HashMap<>();
     private final Map<String, Seen<SendRecord>> refusals = new HashMap<>();
     /** The fault that each host has reported since its last startup, by host. */
-    final Map<String, SendFault> written = new HashMap<>();
+    final Map<String, SendFault> reportedFaults = new HashMap<>();
 
     /** A pending message, and the steady time at which it becomes due. */
     record Due(Notice notice, long at) {
@@ -82,9 +82,9 @@ final class ChannelState {
         Map<String, SendFault> faults = new TreeMap<>();
         Turn last = rotation.failure();
         for (Seen<ChannelOffer> host : rotation.hosts) {
-            if (written.containsKey(host.host())) {
-                faults.put(host.host(), written.get(host.host()));
-            } else if (rotation.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().tellsFaults())) {
+            if (reportedFaults.containsKey(host.host())) {
+                faults.put(host.host(), reportedFaults.get(host.host()));
+            } else if (rotation.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().reportsFaults())) {
                 faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), last.broken() && last.holdMs() == 0, false, ""));
             }
         }
@@ -96,8 +96,8 @@ final class ChannelState {
     }
 
     /** Returns whether every running host with this channel has a matching fault. Also true if there is no such host. */
-    boolean failsEverywhere(Predicate<SendFault> such) {
-        return faults().values().stream().filter(such).count() == rotation.hosts.size();
+    boolean failsEverywhere(Predicate<SendFault> filter) {
+        return faults().values().stream().filter(filter).count() == rotation.hosts.size();
     }
 
     /** Returns the record that the service refused this message from the host since its last startup, or null if there is none. */
@@ -112,28 +112,28 @@ final class ChannelState {
     }
 
     /** Returns the pending messages in sending order. Some may be due in the future, such as those of an escalation. */
-    List<Due> unsent(DeliveryState state, Predicate<String> hushed, long now) {
+    List<Due> unsent(DeliveryState state, Predicate<String> silenced, long now) {
         List<Due> unsent = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
             if (countSent(alarm) < alarm.messages().size()) {
-                addUnsent(alarm, state.route(alarm), hushed.test(alarm.id()), now, unsent);
+                addUnsent(alarm, state.route(alarm), silenced.test(alarm.id()), now, unsent);
             }
         }
-        return traits.isReadByPeople() ? gathered(unsent) : unsent;
+        return traits.isReadByPeople() ? batched(unsent) : unsent;
     }
 
-    private void addUnsent(AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, List<Due> unsent) {
-        DeliveryDecision decision = DeliveryDecision.of(this, alarm, route, isHushed, now);
+    private void addUnsent(AlarmMessages alarm, Routing.Route route, boolean isSilenced, long now, List<Due> unsent) {
+        DeliveryDecision decision = DeliveryDecision.of(this, alarm, route, isSilenced, now);
         for (Seen<Notice> message : alarm.messages()) {
             Notice notice = message.value();
-            if (!lacks(alarm, message) || (notice.state() == State.REMINDER && isHushed)) {
+            if (!needs(alarm, message) || (notice.state() == State.REMINDER && isSilenced)) {
                 continue;
             }
             Optional<Due> due = switch (decision.reason()) {
                 case NOT_CONCERNED, SPARED -> Optional.empty();
                 case AT_ONCE -> Optional.of(new Due(notice, Math.min(now, message.since())));
                 case AFTER_DELAY -> Optional.of(new Due(notice, decision.from()));
-                case AS_STAND_IN -> route.taken().contains(message.key()) ? Optional.empty()
+                case AS_STAND_IN -> route.delivered().contains(message.key()) ? Optional.empty()
                         : Optional.of(new Due(route.explained(notice), decision.from()));
             };
             due.ifPresent(unsent::add);
@@ -144,7 +144,7 @@ final class ChannelState {
      * Delays notices that may wait for others with the same cause, as when all sensors behind one receiver fall silent. They become due
      * with the first message that can wait no longer. Reminders do not end the wait, because they are batched separately.
      */
-    private static List<Due> gathered(List<Due> unsent) {
+    private static List<Due> batched(List<Due> unsent) {
         long release = unsent.stream().filter(due -> due.notice().state() != State.REMINDER)
                 .mapToLong(due -> due.at() + due.notice().waitMs()).min().orElse(Long.MIN_VALUE);
         Set<String> waiting = unsent.stream().map(Due::notice).filter(notice -> notice.waitMs() > 0).map(Notice::alarm)
@@ -156,19 +156,20 @@ final class ChannelState {
                 .map(due -> waiting.contains(due.notice().alarm()) ? new Due(due.notice(), Math.max(due.at(), release)) : due).toList();
     }
 
-    private boolean lacks(AlarmMessages alarm, Seen<Notice> message) {
+    private boolean needs(AlarmMessages alarm, Seen<Notice> message) {
         if (isSent(message) || alarm.isStale(message)) {
             return false;
         }
         if (traits.isReadByPeople() && message.value().state() == State.RAISED && alarm.withCopies().stream().anyMatch(this::isSent)) {
             return false;
         }
-        if (message.value().state() != State.REMINDER && alarm.twin() != null && !wasTold(alarm) && wasNotifiedWhileOpen(alarm.twin())) {
+        if (message.value().state() != State.REMINDER && alarm.twin() != null && !wasNotified(alarm)
+                && wasNotifiedWhileOpen(alarm.twin())) {
             return false;
         }
         // People get only one message about a late alarm. And a channel that got a later message does not need the RAISED one.
         boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
-        return !(needless && wasTold(alarm));
+        return !(needless && wasNotified(alarm));
     }
 
     /**
@@ -190,7 +191,7 @@ final class ChannelState {
     }
 
     /** Returns the logical clock of the latest successful send, or 0 if there is none. */
-    long lastSent() {
+    long lastSentClock() {
         return sent.values().stream().mapToLong(Seen::clock).max().orElse(0);
     }
 
@@ -199,7 +200,7 @@ final class ChannelState {
         return traits.isReadByPeople() ? MessageThrottle.hasNewAlarm(due) : !due.isEmpty();
     }
 
-    boolean wasTold(AlarmMessages alarm) {
+    boolean wasNotified(AlarmMessages alarm) {
         return countSent(alarm) > 0;
     }
 
@@ -219,20 +220,20 @@ final class ChannelState {
     boolean concerns(AlarmMessages alarm, Routing.Route route) {
         boolean addressed = spec.kind() == Kind.PING ? alarm.isTest() : route.named().contains(this) || route.standIns().contains(this);
         boolean hadEnded = alarm.isOver() && alarm.last().clock() < firstClock;
-        return (addressed && !hadEnded) || wasTold(alarm);
+        return (addressed && !hadEnded) || wasNotified(alarm);
     }
 
-    /** @param errand the failure of a background task, or null. A failure to send alarms is shown in preference to it */
-    ChannelHealth health(int waiting, Turn errand, boolean isBeingChecked) {
+    /** @param taskFailure the failure of a background task, or null. A failure to send alarms is shown in preference to it */
+    ChannelHealth health(int waiting, Turn taskFailure, boolean isBeingChecked) {
         Map<String, String> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
         boolean isDown = isRunning() && faults.size() == hosts.size();
-        String problem = errand == null ? "" : errand.problem();
-        boolean broken = failsEverywhere(SendFault::isRefusal) || (errand != null && errand.holdMs() >= Turn.BROKEN_HOLD_MS);
+        String problem = taskFailure == null ? "" : taskFailure.problem();
+        boolean broken = failsEverywhere(SendFault::isRefusal) || (taskFailure != null && taskFailure.holdMs() >= Turn.BROKEN_HOLD_MS);
         // While a message waits, show a failed attempt at once, because a host may hang. Only the turn records a long pause.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
-        boolean onlyTurnKnows = isLongPause || (isDown && !written.keySet().containsAll(hosts));
+        boolean onlyTurnKnows = isLongPause || (isDown && !reportedFaults.keySet().containsAll(hosts));
         if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
             problem = rotation.failure().problem();
             broken |= rotation.failure().broken();
@@ -255,7 +256,7 @@ final class ChannelState {
         return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " uses different topics or"
                 + " servers: one on "
                 + sides, "run peer setup --join on each misconfigured host, with the join line of a correctly configured host")
-                .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go to the wrong destination"));
+                .meaning("alarms to " + ChannelSpec.label(spec.id()) + " may go to the wrong destination"));
     }
 
     Receipt receipt(Notice notice) {

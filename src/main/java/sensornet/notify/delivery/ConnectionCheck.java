@@ -20,7 +20,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * host's {@link SendFault} from the results of checks and messages.
  */
 final class ConnectionCheck {
-    private static final long FIRST_MS = 5_000;
+    private static final long FIRST_DELAY_MS = 5_000;
     private static final long SOON_MS = 2_000;
     private static final long DAY_MS = 86_400_000;
     private static final long RETRY_MS = 10_000;
@@ -37,11 +37,11 @@ final class ConnectionCheck {
     private final long staggerMs;
     private boolean isRunning;
     /** The backoff after the last failed check, or 0 while the connection works. */
-    private long pauseMs;
+    private long backoffMs;
     /** The logical clock of the newest fault that a connection check has found, on any host or channel. */
-    private long newestFault;
+    private long newestFaultClock;
     /** The test messages that are waiting for the result of the running check. */
-    private List<AlarmMessages> asking = List.of();
+    private List<AlarmMessages> waitingTests = List.of();
     /** The ids of the tests that this host has answered. Kept in memory because a full logbook may have rejected the answer. */
     private final Map<String, Boolean> answered = BoundedMap.of(MAX_TESTS);
     private SendResult lastResult = SendResult.SENT;
@@ -93,17 +93,17 @@ final class ConnectionCheck {
     Optional<Send> next(DeliveryState state, StepTimer timer) {
         // A new fault may be in the Internet connection, which all hosts and channels share, so bring the daily check forward.
         long newest = state.faults.stream().filter(fault -> fault.value().isFoundByCheck()).mapToLong(Seen::clock).max().orElse(0);
-        if (dueAt == StepTimer.NEVER || (newest > newestFault && pauseMs == 0)) {
+        if (dueAt == StepTimer.NEVER || (newest > newestFaultClock && backoffMs == 0)) {
             checkBy(firstAt(timer.now));
         }
-        newestFault = Math.max(newestFault, newest);
+        newestFaultClock = Math.max(newestFaultClock, newest);
         ChannelState channel = state.channels.get(local.spec.id());
         return channel == null ? Optional.empty()
                 : begin(channel, unansweredTests(state, timer.now), Math.min(dueAt, local.reconnectDelay.checkAt()), timer);
     }
 
     long firstAt(long now) {
-        return now + FIRST_MS + staggerMs;
+        return now + FIRST_DELAY_MS + staggerMs;
     }
 
     long dailyAt(long now) {
@@ -122,7 +122,7 @@ final class ConnectionCheck {
             return Optional.empty();
         }
         isRunning = true;
-        asking = tests;
+        waitingTests = tests;
         return Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.Prove()));
     }
 
@@ -134,7 +134,7 @@ final class ConnectionCheck {
     List<AlarmMessages> unansweredTests(DeliveryState state, long now) {
         ChannelState channel = state.channels.get(local.spec.id());
         String self = state.roster.self();
-        return state.alarms.stream().filter(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_MS)
+        return state.alarms.stream().filter(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_TIMEOUT_MS)
                 .filter(test -> !answered.containsKey(test.id()) && !state.marks.containsKey(key(test.id(), local.spec.id(), self)))
                 .filter(test -> channel != null && owesCheck(channel, channel.receipt(test.last().value()), self)).toList();
     }
@@ -150,7 +150,7 @@ final class ConnectionCheck {
         if (!result.isSent()) {
             return Notice.line(result.problem(), Turn.MAX_PROBLEM);
         }
-        return own(offer).filter(known -> !known.isFoundByCheck()).map(known -> SendProblem.EARLIER + known.problem()).orElse("");
+        return ownFault(offer).filter(known -> !known.isFoundByCheck()).map(known -> SendProblem.EARLIER + known.problem()).orElse("");
     }
 
     /** Returns the result of the last check or test message. */
@@ -165,36 +165,36 @@ final class ConnectionCheck {
 
     /** Schedules the next check after one has ended. Returns the edits that update the faults and answer the waiting tests. */
     List<Edit> finished(SendResult result, long offer, long now) {
-        Optional<SendFault> own = own(offer);
+        Optional<SendFault> own = ownFault(offer);
         List<Edit> edits = new ArrayList<>();
         SendFault found = fault(result, offer, true, "");
         if (result.isSent()) {
-            edits.addAll(ended(own.filter(SendFault::isFoundByCheck), other -> false));
-            pauseMs = 0;
+            edits.addAll(clearFaults(own.filter(SendFault::isFoundByCheck), other -> false));
+            backoffMs = 0;
             dueAt = result.retryAfterMs() > 0 ? now + result.retryAfterMs() : dailyAt(now);
         } else {
             // A first failure may be transient, so it is recorded only if the service refused or a test is waiting. The channel's status
             // must agree with the test's result.
-            boolean counts = pauseMs > 0 || !asking.isEmpty() || found.isRefusal();
+            boolean counts = backoffMs > 0 || !waitingTests.isEmpty() || found.isRefusal();
             if (counts && own.map(known -> replaces(found, known)).orElse(true)) {
                 edits.add(found.edit(self()));
             }
-            pauseMs = switch (result.verdict()) {
+            backoffMs = switch (result.verdict()) {
                 case FORBIDDEN -> DAY_MS;
                 // Back off, since repeated logins get a host banned. But a 404 may come from a proxy whose server is restarting, and a
                 // fault can hold up pings.
                 case REFUSED -> SendProblem.parse(result.problem()).httpStatus() == 404 ? MAX_RETRY_MS
-                        : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, pauseMs * REFUSED_GROWTH));
-                default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, pauseMs * 2));
+                        : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, backoffMs * REFUSED_GROWTH));
+                default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, backoffMs * 2));
             };
-            dueAt = now + Math.max(pauseMs, Turn.holdMs(result));
+            dueAt = now + Math.max(backoffMs, Turn.holdMs(result));
         }
         isRunning = false;
         local.reconnectDelay.checkEnded(result, now);
         lastResult = result;
         lastResultAt = now;
-        edits.addAll(answer(asking, result, offer));
-        asking = List.of();
+        edits.addAll(answer(waitingTests, result, offer));
+        waitingTests = List.of();
         return edits;
     }
 
@@ -214,8 +214,8 @@ final class ConnectionCheck {
      * if the request was forbidden, or if the service is rate limiting, since alarms then need the remaining requests.
      */
     void checkSoonAfter(SendResult result, long now) {
-        boolean isFirstFailure = !result.isSent() && pauseMs == 0;
-        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.isTooMany() && Turn.holdMs(result) < RETRY_MS;
+        boolean isFirstFailure = !result.isSent() && backoffMs == 0;
+        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.isRateLimited() && Turn.holdMs(result) < RETRY_MS;
         if (isFirstFailure && mayAskSoon) {
             checkBy(now + SOON_MS);
         }
@@ -230,7 +230,7 @@ final class ConnectionCheck {
         if (send.errand() != null && !(send.errand() instanceof Errand.Tell)) {
             return List.of();
         }
-        Optional<SendFault> own = own(offer);
+        Optional<SendFault> own = ownFault(offer);
         // A briefly busy server says nothing about this host, and the test is retried, so this is not the test's result.
         String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST && !Turn.isBriefPause(result))
                 .map(Notice::alarm).findAny().orElse("");
@@ -239,9 +239,10 @@ final class ConnectionCheck {
             lastResultAt = now;
         }
         if (result.isSent()) {
-            pauseMs = 0;
+            backoffMs = 0;
             // Also clear the transient send faults of hosts that had the turn earlier, unless this same test found them.
-            return ended(own, other -> !other.isFoundByCheck() && !other.isRefusal() && (test.isEmpty() || !test.equals(other.test())));
+            return clearFaults(own, other -> !other.isFoundByCheck() && !other.isRefusal()
+                    && (test.isEmpty() || !test.equals(other.test())));
         }
         SendFault found = fault(result, offer, false, test);
         boolean isKnown = own.filter(known -> known.problem().equals(found.problem())
@@ -254,7 +255,7 @@ final class ConnectionCheck {
      * Returns edits that remove the fault {@code own}, and this channel's faults that match {@code isOver}. Faults with the same text as
      * {@code own} are removed too, as they probably had the same cause. If not, their host's next attempt records them again.
      */
-    private List<Edit> ended(Optional<SendFault> own, Predicate<SendFault> isOver) {
+    private List<Edit> clearFaults(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
                 .filter(other -> other.channel().equals(local.spec.id())
                         && (isOver.test(other) || (own.isPresent() && own.get().problem().equals(other.problem())))).isPresent())
@@ -267,7 +268,7 @@ final class ConnectionCheck {
     }
 
     /** Returns this host's current fault. Reads the logbook directly, since two requests may end before the state is reloaded. */
-    private Optional<SendFault> own(long offer) {
+    private Optional<SendFault> ownFault(long offer) {
         return logbook.get(SendFault.KIND, SendFault.key(local.spec.id(), self())).flatMap(SendFault::of)
                 .filter(fault -> fault.offer() == offer);
     }

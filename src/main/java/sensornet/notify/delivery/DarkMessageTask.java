@@ -27,7 +27,7 @@ final class DarkMessageTask implements BackgroundTask {
     /** The age at which an entry is removed if its topic no longer has {@code dark=}. ntfy keeps no scheduled message this long. */
     private static final long FORGET_MS = 4 * 24 * 3_600_000L;
     /** The minimum interval between early renewals on a low quota. A renewal after each message would use half of the reserve. */
-    private static final long SPARING_MS = 3_600_000;
+    private static final long LOW_QUOTA_GAP_MS = 3_600_000;
 
     /** Maps the current steady time to the earliest time at which the group may count as healthy, which a renewal requires. */
     private final LongUnaryOperator allWellAt;
@@ -43,7 +43,7 @@ final class DarkMessageTask implements BackgroundTask {
     /** The steady time at which this host began its last successful renewal, by target. */
     private final Map<String, Long> renewedAt = new HashMap<>();
     /** The same as {@link #renewedAt}, but only for renewals that followed another message to the topic. */
-    private final Map<String, Long> followedAt = new HashMap<>();
+    private final Map<String, Long> renewedEarlyAt = new HashMap<>();
     /** The steady time at which this host learned of the latest message that any host sent, by target. */
     private final Map<String, Long> postedAt = new HashMap<>();
 
@@ -63,7 +63,7 @@ final class DarkMessageTask implements BackgroundTask {
     }
 
     @Override
-    public void read(Reading reading) {
+    public void read(LogbookRead reading) {
         scheduled = reading.of(reader);
     }
 
@@ -73,14 +73,15 @@ final class DarkMessageTask implements BackgroundTask {
     }
 
     /** Returns the messages scheduled for the target, earliest first. There are several only after a merge. */
-    private List<ServiceAnswer.Scheduled> on(String target) {
+    private List<ServiceAnswer.Scheduled> scheduledFor(String target) {
         return scheduled.stream().filter(message -> message.key().startsWith(target + " ")).map(Seen::value)
                 .sorted(Comparator.comparingLong(ServiceAnswer.Scheduled::dueMs)).toList();
     }
 
     /** Returns a finding if a low quota has made the message's delay longer than configured. */
-    Optional<Finding> delay(LocalChannel local) {
-        return on(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst().map(message -> Finding.trouble(
+    Optional<Finding> delayFinding(LocalChannel local) {
+        return scheduledFor(local.traits.target()).stream().filter(message -> message.renewMs() > 0).findFirst()
+                .map(message -> Finding.trouble(
                 "dark_stretched", local.spec.id(), "channel " + local.spec.id() + " is low on daily quota, so its dark= delay is longer",
                 "keep dark= on one topic only; the quota resets at midnight UTC")
                 .meaning("it may take up to 3 h to notify you of a power failure"));
@@ -88,13 +89,13 @@ final class DarkMessageTask implements BackgroundTask {
 
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
-        return darkMs(traits.target(), state) > 0 || !on(traits.target()).isEmpty();
+        return darkMs(traits.target(), state) > 0 || !scheduledFor(traits.target()).isEmpty();
     }
 
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
         String target = local.traits.target();
-        List<ServiceAnswer.Scheduled> messages = on(target);
+        List<ServiceAnswer.Scheduled> messages = scheduledFor(target);
         long darkMs = darkMs(target, state);
         if (darkMs == 0 || messages.size() > 1) {
             renewAt.remove(target);
@@ -140,7 +141,7 @@ final class DarkMessageTask implements BackgroundTask {
             return StepTimer.NEVER;
         }
         boolean hasQuota = local.throttle.quotaLeft >= ServiceAnswer.Quota.RESERVE;
-        return hasQuota ? StepTimer.AT_ONCE : followedAt.getOrDefault(target, Long.MIN_VALUE) + SPARING_MS;
+        return hasQuota ? StepTimer.AT_ONCE : renewedEarlyAt.getOrDefault(target, Long.MIN_VALUE) + LOW_QUOTA_GAP_MS;
     }
 
     private boolean hasNewPost(String target) {
@@ -149,14 +150,14 @@ final class DarkMessageTask implements BackgroundTask {
 
     /** Returns an overdue renewal, with a timeout short enough for the next host to renew before the message is delivered. */
     @Override
-    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> trackOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         String target = local.traits.target();
         long thirdMs = darkMs(target, state) / 3;
         long due = scheduled.stream().filter(message -> message.key().startsWith(target + " "))
                 .mapToLong(message -> message.since() + Math.max(thirdMs, message.value().renewMs())).max().orElse(Long.MIN_VALUE);
         long owedFrom = thirdMs > 0 ? renewalAllowedAt(due, timer.now) : StepTimer.NEVER;
         timer.lookAgainAt(owedFrom);
-        return timer.isDue(owedFrom) ? Optional.of(new Takeover.Owed(due, Math.min(StallDetector.PATIENCE_MS, thirdMs))) : Optional.empty();
+        return timer.isDue(owedFrom) ? Optional.of(new Takeover.Owed(due, Math.min(StallDetector.TAKEOVER_MS, thirdMs))) : Optional.empty();
     }
 
     @Override
@@ -168,7 +169,7 @@ final class DarkMessageTask implements BackgroundTask {
             edits.add(Edit.remove(KIND, target + " " + cancel.message().id()));
         } else if (errand instanceof Errand.Renew renew && answer instanceof ServiceAnswer.Scheduled message) {
             if (hasNewPost(target)) {
-                followedAt.put(target, begunAt);
+                renewedEarlyAt.put(target, begunAt);
             }
             renewedAt.put(target, begunAt);
             renewAt.put(target, begunAt + Math.max(renew.darkMs() / 3, message.renewMs()));

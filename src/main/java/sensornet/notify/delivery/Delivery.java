@@ -32,15 +32,15 @@ import sensornet.notify.delivery.SendResult.Verdict;
  */
 public final class Delivery {
     /** The delay before retrying a write to a full logbook. */
-    static final long FULL_MS = 1_000;
+    static final long FULL_RETRY_MS = 1_000;
     private static final long RECORDING_CHECK_MS = 1_000;
 
     /** How long escalations and reminders wait after startup, so that button taps queued on the server can still stop them. */
-    private static final long REPLAY_MS = 5_000;
+    private static final long TAP_REPLAY_MS = 5_000;
 
     private final Logbook logbook;
     private final TaskScheduler errands;
-    private final Predicate<String> hushed;
+    private final Predicate<String> silenced;
     private final BooleanSupplier recording;
     private final LocalChannels localChannels;
     private final KindReader<Notice> messages = new KindReader<>(Notice.KIND,
@@ -82,29 +82,29 @@ public final class Delivery {
     /**
      * Creates the delivery logic for one run of a peer.
      *
-     * @param hushed whether the alarm with the given id is currently acknowledged or snoozed
+     * @param silenced whether the alarm with the given id is currently acknowledged or snoozed
      * @param recording whether the group is recording readings, ignoring the quorum, which this class checks itself
      */
-    public Delivery(Logbook logbook, List<ChannelSpec> own, Predicate<String> hushed, BooleanSupplier recording) {
-        this(logbook, own, Map.of(), hushed, recording);
+    public Delivery(Logbook logbook, List<ChannelSpec> own, Predicate<String> silenced, BooleanSupplier recording) {
+        this(logbook, own, Map.of(), silenced, recording);
     }
 
     /** @param traits the channels' traits, by channel id. Only channels with traits run background tasks and connection checks */
-    public Delivery(Logbook logbook, List<ChannelSpec> own, Map<String, ChannelTraits> traits, Predicate<String> hushed,
+    public Delivery(Logbook logbook, List<ChannelSpec> own, Map<String, ChannelTraits> traits, Predicate<String> silenced,
             BooleanSupplier recording) {
         this.logbook = logbook;
-        this.hushed = hushed;
+        this.silenced = silenced;
         this.recording = recording;
         degraded = new DegradedHosts(logbook);
         lost = new LostChannels(logbook);
-        errands = new TaskScheduler(logbook, hushed, this::allWellAt);
+        errands = new TaskScheduler(logbook, silenced, this::allWellAt);
         localChannels = new LocalChannels(own, traits, errands);
         offer = new OfferPublisher(logbook, localChannels.options(), errands.checksConnections(), lost);
     }
 
     /** Returns whether a running request should be cancelled, for example because another host has taken over its task. */
     public boolean isCalledOff(Send send) {
-        return localChannels.isDropped(send) || errands.isCalledOff(send);
+        return localChannels.isDropped(send) || errands.isCancelled(send);
     }
 
     /** Suspends sending while the condition is false. Call {@link #step} when it becomes true. */
@@ -130,7 +130,7 @@ public final class Delivery {
         List<Send> sends = new ArrayList<>();
         long nextReadAt = expiry.expiresAt(isInUnchangedBurst());
         if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
-            localChannels.forEach(local -> local.proceed(hushed).ifPresent(sends::add));
+            localChannels.forEach(local -> local.sendQueued(silenced).ifPresent(sends::add));
             localChannels.begun(sends);
             return new Step(sends, nextReadAt, state);
         }
@@ -144,13 +144,13 @@ public final class Delivery {
             }
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
-                reachability.observe(state, hushed, timer);
+                reachability.observe(state, silenced, timer);
                 localChannels.forEach(local -> next(local, timer).map(send -> local.worded(send, wallMs)).ifPresent(sends::add));
                 sends.addAll(errands.step(state, offer.clock(), timer));
             }
         }
         if (degraded.sweeps(state.roster) || (state.roster.caughtUp() && !unrecorded.isEmpty())) {
-            append(cleanup.sweep(state, hushed, timer), timer);
+            append(cleanup.sweep(state, silenced, timer), timer);
             append(lost.sweep(logbook, state, timer), timer);
         } else if (state.roster.caughtUp()) {
             cleanup.pause();
@@ -161,12 +161,12 @@ public final class Delivery {
 
     /** Returns whether a channel has a queue of messages, and no message, recipient or sender has changed since it was filled. */
     private boolean isInUnchangedBurst() {
-        return localChannels.options().values().stream().anyMatch(local -> !local.following.isEmpty())
+        return localChannels.options().values().stream().anyMatch(local -> !local.queued.isEmpty())
                 && Stream.of(messages, offers, people, turns).allMatch(reader -> reader.isUpToDate(logbook));
     }
 
     private void read(long now, long wallMs) {
-        localChannels.forEach(local -> local.following.clear());
+        localChannels.forEach(local -> local.queued.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
         // Events may arrive between these reads. A turn is written after its send record, and that record is removed after its message, so
@@ -177,14 +177,14 @@ public final class Delivery {
         sent.addAll(unrecorded.values());
         List<Seen<Notice>> notices = messages.read(logbook, now, wallMs, catchingUp);
         // Read people last, so that each message is routed with all changes to people that preceded it.
-        List<PersonChannel> ofPeople = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
-        localChannels.follow(ofPeople);
+        List<PersonChannel> personChannels = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
+        localChannels.syncPeople(personChannels);
         List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
         DeliveryState before = state;
-        state = new DeliveryState(roster, PersonChannel.layOver(hosts, ofPeople, roster), ofPeople, senders, alarms, sent);
-        errands.read(state, new BackgroundTask.Reading(logbook, now, wallMs, catchingUp));
-        sharedPause.holdBack(ofPeople, Stream.concat(senders.stream(), errands.turns().stream()).toList(), state);
-        state.dateFailures(before, now);
+        state = new DeliveryState(roster, PersonChannel.addTo(hosts, personChannels, roster), personChannels, senders, alarms, sent);
+        errands.read(state, new BackgroundTask.LogbookRead(logbook, now, wallMs, catchingUp));
+        sharedPause.holdBack(personChannels, Stream.concat(senders.stream(), errands.turns().stream()).toList(), state);
+        state.trackFailures(before, now);
     }
 
     private Optional<Send> next(LocalChannel local, StepTimer timer) {
@@ -195,14 +195,14 @@ public final class Delivery {
             return Optional.empty();
         }
         if (local.traits.isReadByPeople()) {
-            local.throttle.observe(state, channel, hushed, timer.now);
+            local.throttle.observe(state, channel, silenced, timer.now);
         }
         if (!isSelf(sender)) {
             takeFromOldRelease(local, channel, sender, timer);
             channel.rotation.hosts.stream().filter(this::isSelf).forEach(self -> standBy(local, channel, self, timer));
             return Optional.empty();
         }
-        local.takeover.rest();
+        local.takeover.reset();
         return useTurn(local, channel, sender, timer);
     }
 
@@ -215,7 +215,7 @@ public final class Delivery {
         boolean held = !timer.isDue(holdEndsAt);
         if (!eligible.isEmpty() && !held) {
             return local.begin(channel, due, eligible, () -> state.alarms.stream()
-                    .filter(alarm -> !alarm.isOver() && channel.wasTold(alarm) && !hushed.test(alarm.id()))
+                    .filter(alarm -> !alarm.isOver() && channel.wasNotified(alarm) && !silenced.test(alarm.id()))
                     .map(alarm -> alarm.last().value()), timer);
         }
         Optional<Seen<ChannelOffer>> other = local.chooseOtherHost(due, channel, self, held, timer);
@@ -243,10 +243,10 @@ public final class Delivery {
 
     /** Returns the messages that the channel should get now, and schedules a step for the later ones. */
     private List<Due> takeDueMessages(LocalChannel local, ChannelState channel, StepTimer timer) {
-        List<Due> due = local.reconnectDelay.admit(timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at), local.spec, timer);
+        List<Due> due = local.reconnectDelay.admit(timer.takeDue(channel.unsent(state, silenced, timer.now), Due::at), local.spec, timer);
         boolean hasButtons = state.channels.values().stream().anyMatch(any -> any.traits.hasButtons());
-        if (hasButtons && !timer.isDue(sendsSince + REPLAY_MS)) {
-            timer.lookAgainAt(sendsSince + REPLAY_MS);
+        if (hasButtons && !timer.isDue(sendsSince + TAP_REPLAY_MS)) {
+            timer.lookAgainAt(sendsSince + TAP_REPLAY_MS);
             due = due.stream().filter(message -> local.spec.delayMs() == 0 && message.notice().state() != Notice.State.REMINDER).toList();
         }
         return local.traits.isReadByPeople() ? local.throttle.admit(due, timer) : due;
@@ -260,7 +260,7 @@ public final class Delivery {
         if (!channel.on(sender).isOfEarlierRelease()) {
             return;
         }
-        List<Due> due = timer.takeDue(channel.unsent(state, hushed, timer.now), Due::at);
+        List<Due> due = timer.takeDue(channel.unsent(state, silenced, timer.now), Due::at);
         boolean ping = local.spec.kind() == ChannelSpec.Kind.PING;
         boolean busy = !ping && due.stream().map(Due::notice).filter(notice -> channel.refusal(notice, sender) == null)
                 .anyMatch(notice -> notice.to().isEmpty() || channel.names().contains(notice.to()));
@@ -277,7 +277,7 @@ public final class Delivery {
 
     private void standBy(LocalChannel local, ChannelState channel, Seen<ChannelOffer> self, StepTimer timer) {
         List<Due> due = takeDueMessages(local, channel, timer);
-        long takeoverAt = local.timeTakeover(due, channel, self, degraded, timer);
+        long takeoverAt = local.scheduleTakeover(due, channel, self, degraded, timer);
         timer.lookAgainAt(takeoverAt);
         if (timer.isDue(takeoverAt) && unrecorded.isEmpty()) {
             handTurnTo(local, channel, self, timer);
@@ -290,7 +290,7 @@ public final class Delivery {
     }
 
     private void handTurnTo(LocalChannel local, ChannelState channel, Seen<ChannelOffer> host, StepTimer timer) {
-        pass(local, channel.rotation.handedTo(host, timer.now), timer);
+        writeTurn(local, channel.rotation.handedTo(host, timer.now), timer);
     }
 
     /** Returns the earliest steady time at which a ping or a {@code dark=} renewal might report the group as healthy. */
@@ -319,7 +319,7 @@ public final class Delivery {
         LocalChannel local = localChannels.get(send.channel().id());
         local.sending = null;
         local.reconnectDelay.messageEnded(result, now);
-        if (!result.isSent() || local.following.isEmpty()) {
+        if (!result.isSent() || local.queued.isEmpty()) {
             expiry.expire();
         }
         StepTimer timer = new StepTimer(now);
@@ -345,7 +345,7 @@ public final class Delivery {
         local.succeeded(send, now);
         if (channel != null && channel.rotation.turn != null && !channel.rotation.isWithAnother(self)
                 && !channel.rotation.turn.value().equals(Turn.working(self, offer.clock()))) {
-            pass(local, Turn.working(self, offer.clock()), timer);
+            writeTurn(local, Turn.working(self, offer.clock()), timer);
         }
     }
 
@@ -365,11 +365,12 @@ public final class Delivery {
         long backoff = Math.min(longest, Turn.backoffMs(local.failures, others.size() + 1));
         local.notBefore = timer.now + backoff;
         local.heldUntil = timer.now + Turn.holdMs(result);
-        rotation.afterFailure(self, local.failures, backoff, result, local.traits.target()).ifPresent(turn -> pass(local, turn, timer));
+        rotation.afterFailure(self, local.failures, backoff, result, local.traits.target())
+                .ifPresent(turn -> writeTurn(local, turn, timer));
     }
 
     /** Writes the turn to the logbook, unless send records are still unwritten: the next host would send those messages again. */
-    private void pass(LocalChannel local, Turn turn, StepTimer timer) {
+    private void writeTurn(LocalChannel local, Turn turn, StepTimer timer) {
         expiry.expire();
         if (unrecorded.isEmpty()) {
             append(List.of(turn.edit(Turn.KIND, local.spec.id())), timer);
@@ -393,7 +394,7 @@ public final class Delivery {
             }
             return true;
         } catch (LogbookFullException e) {
-            timer.lookAgainAt(timer.now + FULL_MS);
+            timer.lookAgainAt(timer.now + FULL_RETRY_MS);
             return false;
         }
     }

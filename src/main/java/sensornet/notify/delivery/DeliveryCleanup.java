@@ -30,22 +30,22 @@ final class DeliveryCleanup {
     private Map<String, Long> absentSince = Map.of();
 
     /** Returns up to {@link #MAX_EDITS} removals that are due. Writing them triggers another step, which continues the cleanup. */
-    List<Edit> sweep(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
+    List<Edit> sweep(DeliveryState state, Predicate<String> silenced, StepTimer timer) {
         List<Edit> edits = new ArrayList<>();
         Set<String> keys = new HashSet<>();
         state.alarms.forEach(alarm -> alarm.messages().forEach(message -> keys.add(message.key())));
         Set<String> unsent = new HashSet<>();
-        state.channels.values().forEach(c -> c.unsent(state, hushed, timer.now).forEach(due -> unsent.add(due.notice().alarm())));
+        state.channels.values().forEach(c -> c.unsent(state, silenced, timer.now).forEach(due -> unsent.add(due.notice().alarm())));
         boolean crowded = keys.size() + state.records.size() > CROWDED;
         for (AlarmMessages alarm : state.alarms) {
-            boolean lost = unsent.contains(alarm.id()) && !alarm.isTest();
-            long expiresAt = alarm.isOver() ? alarm.last().at() + keepMs(lost, crowded) : StepTimer.NEVER;
+            boolean undelivered = unsent.contains(alarm.id()) && !alarm.isTest();
+            long expiresAt = alarm.isOver() ? alarm.last().at() + keepMs(undelivered, crowded) : StepTimer.NEVER;
             expiresAt = Math.max(expiresAt, twinExpiresAt(alarm, unsent, crowded));
             timer.lookAgainAt(expiresAt);
             boolean expired = timer.isDue(expiresAt);
             // Remove the all-clear last, so that the alarm does not look open after a crash between two removals.
             for (Seen<Notice> message : alarm.messages()) {
-                if (expired && lost) {
+                if (expired && undelivered) {
                     edits.add(Edit.remove(Notice.KIND, message.key(),
                             Map.of(Edit.SUMMARY, "gave up on a message that some channels did not get: " + message.value().text())));
                 } else if (expired || alarm.isStale(message)) {
@@ -83,8 +83,8 @@ final class DeliveryCleanup {
     }
 
     /** Returns how long an alarm's messages are kept after it ends. */
-    private static long keepMs(boolean lost, boolean crowded) {
-        if (lost) {
+    private static long keepMs(boolean undelivered, boolean crowded) {
+        if (undelivered) {
             return crowded ? CROWDED_GIVE_UP_MS : GIVE_UP_MS;
         }
         return crowded ? CROWDED_KEEP_MS : KEEP_MS;
@@ -97,8 +97,9 @@ final class DeliveryCleanup {
             if (!state.isRunning(offer.host())) {
                 long since = absentSince.getOrDefault(offer.host(), timer.now);
                 absent.put(offer.host(), since);
-                boolean missed = offer.value().channels().keySet().stream().anyMatch(id -> !state.channels.get(id).isRunning());
-                timer.whenDue(since + (missed ? GIVE_UP_MS : KEEP_MS), () -> edits.add(Edit.remove(ChannelOffer.KIND, offer.key())));
+                boolean hasLostChannel = offer.value().channels().keySet().stream().anyMatch(id -> !state.channels.get(id).isRunning());
+                timer.whenDue(since + (hasLostChannel ? GIVE_UP_MS : KEEP_MS),
+                        () -> edits.add(Edit.remove(ChannelOffer.KIND, offer.key())));
             }
         }
         absentSince = absent;

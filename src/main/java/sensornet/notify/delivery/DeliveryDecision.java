@@ -25,21 +25,21 @@ record DeliveryDecision(Reason reason, long from) {
         AS_STAND_IN
     }
 
-    /** @param isHushed whether the alarm is acknowledged or snoozed */
-    static DeliveryDecision of(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now) {
+    /** @param isSilenced whether the alarm is acknowledged or snoozed */
+    static DeliveryDecision of(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isSilenced, long now) {
         if (!channel.concerns(alarm, route) || isNeedlessTest(alarm, route, now)) {
             return new DeliveryDecision(Reason.NOT_CONCERNED, StepTimer.NEVER);
         }
         if (route.standIns().contains(channel)) {
-            if (alarm.messages().stream().allMatch(message -> route.taken().contains(message.key()))) {
+            if (alarm.messages().stream().allMatch(message -> route.delivered().contains(message.key()))) {
                 return new DeliveryDecision(Reason.NOT_CONCERNED, StepTimer.NEVER);
             }
             return new DeliveryDecision(Reason.AS_STAND_IN, alarm.first().at() + route.graceMs());
         }
-        if (!waitsForDelay(channel, alarm, route, isHushed)) {
+        if (!waitsForDelay(channel, alarm, route, isSilenced)) {
             return new DeliveryDecision(Reason.AT_ONCE, alarm.first().since());
         }
-        if (alarm.isOver() || isHushed) {
+        if (alarm.isOver() || isSilenced) {
             return new DeliveryDecision(Reason.SPARED, StepTimer.NEVER);
         }
         return new DeliveryDecision(Reason.AFTER_DELAY, alarm.unansweredSince() + channel.spec.delayMs());
@@ -50,13 +50,14 @@ record DeliveryDecision(Reason reason, long from) {
      *
      * @param toWall the offset in milliseconds that converts this host's steady time to wall-clock time
      */
-    static Optional<Told> shown(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed, long now, long toWall) {
+    static Optional<Told> status(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isSilenced, long now,
+            long toWall) {
         String name = channel.spec.id();
         OptionalLong sent = alarm.withCopies().stream().filter(channel::isSent).mapToLong(channel::sentAt).min();
         if (sent.isPresent()) {
             return Optional.of(new Told(name, Told.State.SENT, sent.getAsLong() + toWall));
         }
-        DeliveryDecision decision = of(channel, alarm, route, isHushed, now);
+        DeliveryDecision decision = of(channel, alarm, route, isSilenced, now);
         boolean isStuck = decision.from <= now && channel.failsToSend(alarm);
         return switch (decision.reason) {
             case NOT_CONCERNED -> Optional.empty();
@@ -67,19 +68,19 @@ record DeliveryDecision(Reason reason, long from) {
     }
 
     private static boolean isNeedlessTest(AlarmMessages alarm, Routing.Route route, long now) {
-        boolean isOld = now - alarm.last().at() >= ChannelState.TEST_MS;
+        boolean isOld = now - alarm.last().at() >= ChannelState.TEST_TIMEOUT_MS;
         boolean isOfRemovedChannel = route.named().isEmpty() && !route.lost().isEmpty();
         return alarm.isTest() && (isOld || isOfRemovedChannel);
     }
 
-    private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isHushed) {
+    private static boolean waitsForDelay(ChannelState channel, AlarmMessages alarm, Routing.Route route, boolean isSilenced) {
         // The route may waive the first person's delay, but that is unnecessary once the alarm is acknowledged or snoozed.
-        long delayMs = isHushed ? channel.spec.delayMs() : route.delayOf(channel);
+        long delayMs = isSilenced ? channel.spec.delayMs() : route.delayOf(channel);
         if (delayMs == 0 || alarm.isTest()) {
             return false;
         }
         // Skip the delay if the channel already knows of this alarm or the one it replaces. Otherwise a siren would pause.
-        if (channel.wasTold(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
+        if (channel.wasNotified(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
             return false;
         }
         // A late alarm is already over and cannot be acknowledged. If all channels have a delay, skip it, or nobody is notified.

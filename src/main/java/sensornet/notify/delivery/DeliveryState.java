@@ -49,9 +49,9 @@ public final class DeliveryState {
     final List<Seen<SendFault>> faults = new ArrayList<>();
     final List<Finding> findings = new ArrayList<>();
     /** The steady time until which a channel's failure counts as new, by channel id. Only failing channels have an entry. */
-    private final Map<String, Long> checkedUntil = new HashMap<>();
+    private final Map<String, Long> checkingUntil = new HashMap<>();
 
-    DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<PersonChannel> ofPeople, List<Seen<Turn>> turns,
+    DeliveryState(Roster roster, List<Seen<ChannelOffer>> offers, List<PersonChannel> personChannels, List<Seen<Turn>> turns,
             List<AlarmMessages> alarms, List<Seen<SendRecord>> records) {
         this.roster = roster;
         this.offers = offers;
@@ -60,10 +60,10 @@ public final class DeliveryState {
         this.alarms = alarms;
         subjectsInAlarm = alarms.stream().filter(alarm -> !alarm.isOver()).map(alarm -> alarm.last().value().subject())
                 .collect(Collectors.toSet());
-        missing = alarms.stream().filter(AlarmMessages::missesHost).map(alarm -> alarm.last().value().details().missing())
+        missing = alarms.stream().filter(AlarmMessages::isForMissingHost).map(alarm -> alarm.last().value().details().missing())
                 .collect(Collectors.toSet());
         // Add each person's channel even if no host offers its base channel, so that it is shown as unavailable.
-        for (PersonChannel channel : ofPeople) {
+        for (PersonChannel channel : personChannels) {
             people.put(channel.id(), channel.person());
             channels.put(channel.id(), new ChannelState(channel.entry()));
         }
@@ -81,7 +81,7 @@ public final class DeliveryState {
             });
         }
         turns.stream().filter(turn -> channels.containsKey(turn.key())).forEach(turn -> channels.get(turn.key()).rotation.turn = turn);
-        ofPeople.forEach(channel -> channels.get(channel.id()).isPerson = true);
+        personChannels.forEach(channel -> channels.get(channel.id()).isPerson = true);
         Map<String, ChannelState> receivers = new HashMap<>();
         channels.forEach((id, channel) -> receivers.put(nameInRecords(id), channel));
         records.stream().filter(r -> receivers.containsKey(r.value().channel())).forEach(r -> receivers.get(r.value().channel()).add(r));
@@ -107,7 +107,7 @@ public final class DeliveryState {
     void add(Seen<SendFault> fault) {
         faults.add(fault);
         if (isCurrent(fault)) {
-            channels.get(fault.value().channel()).written.put(fault.host(), fault.value());
+            channels.get(fault.value().channel()).reportedFaults.put(fault.host(), fault.value());
         }
     }
 
@@ -115,12 +115,12 @@ public final class DeliveryState {
      * Sets how long each channel's failure counts as new. Call it after the faults are added. During a test a failure is confirmed at once,
      * because the user has just seen it.
      */
-    void dateFailures(DeliveryState before, long now) {
-        boolean isTested = alarms.stream().anyMatch(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_MS);
+    void trackFailures(DeliveryState before, long now) {
+        boolean isTested = alarms.stream().anyMatch(alarm -> alarm.isTest() && now - alarm.last().at() < ChannelState.TEST_TIMEOUT_MS);
         channels.forEach((id, channel) -> {
             if (failedErrands.containsKey(id) || !channel.faults().isEmpty()) {
-                long until = before.checkedUntil.getOrDefault(id, now + CHECKING_MS);
-                checkedUntil.put(id, isTested ? now : until);
+                long until = before.checkingUntil.getOrDefault(id, now + CHECKING_MS);
+                checkingUntil.put(id, isTested ? now : until);
             }
         });
     }
@@ -144,12 +144,12 @@ public final class DeliveryState {
     }
 
     /** Returns whether a host is absent. Only hosts that offer a channel, or that an open alarm reports as missing, are known. */
-    boolean missesHosts() {
+    boolean hasMissingHosts() {
         return !missing.isEmpty() || offers.stream().anyMatch(offer -> !isRunning(offer.host()));
     }
 
     /** Returns whether an open alarm still reports a host as missing, although the host has rejoined the group. */
-    boolean callsAMemberMissing() {
+    boolean reportsMemberMissing() {
         return roster.members().stream().anyMatch(missing::contains);
     }
 
@@ -173,23 +173,23 @@ public final class DeliveryState {
     }
 
     @Internal
-    public boolean isAnyRinging(Predicate<String> hushed) {
-        return alarms.stream().anyMatch(alarm -> !alarm.isOver() && !hushed.test(alarm.id()));
+    public boolean hasUnsilencedAlarm(Predicate<String> silenced) {
+        return alarms.stream().anyMatch(alarm -> !alarm.isOver() && !silenced.test(alarm.id()));
     }
 
     /** Returns the health of every channel, including pings, sorted by channel id. */
-    public List<ChannelHealth> health(Predicate<String> hushed, long now) {
+    public List<ChannelHealth> health(Predicate<String> silenced, long now) {
         return channels.values().stream().map(channel -> {
-            int waiting = waiting(channel, hushed, now);
-            boolean isBeingChecked = waiting == 0 && now < checkedUntil.getOrDefault(channel.spec.id(), now);
+            int waiting = waiting(channel, silenced, now);
+            boolean isBeingChecked = waiting == 0 && now < checkingUntil.getOrDefault(channel.spec.id(), now);
             return channel.health(waiting, failedErrands.get(channel.spec.id()), isBeingChecked);
         }).toList();
     }
 
     /** Counts the channel's overdue messages, excluding reminders that are only waiting for the next hourly batch. */
-    private int waiting(ChannelState channel, Predicate<String> hushed, long now) {
+    private int waiting(ChannelState channel, Predicate<String> silenced, long now) {
         boolean inRounds = channel.traits.isReadByPeople() && !channel.rotation.isFailing();
-        return (int) channel.unsent(this, hushed, now).stream()
+        return (int) channel.unsent(this, silenced, now).stream()
                 .filter(due -> due.at() <= now && !(inRounds && due.notice().state() == State.REMINDER)).count();
     }
 
@@ -206,13 +206,13 @@ public final class DeliveryState {
 
     /** Returns the notification status of each open alarm's channels, by alarm id. Each list is sorted by state, then by time. */
     @Internal
-    public Map<String, List<Told>> told(Predicate<String> hushed, long now, long wallMs) {
-        Map<String, List<Told>> told = new HashMap<>();
-        alarms.stream().filter(alarm -> !alarm.isOver()).forEach(alarm -> told.put(alarm.id(), channels.values().stream()
-                .flatMap(channel -> DeliveryDecision.shown(channel, alarm, route(alarm), hushed.test(alarm.id()), now, wallMs - now)
+    public Map<String, List<Told>> notifications(Predicate<String> silenced, long now, long wallMs) {
+        Map<String, List<Told>> byAlarm = new HashMap<>();
+        alarms.stream().filter(alarm -> !alarm.isOver()).forEach(alarm -> byAlarm.put(alarm.id(), channels.values().stream()
+                .flatMap(channel -> DeliveryDecision.status(channel, alarm, route(alarm), silenced.test(alarm.id()), now, wallMs - now)
                         .stream())
                 .sorted(Comparator.comparing(Told::state).thenComparingLong(Told::at)).toList()));
-        return told;
+        return byAlarm;
     }
 
     /** Returns the delay before the first channel in a rule's {@code to} list is notified, or 0 if no channel matches. */

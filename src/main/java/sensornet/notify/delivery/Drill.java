@@ -37,7 +37,7 @@ public record Drill(String key, long at, String obstacle, Map<String, String> ph
     }
 
     /** Returns the edit that cancels the drill for the phones that have not received it yet. */
-    public static Edit callOff() {
+    public static Edit cancel() {
         return Edit.remove(KIND, NEWEST);
     }
 
@@ -55,7 +55,7 @@ public record Drill(String key, long at, String obstacle, Map<String, String> ph
         return logbook.get(KIND, NEWEST).flatMap(Drill::of);
     }
 
-    public boolean isPutOff() {
+    public boolean isPostponed() {
         return !obstacle.isEmpty();
     }
 }

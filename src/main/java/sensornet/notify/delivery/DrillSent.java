@@ -14,16 +14,16 @@ import sensornet.logbook.LogbookEvent;
  * @param target the hash of the channel's destination, so a new topic counts as not yet tested
  * @param drill the drill's key
  * @param at the time of the drill
- * @param takenAt when the server accepted the message, by the server's clock, which also timestamps button taps
- * @param waitsSince the time of the first of the consecutive unanswered drills. Without it, daily drills would never become overdue
+ * @param acceptedAt when the server accepted the message, by the server's clock, which also timestamps button taps
+ * @param unansweredSince the time of the first of the consecutive unanswered drills. Without it, daily drills would never become overdue
  */
 @Internal
-public record DrillSent(String target, String drill, long at, long takenAt, long waitsSince) {
+public record DrillSent(String target, String drill, long at, long acceptedAt, long unansweredSince) {
     public static final String KIND = "notify.asked";
 
     public Edit edit() {
-        return Edit.put(KIND, target, Map.of("drill", drill, "at", Long.toString(at), "taken", Long.toString(takenAt),
-                "since", Long.toString(waitsSince)));
+        return Edit.put(KIND, target, Map.of("drill", drill, "at", Long.toString(at), "taken", Long.toString(acceptedAt),
+                "since", Long.toString(unansweredSince)));
     }
 
     /** Parses a logbook entry, or returns empty if this release cannot read it. */
@@ -44,6 +44,6 @@ public record DrillSent(String target, String drill, long at, long takenAt, long
      * before recording its send, and the next host sent the drill again.
      */
     public boolean isAnsweredBy(PhoneAnswer answer) {
-        return answer.at() > takenAt || answer.messages().contains(drill);
+        return answer.at() > acceptedAt || answer.messages().contains(drill);
     }
 }

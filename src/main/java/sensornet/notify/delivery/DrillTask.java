@@ -25,20 +25,20 @@ import sensornet.notify.Phone;
 /** Sends a {@link Drill} to each channel with buttons, ignoring escalation delays, and records which phones it was sent to. */
 final class DrillTask implements BackgroundTask {
     /** How long a drill may still be sent, as when the server is down. A much later drill would come at a time nobody chose. */
-    private static final long WAIT_MS = 3_600_000;
+    private static final long SEND_WINDOW_MS = 3_600_000;
     /** The interval between the messages to two phones. A server may accept a burst but push only its first messages. */
-    private static final long APART_MS = 60_000;
+    private static final long SPACING_MS = 60_000;
     /** If a phone's message has not succeeded in this time, the next phone goes ahead. */
     private static final long HEAD_START_MS = 5_000;
     /** The limit on remembered phones. It is far more than a group has at one time, to allow for people who have left. */
     private static final int MAX_PHONES = 200;
 
     private final Logbook logbook;
-    private final Predicate<String> hushed;
+    private final Predicate<String> silenced;
     private final KindReader<Drill> drillReader = new KindReader<>(Drill.KIND, Drill::of);
-    private final KindReader<DrillSent> askedReader = new KindReader<>(DrillSent.KIND, DrillSent::of);
+    private final KindReader<DrillSent> sentReader = new KindReader<>(DrillSent.KIND, DrillSent::of);
     /** The drill that this host is sending, by channel id. */
-    private final Map<String, Drill> underWay = BoundedMap.of(MAX_PHONES);
+    private final Map<String, Drill> inFlight = BoundedMap.of(MAX_PHONES);
     /** The drill in progress, or null if there is none. */
     private Seen<Drill> drill;
     /** The steady time from which the group may send to the next phone. */
@@ -46,9 +46,9 @@ final class DrillTask implements BackgroundTask {
     /** The steady time until which other phones wait for this host's running request; see {@link #HEAD_START_MS}. */
     private long busyUntil = StepTimer.AT_ONCE;
 
-    DrillTask(Logbook logbook, Predicate<String> hushed) {
+    DrillTask(Logbook logbook, Predicate<String> silenced) {
         this.logbook = logbook;
-        this.hushed = hushed;
+        this.silenced = silenced;
     }
 
     @Override
@@ -62,12 +62,13 @@ final class DrillTask implements BackgroundTask {
     }
 
     @Override
-    public void read(Reading reading) {
-        drill = reading.of(drillReader).stream().filter(seen -> !seen.value().isPutOff() && reading.now() < seen.since() + WAIT_MS)
+    public void read(LogbookRead reading) {
+        drill = reading.of(drillReader).stream().filter(seen -> !seen.value().isPostponed()
+                && reading.now() < seen.since() + SEND_WINDOW_MS)
                 .findAny().orElse(null);
         if (drill != null) {
-            nextAt = reading.of(askedReader).stream().filter(asked -> asked.value().drill().equals(drill.value().key()))
-                    .mapToLong(asked -> asked.at() + APART_MS).max().orElse(drill.at());
+            nextAt = reading.of(sentReader).stream().filter(asked -> asked.value().drill().equals(drill.value().key()))
+                    .mapToLong(asked -> asked.at() + SPACING_MS).max().orElse(drill.at());
         }
     }
 
@@ -78,7 +79,7 @@ final class DrillTask implements BackgroundTask {
             return false;
         }
         boolean wasAsked = DrillSent.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
-        return !wasAsked && !state.isAnyRinging(hushed);
+        return !wasAsked && !state.hasUnsilencedAlarm(silenced);
     }
 
     /**
@@ -106,19 +107,19 @@ final class DrillTask implements BackgroundTask {
 
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
-        local.wantsQuotaOf = drill.at(); // An escalation channel's quota figure may be months old.
-        if (local.knowsQuotaOf < drill.at() || !maySend(local, state) || !isNext(local, state, timer)) {
+        local.quotaWantedAt = drill.at(); // An escalation channel's quota figure may be months old.
+        if (local.quotaCheckedAt < drill.at() || !maySend(local, state) || !isNext(local, state, timer)) {
             return Optional.empty();
         }
         busyUntil = timer.now + HEAD_START_MS;
-        underWay.put(local.spec.id(), drill.value());
+        inFlight.put(local.spec.id(), drill.value());
         return Optional.of(new Errand.Tell(Memo.drill(drill.value().key(), GroupSetting.TITLE.valueIn(logbook))));
     }
 
     @Override
-    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> trackOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         boolean isOwed = maySend(local, state) && isNext(local, state, timer);
-        return isOwed ? Optional.of(new Takeover.Owed(drill.value().key(), StallDetector.PATIENCE_MS)) : Optional.empty();
+        return isOwed ? Optional.of(new Takeover.Owed(drill.value().key(), StallDetector.TAKEOVER_MS)) : Optional.empty();
     }
 
     @Override
@@ -129,19 +130,20 @@ final class DrillTask implements BackgroundTask {
     @Override
     public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         local.requests++;
-        Drill sent = underWay.remove(local.spec.id());
+        Drill sent = inFlight.remove(local.spec.id());
         String target = local.traits.target();
-        long takenAt = answer instanceof ServiceAnswer.Taken taken ? taken.atMs() : sent.at();
-        long waitsSince = Phone.of(logbook, local.spec.id(), false, target).unanswered().map(DrillSent::waitsSince).orElse(sent.at());
-        return List.of(new DrillSent(target, sent.key(), sent.at(), takenAt, waitsSince).edit());
+        long acceptedAt = answer instanceof ServiceAnswer.Taken taken ? taken.atMs() : sent.at();
+        long unansweredSince = Phone.of(logbook, local.spec.id(), false, target).unanswered().map(DrillSent::unansweredSince)
+                .orElse(sent.at());
+        return List.of(new DrillSent(target, sent.key(), sent.at(), acceptedAt, unansweredSince).edit());
     }
 
     /** Removes the entries of unknown phones only above {@link #MAX_PHONES}, because their hosts may just be offline. */
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
-        Set<String> present = state.channels.values().stream().map(channel -> channel.traits.target()).collect(Collectors.toSet());
+        Set<String> current = state.channels.values().stream().map(channel -> channel.traits.target()).collect(Collectors.toSet());
         return Stream.of(DrillSent.KIND, PhoneAnswer.KIND).flatMap(kind -> {
-            List<String> gone = logbook.all(kind).stream().map(LogbookEvent::key).filter(target -> !present.contains(target)).toList();
+            List<String> gone = logbook.all(kind).stream().map(LogbookEvent::key).filter(target -> !current.contains(target)).toList();
             return gone.stream().limit(Math.max(0, gone.size() - MAX_PHONES)).map(target -> Edit.remove(kind, target));
         });
     }

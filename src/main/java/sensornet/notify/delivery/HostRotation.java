@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * fails to send, c gets the turn, and after c comes a.
  */
 final class HostRotation {
-    private static final long LEAST_STAY_MS = 1_000;
+    private static final long MIN_TURN_MS = 1_000;
 
     /** The offers of the running hosts, longest running first. */
     final List<Seen<ChannelOffer>> hosts = new ArrayList<>();
@@ -91,7 +91,7 @@ final class HostRotation {
      * wait, so two waiting hosts would otherwise pass the turn back and forth in a tight loop.
      */
     long staysUntil() {
-        return turn == null ? Long.MIN_VALUE : Math.max(backsOffUntil(), turn.since() + LEAST_STAY_MS);
+        return turn == null ? Long.MIN_VALUE : Math.max(backsOffUntil(), turn.since() + MIN_TURN_MS);
     }
 
     /** Returns the steady time at which the backoff after the last failure ends, ignoring any pause that the service demanded. */

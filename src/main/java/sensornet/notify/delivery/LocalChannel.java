@@ -43,9 +43,9 @@ final class LocalChannel {
     /** Counts requests that used the channel's quota. Any increment makes {@link QuotaWatch} query the quota again. */
     long requests;
     /** A task sets this steady time to request a quota figure at least that recent. */
-    long wantsQuotaOf = StepTimer.AT_ONCE;
+    long quotaWantedAt = StepTimer.AT_ONCE;
     /** The steady time at which the last finished quota query began. */
-    long knowsQuotaOf = StepTimer.AT_ONCE;
+    long quotaCheckedAt = StepTimer.AT_ONCE;
     private long begunAt;
     /** The message or ping that is being sent, or null. */
     Delivery.Send sending;
@@ -58,7 +58,7 @@ final class LocalChannel {
     long notBefore = Long.MIN_VALUE;
     long heldUntil = Long.MIN_VALUE;
     /** Messages to send after the current request without rereading the logbook. Each gets its own request and send record. */
-    final Queue<Notice> following = new ArrayDeque<>();
+    final Queue<Notice> queued = new ArrayDeque<>();
 
     LocalChannel(ChannelSpec spec, ChannelTraits traits) {
         this.spec = spec;
@@ -135,7 +135,7 @@ final class LocalChannel {
      *
      * @return the steady time at which this host should take the turn, or {@link Long#MAX_VALUE} for never
      */
-    long timeTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, StepTimer timer) {
+    long scheduleTakeover(List<Due> due, ChannelState channel, Seen<ChannelOffer> self, DegradedHosts degraded, StepTimer timer) {
         boolean couldSend = channel.hasUnrefused(due, self);
         if (!couldSend) {
             // A message that the service refused counts as overdue only when both this host and the sender may try it again.
@@ -148,7 +148,7 @@ final class LocalChannel {
         boolean owes = timer.isDue(owedFrom);
         Takeover.Owed owed = null;
         if (owes) {
-            owed = new Takeover.Owed(channel.lastSent(), StallDetector.PATIENCE_MS);
+            owed = new Takeover.Owed(channel.lastSentClock(), StallDetector.TAKEOVER_MS);
         } else if (spec.kind() == ChannelSpec.Kind.PING) {
             owed = Takeover.suspected(channel.rotation, self, degraded);
         }
@@ -177,7 +177,7 @@ final class LocalChannel {
         }
         List<Due> batch = gathersBurst ? eligible : List.of(test.orElse(eligible.get(0)));
         if (test.isEmpty() && !traits.isReadByPeople() && spec.delayMs() == 0 && eligible.size() == due.size()) {
-            eligible.stream().skip(1).map(Due::notice).takeWhile(notice -> !notice.late()).forEach(following::add);
+            eligible.stream().skip(1).map(Due::notice).takeWhile(notice -> !notice.late()).forEach(queued::add);
         }
         covered = covered(due, batch);
         List<Notice> notices = batch.stream().map(Due::notice).toList();
@@ -220,11 +220,11 @@ final class LocalChannel {
                 .map(n -> n.asReminder(number)).toList();
     }
 
-    /** Starts sending the next message in {@link #following}, unless a request is running. */
-    Optional<Delivery.Send> proceed(Predicate<String> hushed) {
-        while (sending == null && !following.isEmpty()) {
-            Notice notice = following.remove();
-            if (notice.state() != State.REMINDER || !hushed.test(notice.alarm())) {
+    /** Starts sending the next message in {@link #queued}, unless a request is running. */
+    Optional<Delivery.Send> sendQueued(Predicate<String> silenced) {
+        while (sending == null && !queued.isEmpty()) {
+            Notice notice = queued.remove();
+            if (notice.state() != State.REMINDER || !silenced.test(notice.alarm())) {
                 covered = List.of(notice.key());
                 sending = new Delivery.Send(spec, List.of(notice));
                 return Optional.of(sending);

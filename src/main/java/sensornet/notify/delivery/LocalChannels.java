@@ -14,7 +14,7 @@ final class LocalChannels {
     private final Map<String, LocalChannel> options = new LinkedHashMap<>();
     private final Map<String, LocalChannel> people = new LinkedHashMap<>();
     /** The channel of each running request. The channel id is not enough, since a person keeps it when getting a new topic. */
-    private final Map<Delivery.Send, LocalChannel> underWay = new IdentityHashMap<>();
+    private final Map<Delivery.Send, LocalChannel> inFlight = new IdentityHashMap<>();
 
     /** @param traits the channels' traits, by channel id. Options without traits run no background tasks or connection checks */
     LocalChannels(List<ChannelSpec> own, Map<String, ChannelTraits> traits, TaskScheduler errands) {
@@ -42,7 +42,7 @@ final class LocalChannels {
     }
 
     /** Adds and removes people's channels to match the group's list. The remaining channels keep their timers, even if a delay changed. */
-    void follow(List<PersonChannel> ofGroup) {
+    void syncPeople(List<PersonChannel> ofGroup) {
         Map<String, PersonChannel> wanted = new LinkedHashMap<>();
         ofGroup.stream().filter(this::canServe).forEach(channel -> wanted.put(channel.id(), channel));
         for (LocalChannel local : List.copyOf(people.values())) {
@@ -75,15 +75,15 @@ final class LocalChannels {
     }
 
     void begun(List<Delivery.Send> sends) {
-        sends.forEach(send -> underWay.put(send, get(send.channel().id())));
+        sends.forEach(send -> inFlight.put(send, get(send.channel().id())));
     }
 
     /** Returns whether the request's channel was removed or replaced after the request began. */
     boolean isDropped(Delivery.Send send) {
-        return underWay.containsKey(send) && underWay.get(send) != get(send.channel().id());
+        return inFlight.containsKey(send) && inFlight.get(send) != get(send.channel().id());
     }
 
     void ended(Delivery.Send send) {
-        underWay.remove(send);
+        inFlight.remove(send);
     }
 }

@@ -33,13 +33,13 @@ public final class LostChannels {
     }
 
     /** Returns an edit for each command channel of this host's previous offer that is missing because the host lost its data. */
-    List<Edit> missingSince(Seen<ChannelOffer> former, Set<String> present) {
+    List<Edit> missingSince(Seen<ChannelOffer> former, Set<String> current) {
         if (onDisk.contains(former.clock())) {
             return List.of();
         }
         List<ChannelSpec> commands = former.value().channels().values().stream().map(ChannelOffer.Entry::spec)
                 .filter(spec -> spec.kind() == ChannelSpec.Kind.RUN).toList();
-        return commands.stream().map(ChannelSpec::id).filter(id -> !present.contains(id))
+        return commands.stream().map(ChannelSpec::id).filter(id -> !current.contains(id))
                 .map(id -> Edit.put(KIND, former.host() + " " + id, Map.of(CHANNEL, id,
                         Edit.SUMMARY, former.host() + " restarted without its data and lost channel " + id))).toList();
     }
@@ -62,6 +62,6 @@ public final class LostChannels {
                 .map(lost -> Finding.trouble("channel_gone", lost.field(CHANNEL), "no running host has channel " + lost.field(CHANNEL),
                         lost.host() + " restarted without its data and lost the channel. Add the channel there again with peer setup,"
                                 + " or run peer retire " + lost.field(CHANNEL) + " if it was removed on purpose")
-                        .meaning(ChannelSpec.spoken(lost.field(CHANNEL)) + " gets no alarms")).toList();
+                        .meaning(ChannelSpec.label(lost.field(CHANNEL)) + " gets no alarms")).toList();
     }
 }

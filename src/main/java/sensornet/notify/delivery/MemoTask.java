@@ -35,7 +35,7 @@ final class MemoTask implements BackgroundTask {
     private static final long LASTING_MS = 12 * 60 * MINUTE_MS;
     private static final long SUMMARY_MS = 7 * 24 * 60 * MINUTE_MS;
     /** The takeover timeout for a summary with an attached report. It is longer than generating and mailing the report may take. */
-    private static final long REPORT_MS = 8 * MINUTE_MS;
+    private static final long REPORT_TIMEOUT_MS = 8 * MINUTE_MS;
     /** How long an update waits for others. One tap may acknowledge many alarms, whose events arrive one by one. */
     private static final long GATHER_MS = 300;
     /** How long the memo about the end of a defrost waits for another such memo. The total wait is at most a minute. */
@@ -73,7 +73,7 @@ final class MemoTask implements BackgroundTask {
     private List<Seen<Update>> updates = List.of();
     private List<Seen<Memo>> memos = List.of();
     /** The edits to write once the memo being sent is delivered, by channel id. */
-    private final Map<String, List<Edit>> records = BoundedMap.of(MAX_CHANNELS);
+    private final Map<String, List<Edit>> pendingEdits = BoundedMap.of(MAX_CHANNELS);
 
     @Override
     public String key(ChannelSpec spec, ChannelTraits traits) {
@@ -86,14 +86,14 @@ final class MemoTask implements BackgroundTask {
     }
 
     @Override
-    public void read(Reading reading) {
+    public void read(LogbookRead reading) {
         updates = updateReaders.stream().flatMap(reader -> reading.of(reader).stream()).toList();
         memos = reading.of(memoReader);
     }
 
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
-        return !unsent(channel, state, now).isEmpty() || !untold(channel, state, now).isEmpty();
+        return !unsent(channel, state, now).isEmpty() || !unsentUpdates(channel, state, now).isEmpty();
     }
 
     private static String markKey(ChannelState channel, String about) {
@@ -136,13 +136,14 @@ final class MemoTask implements BackgroundTask {
         return memo.isSummary() && standsIn && state.marks.values().stream().noneMatch(mark -> mark.value().about().equals(memo.key()));
     }
 
-    private List<Seen<Update>> untold(ChannelState channel, DeliveryState state, long now) {
+    private List<Seen<Update>> unsentUpdates(ChannelState channel, DeliveryState state, long now) {
         List<Seen<Update>> fresh = !channel.traits.isReadByPeople() ? List.of() : updates.stream().filter(update -> {
             Seen<DoneMark> mark = state.marks.get(markKey(channel, update.value().mark()));
-            boolean isTold = mark != null && mark.value().value().equals(update.value().version());
-            return !isTold && now < update.since() + update.value().validMs();
+            boolean isSent = mark != null && mark.value().value().equals(update.value().version());
+            return !isSent && now < update.since() + update.value().validMs();
         }).toList();
-        Set<String> known = fresh.isEmpty() ? Set.of() : state.alarms.stream().filter(alarm -> !alarm.isOver() && channel.wasTold(alarm))
+        Set<String> known = fresh.isEmpty() ? Set.of()
+                : state.alarms.stream().filter(alarm -> !alarm.isOver() && channel.wasNotified(alarm))
                 .map(AlarmMessages::id).collect(Collectors.toSet());
         return fresh.stream().filter(update -> known.contains(update.value().alarm())).toList();
     }
@@ -159,11 +160,11 @@ final class MemoTask implements BackgroundTask {
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
-        List<Seen<Update>> untold = affordable(local, untold(channel, state, timer.now));
-        if (!untold.isEmpty()) {
-            long gatheredAt = untold.get(0).at() + GATHER_MS;
+        List<Seen<Update>> pending = affordable(local, unsentUpdates(channel, state, timer.now));
+        if (!pending.isEmpty()) {
+            long gatheredAt = pending.get(0).at() + GATHER_MS;
             timer.lookAgainAt(gatheredAt);
-            return timer.isDue(gatheredAt) ? Optional.of(announce(channel, untold)) : Optional.empty();
+            return timer.isDue(gatheredAt) ? Optional.of(announce(channel, pending)) : Optional.empty();
         }
         List<Memo> waiting = unsent(channel, state, timer.now).stream()
                 .filter(memo -> memo.isSummary() || local.throttle.quotaLeft >= RESERVE).toList();
@@ -184,7 +185,7 @@ final class MemoTask implements BackgroundTask {
     /** Sends one memo, or the ends of several defrosts as one message. */
     private Errand send(ChannelState channel, List<Memo> batch) {
         List<String> keys = batch.stream().map(Memo::key).toList();
-        records.put(channel.spec.id(), keys.stream().map(key -> new DoneMark(key, "").edit(markKey(channel, key))).toList());
+        pendingEdits.put(channel.spec.id(), keys.stream().map(key -> new DoneMark(key, "").edit(markKey(channel, key))).toList());
         if (batch.size() == 1) {
             return new Errand.Tell(batch.get(0));
         }
@@ -194,23 +195,24 @@ final class MemoTask implements BackgroundTask {
 
     /** Only summaries and alarm updates count as overdue, because the sender may skip other memos to save quota. */
     @Override
-    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> trackOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         ChannelState channel = state.channels.get(local.spec.id());
         List<Memo> summaries = unsent(channel, state, timer.now).stream().filter(Memo::isSummary).toList();
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
-                affordable(local, untold(channel, state, timer.now)).stream().map(update -> update.value().mark())).toList();
+                affordable(local, unsentUpdates(channel, state, timer.now)).stream().map(update -> update.value().mark())).toList();
         boolean hasReport = local.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
-        long patienceMs = hasReport ? REPORT_MS : StallDetector.PATIENCE_MS;
+        long patienceMs = hasReport ? REPORT_TIMEOUT_MS : StallDetector.TAKEOVER_MS;
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
     }
 
     /** Combines all updates that have the same title as the first into one message. */
-    private Errand announce(ChannelState channel, List<Seen<Update>> untold) {
-        Update first = untold.get(0).value();
-        List<Update> told = untold.stream().map(Seen::value).filter(update -> update.title().equals(first.title())).toList();
-        records.put(channel.spec.id(),
-                told.stream().map(update -> new DoneMark(update.alarm(), update.version()).edit(markKey(channel, update.mark()))).toList());
-        String text = told.stream().map(Update::line).distinct().collect(Collectors.joining("\n"));
+    private Errand announce(ChannelState channel, List<Seen<Update>> pending) {
+        Update first = pending.get(0).value();
+        List<Update> batch = pending.stream().map(Seen::value).filter(update -> update.title().equals(first.title())).toList();
+        pendingEdits.put(channel.spec.id(),
+                batch.stream().map(update -> new DoneMark(update.alarm(), update.version())
+                        .edit(markKey(channel, update.mark()))).toList());
+        String text = batch.stream().map(Update::line).distinct().collect(Collectors.joining("\n"));
         return new Errand.Tell(Memo.brief(Notice.digest(first.alarm() + first.version() + text), "", first.title(), text,
                 channel.spec.id()));
     }
@@ -218,15 +220,15 @@ final class MemoTask implements BackgroundTask {
     @Override
     public List<Edit> done(LocalChannel local, Errand errand, ServiceAnswer answer, long begunAt) {
         local.requests++;
-        return records.remove(local.spec.id());
+        return pendingEdits.remove(local.spec.id());
     }
 
     @Override
     public Stream<Edit> sweep(DeliveryState state, StepTimer timer) {
-        Set<String> present = new HashSet<>();
-        memos.forEach(memo -> present.add(memo.value().key()));
-        state.alarms.forEach(alarm -> present.add(alarm.id()));
-        List<Seen<DoneMark>> orphans = state.marks.values().stream().filter(mark -> !present.contains(mark.value().about())).toList();
+        Set<String> current = new HashSet<>();
+        memos.forEach(memo -> current.add(memo.value().key()));
+        state.alarms.forEach(alarm -> current.add(alarm.id()));
+        List<Seen<DoneMark>> orphans = state.marks.values().stream().filter(mark -> !current.contains(mark.value().about())).toList();
         Stream<Edit> oldMemos = timer.takeDue(memos, MemoTask::expiresAt).stream().map(memo -> Edit.remove(Memo.KIND, memo.key()));
         Stream<Edit> oldMarks = timer.takeDue(orphans, mark -> mark.at() + BRIEF_MS).stream()
                 .map(mark -> Edit.remove(DoneMark.KIND, mark.key()));

@@ -33,43 +33,43 @@ final class MessageThrottle {
     double quotaLeft = 1;
     private long lastRound = Long.MIN_VALUE;
     /** The steady time at which each alarm was last seen acknowledged or snoozed, by id. Kept until its next message is sent. */
-    private Map<String, Long> hushedAt = Map.of();
+    private Map<String, Long> silencedAt = Map.of();
     /** The steady time at which people were last notified, by alarm subject. */
-    private final Map<String, Long> toldAt = BoundedMap.of(MAX_SUBJECTS);
+    private final Map<String, Long> notifiedAt = BoundedMap.of(MAX_SUBJECTS);
 
     /** The last alarm or reminder sent, by subject. It is kept here because the logbook drops a reminder when its alarm ends. */
-    private final Map<String, Notice> lastHeard = BoundedMap.of(MAX_SUBJECTS);
+    private final Map<String, Notice> lastSent = BoundedMap.of(MAX_SUBJECTS);
     private Set<String> subjectsInAlarm = Set.of();
 
     /** Updates the throttle from the messages that any host has sent. Every host does this, since it may get the turn later. */
-    void observe(DeliveryState state, ChannelState channel, Predicate<String> hushed, long now) {
-        Map<String, Long> stillHushed = new HashMap<>();
+    void observe(DeliveryState state, ChannelState channel, Predicate<String> silenced, long now) {
+        Map<String, Long> stillSilenced = new HashMap<>();
         for (AlarmMessages alarm : state.alarms) {
             long sentAt = channel.sentAt(alarm.last());
             alarm.messages().stream().filter(message -> channel.sentAt(message) != Long.MIN_VALUE)
-                    .forEach(message -> noteHeard(message.value(), channel.sentAt(message)));
+                    .forEach(message -> noteSent(message.value(), channel.sentAt(message)));
             if (alarm.last().value().state() == State.REMINDER) {
                 lastRound = Math.max(lastRound, sentAt);
             }
-            long lastHushed = hushed.test(alarm.id()) ? now : hushedAt.getOrDefault(alarm.id(), Long.MIN_VALUE);
-            if (lastHushed > Long.MIN_VALUE && lastHushed >= sentAt) {
-                stillHushed.put(alarm.id(), lastHushed);
+            long lastSilenced = silenced.test(alarm.id()) ? now : silencedAt.getOrDefault(alarm.id(), Long.MIN_VALUE);
+            if (lastSilenced > Long.MIN_VALUE && lastSilenced >= sentAt) {
+                stillSilenced.put(alarm.id(), lastSilenced);
             }
         }
-        hushedAt = stillHushed;
+        silencedAt = stillSilenced;
         subjectsInAlarm = state.subjectsInAlarm;
     }
 
     /** Returns whether the alarm was acknowledged or snoozed since its last message. The end of a snooze has a reminder of its own. */
-    boolean wasHushed(String alarm) {
-        return hushedAt.containsKey(alarm);
+    boolean wasSilenced(String alarm) {
+        return silencedAt.containsKey(alarm);
     }
 
-    private void noteHeard(Notice notice, long sentAt) {
+    private void noteSent(Notice notice, long sentAt) {
         String subject = notice.subject();
-        boolean isNewest = toldAt.merge(subject, sentAt, Math::max) == sentAt;
+        boolean isNewest = notifiedAt.merge(subject, sentAt, Math::max) == sentAt;
         if (isNewest && notice.state() != State.CLEARED) {
-            lastHeard.put(subject, notice);
+            lastSent.put(subject, notice);
         }
     }
 
@@ -98,13 +98,13 @@ final class MessageThrottle {
         long pause = quotaLeft < RESERVE ? SLOWER_IN_RESERVE * ROUND_MS : ROUND_MS;
         List<Notice> notices = ofSubject.stream().map(Due::notice).toList();
         // Never delay a message that follows a snooze or an acknowledgement, or that ends an alarm unresolved.
-        if (notices.stream().anyMatch(notice -> notice.unresolved() || wasHushed(notice.alarm()))) {
+        if (notices.stream().anyMatch(notice -> notice.unresolved() || wasSilenced(notice.alarm()))) {
             return Long.MIN_VALUE;
         }
-        if (notices.stream().allMatch(this::isOvertakenAllClear)) {
+        if (notices.stream().allMatch(this::isOutdatedAllClear)) {
             return Long.MAX_VALUE;
         }
-        if (quotaLeft < SCARCE && notices.stream().anyMatch(this::isWorseThanLastHeard)) {
+        if (quotaLeft < SCARCE && notices.stream().anyMatch(this::isWorseThanLastSent)) {
             return Long.MIN_VALUE;
         }
         if (notices.stream().allMatch(notice -> notice.state() == State.REMINDER)) {
@@ -115,7 +115,7 @@ final class MessageThrottle {
         }
         Due last = ofSubject.get(ofSubject.size() - 1);
         boolean isOver = last.notice().state() == State.CLEARED;
-        long again = toldAt.getOrDefault(last.notice().subject(), Long.MIN_VALUE) + pause;
+        long again = notifiedAt.getOrDefault(last.notice().subject(), Long.MIN_VALUE) + pause;
         if (notices.get(0).state() == State.CLEARED) { // The recipient still believes that the alarm is open.
             return isOver ? last.at() + pause : Math.max(again, lastRound + pause);
         }
@@ -126,13 +126,13 @@ final class MessageThrottle {
      * Returns whether the notice is an all-clear for a subject that is in alarm again. It would be misleading, because an escalation
      * channel learns of the new alarm only after its delay, or never.
      */
-    private boolean isOvertakenAllClear(Notice notice) {
+    private boolean isOutdatedAllClear(Notice notice) {
         return notice.state() == State.CLEARED && subjectsInAlarm.contains(notice.subject());
     }
 
-    private boolean isWorseThanLastHeard(Notice notice) {
-        Notice heard = lastHeard.get(notice.subject());
-        return heard != null && notice.state() != State.CLEARED && notice.isStepWorseThan(heard);
+    private boolean isWorseThanLastSent(Notice notice) {
+        Notice previous = lastSent.get(notice.subject());
+        return previous != null && notice.state() != State.CLEARED && notice.isStepWorseThan(previous);
     }
 
     /**

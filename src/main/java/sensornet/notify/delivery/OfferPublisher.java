@@ -47,7 +47,7 @@ final class OfferPublisher {
             timer.lookAgainAt(nextOfferAt);
             return false;
         }
-        nextOfferAt = timer.now + Delivery.FULL_MS;
+        nextOfferAt = timer.now + Delivery.FULL_RETRY_MS;
         Map<String, ChannelOffer.Entry> entries = new LinkedHashMap<>();
         options.forEach((id, local) -> entries.put(id, new ChannelOffer.Entry(local.spec, firstClocks.getOrDefault(id, 0L), local.traits)));
         try {

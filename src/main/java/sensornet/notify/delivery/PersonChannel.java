@@ -39,11 +39,11 @@ record PersonChannel(Person person, ChannelOffer.Entry entry) {
     }
 
     /** Adds each person's channel to the offers that contain its base channel, if the host's release supports people. */
-    static List<Seen<ChannelOffer>> layOver(List<Seen<ChannelOffer>> offers, List<PersonChannel> people, Roster roster) {
-        return offers.stream().map(offer -> roster.withoutPeople().contains(offer.host()) ? offer : layOver(offer, people)).toList();
+    static List<Seen<ChannelOffer>> addTo(List<Seen<ChannelOffer>> offers, List<PersonChannel> people, Roster roster) {
+        return offers.stream().map(offer -> roster.withoutPeople().contains(offer.host()) ? offer : addTo(offer, people)).toList();
     }
 
-    private static Seen<ChannelOffer> layOver(Seen<ChannelOffer> seen, List<PersonChannel> people) {
+    private static Seen<ChannelOffer> addTo(Seen<ChannelOffer> seen, List<PersonChannel> people) {
         ChannelOffer offer = seen.value();
         Map<String, ChannelOffer.Entry> channels = new LinkedHashMap<>(offer.channels());
         for (PersonChannel channel : people) {
@@ -51,7 +51,7 @@ record PersonChannel(Person person, ChannelOffer.Entry entry) {
                 channels.put(channel.id(), channel.entry);
             }
         }
-        ChannelOffer withPeople = new ChannelOffer(channels, offer.checksConnections(), offer.tellsFaults());
+        ChannelOffer withPeople = new ChannelOffer(channels, offer.checksConnections(), offer.reportsFaults());
         return new Seen<>(seen.key(), seen.host(), seen.clock(), withPeople, seen.at(), seen.since());
     }
 

@@ -23,9 +23,9 @@ final class PersonCheck {
     /** The steady time of the next daily check, or {@link StepTimer#NEVER} while another host is responsible for it. */
     private long dailyAt = StepTimer.NEVER;
     /** Whether this host's last check of the person's channel found a problem, or the server has refused a request since. */
-    private boolean hasOwnTrouble;
+    private boolean hasOwnProblem;
     /** Whether any host has reported HTTP 403 for the person's channel. The server grants permissions per topic. */
-    private boolean areRightsInDoubt;
+    private boolean isAccessDenied;
 
     PersonCheck(LocalChannel local, ConnectionCheck own, ConnectionCheck base) {
         this.local = local;
@@ -34,8 +34,8 @@ final class PersonCheck {
     }
 
     /** Returns whether the base channel's result cannot be reused, so that the person's channel is checked like any other. */
-    private boolean standsAlone() {
-        return hasOwnTrouble || areRightsInDoubt || isDenial(base.lastResult().problem());
+    private boolean needsOwnCheck() {
+        return hasOwnProblem || isAccessDenied || isDenial(base.lastResult().problem());
     }
 
     private static boolean isDenial(String problem) {
@@ -47,8 +47,8 @@ final class PersonCheck {
         if (channel == null || !channel.isRunning()) {
             return Optional.empty();
         }
-        areRightsInDoubt = channel.written.values().stream().map(SendFault::problem).anyMatch(PersonCheck::isDenial);
-        if (standsAlone()) {
+        isAccessDenied = channel.reportedFaults.values().stream().map(SendFault::problem).anyMatch(PersonCheck::isDenial);
+        if (needsOwnCheck()) {
             return own.next(state, timer);
         }
         List<AlarmMessages> tests = own.unansweredTests(state, timer.now);
@@ -80,7 +80,7 @@ final class PersonCheck {
 
     /** Answers the tests that need no separate check with the base channel's result, since a test waits for every host. */
     List<Edit> answerTests(DeliveryState state, long offer, long now) {
-        if (standsAlone()) {
+        if (needsOwnCheck()) {
             return List.of();
         }
         return own.answer(own.unansweredTests(state, now).stream().filter(test -> !isAskedHere(test, state) && canAnswer(test)).toList(),
@@ -91,17 +91,17 @@ final class PersonCheck {
     void observe(SendResult result, boolean isCheck, long now) {
         if (isCheck) {
             boolean areButtonsRefused = result.retryAfterMs() > 0;
-            hasOwnTrouble = !result.isSent() || areButtonsRefused;
+            hasOwnProblem = !result.isSent() || areButtonsRefused;
             dailyAt = dailyAt == StepTimer.NEVER ? dailyAt : own.dailyAt(now);
         } else if (result.verdict() == SendResult.Verdict.REFUSED) {
-            hasOwnTrouble = true;
+            hasOwnProblem = true;
         } else {
             base.checkSoonAfter(result, now);
         }
     }
 
     /** Applies a finished check of the base channel to the person's channel, if it can be reused, and returns the logbook edits. */
-    List<Edit> follow(ConnectionCheck checked, long offer, long now) {
-        return checked == base && !standsAlone() && !own.isRunning() ? own.finished(base.lastResult(), offer, now) : List.of();
+    List<Edit> applyBaseResult(ConnectionCheck checked, long offer, long now) {
+        return checked == base && !needsOwnCheck() && !own.isRunning() ? own.finished(base.lastResult(), offer, now) : List.of();
     }
 }

@@ -19,7 +19,7 @@ import sensornet.logbook.LogbookEvent;
 @Internal
 public record PhoneAnswer(String target, long at, List<String> messages) {
     public static final String KIND = "notify.answer";
-    private static final int REMEMBERED = 12;
+    private static final int MAX_MESSAGES = 12;
 
     public PhoneAnswer {
         messages = List.copyOf(messages);
@@ -32,7 +32,7 @@ public record PhoneAnswer(String target, long at, List<String> messages) {
             return Optional.empty();
         }
         return Optional.of(new PhoneAnswer(target, at,
-                Stream.concat(Stream.of(message), before.messages.stream()).limit(REMEMBERED).toList()));
+                Stream.concat(Stream.of(message), before.messages.stream()).limit(MAX_MESSAGES).toList()));
     }
 
     public Edit edit() {

@@ -26,7 +26,7 @@ final class PushoverEmergencyTask implements BackgroundTask {
     /** The age at which an emergency is removed from the logbook. Pushover repeats a message for at most three hours. */
     private static final long FORGET_MS = 4 * 3_600_000L;
 
-    private final Predicate<String> hushed;
+    private final Predicate<String> silenced;
     private final KindReader<ServiceAnswer.Emergency> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Emergency(event.field("receipt"), List.of(event.field("alarms").split(" ")))));
     private List<Seen<ServiceAnswer.Emergency>> emergencies = List.of();
@@ -34,8 +34,8 @@ final class PushoverEmergencyTask implements BackgroundTask {
     private final Map<String, Long> pollAt = new HashMap<>();
     private final Map<String, Integer> polls = new HashMap<>();
 
-    PushoverEmergencyTask(Predicate<String> hushed) {
-        this.hushed = hushed;
+    PushoverEmergencyTask(Predicate<String> silenced) {
+        this.silenced = silenced;
     }
 
     static Edit begun(String target, ServiceAnswer.Emergency emergency) {
@@ -58,27 +58,27 @@ final class PushoverEmergencyTask implements BackgroundTask {
     }
 
     @Override
-    public void read(Reading reading) {
+    public void read(LogbookRead reading) {
         emergencies = reading.of(reader);
     }
 
-    private List<ServiceAnswer.Emergency> on(String target) {
+    private List<ServiceAnswer.Emergency> emergenciesFor(String target) {
         return emergencies.stream().filter(emergency -> emergency.key().startsWith(target + " ")).map(Seen::value).toList();
     }
 
     @Override
     public boolean hasWork(ChannelState channel, ChannelTraits traits, DeliveryState state, long now) {
-        return !on(traits.target()).isEmpty();
+        return !emergenciesFor(traits.target()).isEmpty();
     }
 
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
         String target = local.traits.target();
-        List<ServiceAnswer.Emergency> repeating = on(target);
-        Set<String> ringing = state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::id).filter(hushed.negate())
+        List<ServiceAnswer.Emergency> repeating = emergenciesFor(target);
+        Set<String> active = state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::id).filter(silenced.negate())
                 .collect(Collectors.toSet());
         for (ServiceAnswer.Emergency emergency : repeating) {
-            if (emergency.alarms().stream().noneMatch(ringing::contains)) {
+            if (emergency.alarms().stream().noneMatch(active::contains)) {
                 return Optional.of(new Errand.StopRepeats(emergency));
             }
         }

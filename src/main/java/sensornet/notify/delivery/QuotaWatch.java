@@ -14,7 +14,7 @@ import sensornet.notify.delivery.Delivery.Send;
  * filled the quota again.
  */
 final class QuotaWatch {
-    private static final long AGAIN_MS = 600_000;
+    private static final long POLL_MS = 600_000;
 
     private final LocalChannel local;
     private boolean isAsking;
@@ -26,7 +26,7 @@ final class QuotaWatch {
     }
 
     Optional<Send> next(StepTimer timer) {
-        long askAt = nextQuestionAt();
+        long askAt = nextQueryAt();
         if (!timer.isDue(askAt)) {
             timer.lookAgainAt(askAt);
             return Optional.empty();
@@ -37,20 +37,20 @@ final class QuotaWatch {
         return Optional.of(new Send(local.spec, List.of(), List.of(), new Errand.AskQuota()));
     }
 
-    private long nextQuestionAt() {
+    private long nextQueryAt() {
         if (isAsking) {
             return StepTimer.NEVER;
         }
         boolean hasUsedQuota = requests != local.requests;
-        if (hasUsedQuota || local.knowsQuotaOf < local.wantsQuotaOf) {
+        if (hasUsedQuota || local.quotaCheckedAt < local.quotaWantedAt) {
             return StepTimer.AT_ONCE;
         }
-        return local.throttle.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + AGAIN_MS;
+        return local.throttle.quotaLeft >= SCARCE ? StepTimer.NEVER : askedAt + POLL_MS;
     }
 
     void finished(SendResult result) {
         isAsking = false;
-        local.knowsQuotaOf = askedAt;
+        local.quotaCheckedAt = askedAt;
         if (result.answer() instanceof ServiceAnswer.Quota quota) {
             local.throttle.quotaLeft = quota.left();
         }

@@ -24,26 +24,26 @@ final class Reachability {
     private boolean isLost;
 
     /** Updates whether the owner is unreachable. That is never the case without channels, since no message is then expected. */
-    void observe(DeliveryState state, Predicate<String> hushed, StepTimer timer) {
+    void observe(DeliveryState state, Predicate<String> silenced, StepTimer timer) {
         List<ChannelState> channels = state.channels.values().stream().filter(c -> c.spec.kind() != ChannelSpec.Kind.PING).toList();
-        List<ChannelState> stuck = collectStuck(channels, state, hushed, timer);
+        List<ChannelState> stuck = collectStuck(channels, state, silenced, timer);
         Stream<List<ChannelState>> audiences = stuck.isEmpty() ? Stream.empty()
-                : Stream.concat(Stream.of(channels), ofUntoldAlarms(channels, state, hushed));
+                : Stream.concat(Stream.of(channels), ofUnsentAlarms(channels, state, silenced));
         List<List<Long>> progress = audiences.filter(audience -> !audience.isEmpty() && stuck.containsAll(audience)).distinct()
-                .map(audience -> audience.stream().map(ChannelState::lastSent).toList()).toList();
-        long lostAt = overdue.at(progress, WAIT_MS, timer.now);
+                .map(audience -> audience.stream().map(ChannelState::lastSentClock).toList()).toList();
+        long lostAt = overdue.overdueAt(progress, WAIT_MS, timer.now);
         timer.lookAgainAt(lostAt);
         isLost = timer.isDue(lostAt);
     }
 
     /** Returns the channels of each open, unreported alarm. Working channels that the alarm's rule excludes do not help. */
-    private static Stream<List<ChannelState>> ofUntoldAlarms(List<ChannelState> channels, DeliveryState state, Predicate<String> hushed) {
-        return state.alarms.stream().filter(alarm -> !alarm.isTest() && !alarm.isOver() && !hushed.test(alarm.id()))
-                .filter(alarm -> channels.stream().noneMatch(channel -> channel.wasTold(alarm)))
+    private static Stream<List<ChannelState>> ofUnsentAlarms(List<ChannelState> channels, DeliveryState state, Predicate<String> silenced) {
+        return state.alarms.stream().filter(alarm -> !alarm.isTest() && !alarm.isOver() && !silenced.test(alarm.id()))
+                .filter(alarm -> channels.stream().noneMatch(channel -> channel.wasNotified(alarm)))
                 .map(alarm -> channels.stream().filter(channel -> channel.concerns(alarm, state.route(alarm))).toList());
     }
 
-    private static List<ChannelState> collectStuck(List<ChannelState> channels, DeliveryState state, Predicate<String> hushed,
+    private static List<ChannelState> collectStuck(List<ChannelState> channels, DeliveryState state, Predicate<String> silenced,
             StepTimer timer) {
         List<ChannelState> stuck = new ArrayList<>();
         for (ChannelState channel : channels) {
@@ -51,7 +51,7 @@ final class Reachability {
                 stuck.add(channel);
                 continue;
             }
-            List<Due> unsent = channel.unsent(state, hushed, timer.now).stream()
+            List<Due> unsent = channel.unsent(state, silenced, timer.now).stream()
                     .filter(message -> message.notice().state() != Notice.State.TEST).toList();
             List<Due> due = timer.takeDue(unsent, Due::at);
             if (isStuckWith(due, channel)) {

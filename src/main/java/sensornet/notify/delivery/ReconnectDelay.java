@@ -21,19 +21,19 @@ final class ReconnectDelay {
     /** The pause between connection checks. Even if a check takes 10 s to time out, the hosts still have 10 s to reconnect. */
     private static final long CHECK_MS = 10_000;
     /** After this long a message is retried even if the checks fail, since a relay may fail the check but accept messages. */
-    private static final long LONGEST_MS = 300_000;
+    private static final long MAX_DELAY_MS = 300_000;
     /** The longest wait for missing-host alarms to clear after hosts reconnect. The watcher normally clears them sooner. */
-    private static final long AFTER_MEETING_MS = 25_000;
+    private static final long AFTER_RECONNECT_MS = 25_000;
 
     private DeliveryState state = DeliveryState.empty();
-    private long metAt = StepTimer.AT_ONCE;
+    private long reconnectedAt = StepTimer.AT_ONCE;
     private long triedAt;
-    private long cutOffUntil = StepTimer.AT_ONCE;
+    private long isolatedUntil = StepTimer.AT_ONCE;
     private long checkAt = StepTimer.NEVER;
 
     void observe(DeliveryState next, long now) {
         if (!state.roster.members().containsAll(next.roster.members())) {
-            metAt = now;
+            reconnectedAt = now;
         }
         state = next;
     }
@@ -48,18 +48,18 @@ final class ReconnectDelay {
             return;
         }
         noteResult(result, now);
-        if (!result.isSent() && now >= triedAt + LONGEST_MS) {
+        if (!result.isSent() && now >= triedAt + MAX_DELAY_MS) {
             // Retry the message now: right after a failed check, the network is least likely to have just returned.
-            cutOffUntil = now;
+            isolatedUntil = now;
             checkAt = StepTimer.NEVER;
         }
     }
 
     private void noteResult(SendResult result, long now) {
-        boolean isAlone = state.roster.members().size() == 1 && state.missesHosts();
+        boolean isAlone = state.roster.members().size() == 1 && state.hasMissingHosts();
         checkAt = StepTimer.NEVER;
-        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.isTooMany()) {
-            cutOffUntil = now + AFTER_FAILURE_MS;
+        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.isRateLimited()) {
+            isolatedUntil = now + AFTER_FAILURE_MS;
             checkAt = now + CHECK_MS;
         }
     }
@@ -81,16 +81,16 @@ final class ReconnectDelay {
     }
 
     private boolean wasPersonNotified(AlarmMessages alarm) {
-        return state.channels.values().stream().anyMatch(channel -> channel.traits.isReadByPeople() && channel.wasTold(alarm));
+        return state.channels.values().stream().anyMatch(channel -> channel.traits.isReadByPeople() && channel.wasNotified(alarm));
     }
 
     private long endsAt(Notice notice, Set<String> newAlarms) {
-        long ofCutOff = state.missesHosts() ? cutOffUntil : StepTimer.AT_ONCE;
+        long delayEnd = state.hasMissingHosts() ? isolatedUntil : StepTimer.AT_ONCE;
         if (!notice.details().missing().isEmpty()) {
             // After hosts reconnect, wait until all their alarms have cleared, so that one message reports the whole outage.
-            return Math.max(ofCutOff, state.callsAMemberMissing() ? metAt + AFTER_MEETING_MS : StepTimer.AT_ONCE);
+            return Math.max(delayEnd, state.reportsMemberMissing() ? reconnectedAt + AFTER_RECONNECT_MS : StepTimer.AT_ONCE);
         }
         boolean isOfOpenAlarm = notice.state() == State.RAISED || notice.state() == State.REMINDER;
-        return isOfOpenAlarm && !newAlarms.contains(notice.alarm()) ? ofCutOff : StepTimer.AT_ONCE;
+        return isOfOpenAlarm && !newAlarms.contains(notice.alarm()) ? delayEnd : StepTimer.AT_ONCE;
     }
 }

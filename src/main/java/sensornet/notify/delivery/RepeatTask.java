@@ -41,7 +41,7 @@ final class RepeatTask implements BackgroundTask {
     }
 
     @Override
-    public void read(Reading reading) {
+    public void read(LogbookRead reading) {
         wallMs = reading.wallMs();
     }
 
@@ -55,7 +55,7 @@ final class RepeatTask implements BackgroundTask {
     }
 
     private long dueAt(AlarmMessages alarm, ChannelState channel, DeliveryState state, long now) {
-        if (alarm.isOver() || !channel.wasTold(alarm) || !needsAnswer.test(alarm.id())) {
+        if (alarm.isOver() || !channel.wasNotified(alarm) || !needsAnswer.test(alarm.id())) {
             return StepTimer.NEVER;
         }
         long sentAt = alarm.messages().stream().filter(channel::isSent).mapToLong(channel::sentAt).min().orElseThrow();
@@ -72,7 +72,7 @@ final class RepeatTask implements BackgroundTask {
         List<Due> all = new ArrayList<>();
         for (AlarmMessages alarm : state.alarms) {
             long at = dueAt(alarm, channel, state, timer.now);
-            if (at != StepTimer.NEVER && !local.throttle.wasHushed(alarm.id())) {
+            if (at != StepTimer.NEVER && !local.throttle.wasSilenced(alarm.id())) {
                 all.add(new Due(alarm.last().value(), at));
             }
         }
@@ -82,9 +82,9 @@ final class RepeatTask implements BackgroundTask {
                 .map(repeat -> new Due(repeat.notice().asReminder(NUMBER), repeat.at())).toList();
         List<Due> due = local.reconnectDelay.admit(reminders, local.spec, timer);
         if (!due.isEmpty()) {
-            local.wantsQuotaOf = firstAt; // Refresh the quota, since another host may have sent the alarm.
+            local.quotaWantedAt = firstAt; // Refresh the quota, since another host may have sent the alarm.
         }
-        boolean hasQuota = local.knowsQuotaOf >= firstAt && local.throttle.quotaLeft >= SCARCE;
+        boolean hasQuota = local.quotaCheckedAt >= firstAt && local.throttle.quotaLeft >= SCARCE;
         return hasQuota ? due.stream().map(repeat -> repeat.notice().asReadAt(wallMs)).toList() : List.of();
     }
 
@@ -95,9 +95,9 @@ final class RepeatTask implements BackgroundTask {
     }
 
     @Override
-    public Optional<Takeover.Owed> watchOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
+    public Optional<Takeover.Owed> trackOwedWork(LocalChannel local, DeliveryState state, StepTimer timer) {
         return takeDue(local, state, timer).stream().findFirst()
-                .map(repeat -> new Takeover.Owed(repeat.alarm(), StallDetector.PATIENCE_MS));
+                .map(repeat -> new Takeover.Owed(repeat.alarm(), StallDetector.TAKEOVER_MS));
     }
 
     @Override

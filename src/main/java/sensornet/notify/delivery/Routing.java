@@ -27,9 +27,9 @@ final class Routing {
     /**
      * @param named the channels that the message is addressed to, whether or not a running host has them
      * @param lost the addressed names that no running host has. The {@code standIns} are notified instead, after {@code graceMs}
-     * @param taken the keys of the messages that the lost channels had already received
+     * @param delivered the keys of the messages that the lost channels had already received
      */
-    record Route(List<ChannelState> named, List<String> lost, List<ChannelState> standIns, long graceMs, Set<String> taken) {
+    record Route(List<ChannelState> named, List<String> lost, List<ChannelState> standIns, long graceMs, Set<String> delivered) {
 
         /**
          * Returns the channel's effective delay in milliseconds. A {@link Person}'s delay lets the owner respond first, so if the alarm
@@ -67,10 +67,10 @@ final class Routing {
         if (lost.isEmpty()) {
             return new Route(named, lost, List.of(), 0, Set.of());
         }
-        Set<String> taken = new HashSet<>();
+        Set<String> delivered = new HashSet<>();
         records.stream().map(Seen::value).filter(record -> record.verdict() == Verdict.SENT && (lost.contains(record.channel())
-                || lost.contains(record.channel().replaceFirst("(#\\d+|-[0-9a-f]{6})$", "")))).forEach(r -> taken.addAll(r.keys()));
-        return new Route(named, lost, standIns(named), named.stream().allMatch(ChannelState::isRunning) ? 0 : RESTART_MS, taken);
+                || lost.contains(record.channel().replaceFirst("(#\\d+|-[0-9a-f]{6})$", "")))).forEach(r -> delivered.addAll(r.keys()));
+        return new Route(named, lost, standIns(named), named.stream().allMatch(ChannelState::isRunning) ? 0 : RESTART_MS, delivered);
     }
 
     /** Returns the running channels of the best rank, or none if the message is already addressed to one of them. */

@@ -49,7 +49,7 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
     }
 
     /** Returns whether the server answered HTTP 429, Too Many Requests. */
-    boolean isTooMany() {
+    boolean isRateLimited() {
         return SendProblem.parse(problem).httpStatus() == 429;
     }
 

@@ -15,7 +15,7 @@ final class SharedPause {
     /** How long people's channels wait. It is a little longer than the pause after HTTP 429, so that the base channel goes first. */
     private static final long PAUSE_MS = 11_000;
     /** The interval between two people's attempts. It lets all hosts learn of a new rejection before the next attempt. */
-    private static final long APART_MS = 500;
+    private static final long SPACING_MS = 500;
     /** People's channels stop waiting for a base channel with more consecutive failures than this, since waiting does not help. */
     private static final int MAX_YIELDS = 3;
     private static final int MAX_BASES = 100;
@@ -43,7 +43,7 @@ final class SharedPause {
             if (pause != null) {
                 // The paused topic goes last, so that a topic that always fails does not block the others.
                 int place = Math.floorMod(i - targets.indexOf(pause.target) - 1, people.size());
-                state.channels.get(people.get(i).id()).yieldsUntil = pause.since + PAUSE_MS + place * APART_MS;
+                state.channels.get(people.get(i).id()).yieldsUntil = pause.since + PAUSE_MS + place * SPACING_MS;
             }
         }
     }

@@ -20,32 +20,32 @@ final class Takeover {
     }
 
     /**
-     * Updates the stall timer, which restarts with each new turn and any progress. Call this or {@link #rest} in every step.
+     * Updates the stall timer, which restarts with each new turn and any progress. Call this or {@link #reset} in every step.
      *
      * @param owed the outstanding work, or null if there is none
      * @return the steady time at which to take the turn, or {@link Long#MAX_VALUE} for never
      */
     long at(HostRotation rotation, Seen<ChannelOffer> self, Owed owed, long now) {
         if (owed == null) {
-            rest();
+            reset();
             return StepTimer.NEVER;
         }
         int place = 1 + rotation.after(rotation.sender().host()).indexOf(self);
-        return overdue.at(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
-                StallDetector.waitMs(place) * owed.patienceMs() / StallDetector.PATIENCE_MS, now);
+        return overdue.overdueAt(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
+                StallDetector.waitMs(place) * owed.patienceMs() / StallDetector.TAKEOVER_MS, now);
     }
 
     /** Triggers one quota query shortly before the takeover at {@code at}, because the other host may just be saving quota. */
     void askForQuotaBefore(long at, LocalChannel local, StepTimer timer) {
         if (at != askedBefore) {
-            timer.whenDue(at - StallDetector.PATIENCE_MS / 2, () -> {
+            timer.whenDue(at - StallDetector.TAKEOVER_MS / 2, () -> {
                 askedBefore = at;
                 local.requests++;
             });
         }
     }
 
-    void rest() {
+    void reset() {
         overdue.clear();
     }
 
@@ -56,6 +56,6 @@ final class Takeover {
     static Owed suspected(HostRotation rotation, Seen<ChannelOffer> self, DegradedHosts degraded) {
         DegradedHosts.Standing ofSender = degraded.standing(rotation.sender().host(), rotation.turnClock());
         boolean isBetter = degraded.standing(self.host(), 0).compareTo(ofSender) < 0;
-        return isBetter ? new Owed("", StallDetector.PATIENCE_MS / 4) : null; // Wait less, as detecting the fault took time.
+        return isBetter ? new Owed("", StallDetector.TAKEOVER_MS / 4) : null; // Wait less, as detecting the fault took time.
     }
 }

@@ -34,8 +34,8 @@ final class TaskScheduler {
     /** A stream of button taps counts as working if it has not failed within this time. */
     private static final long OPEN_MS = 25_000;
     /** Tasks back off longer than alarms by these factors: retries use requests that alarms need, and refusals tend to persist. */
-    private static final int SLOWER = 2;
-    private static final int SLOWER_IF_REFUSED = 30;
+    private static final int BACKOFF_FACTOR = 2;
+    private static final int REFUSED_BACKOFF_FACTOR = 30;
     private static final int MAX_EDITS = 500;
     /** The interval between the checks of different ntfy topics. A server allows few requests at a time, and alarms need them. */
     private static final long STAGGER_MS = 15_000;
@@ -68,7 +68,7 @@ final class TaskScheduler {
         /** The request in progress, or null. */
         Send running;
         long begunAt;
-        boolean isCalledOff;
+        boolean isCancelled;
         int failures;
         long notBefore = Long.MIN_VALUE;
         /** The edits that a full logbook rejected. The job pauses until they are written, or it would repeat its work. */
@@ -85,12 +85,12 @@ final class TaskScheduler {
         }
     }
 
-    TaskScheduler(Logbook logbook, Predicate<String> hushed, LongUnaryOperator allWellAt) {
+    TaskScheduler(Logbook logbook, Predicate<String> silenced, LongUnaryOperator allWellAt) {
         this.logbook = logbook;
         degraded = new DegradedHosts(logbook);
         dark = new DarkMessageTask(allWellAt);
-        tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new DrillTask(logbook, hushed),
-                new PushoverEmergencyTask(hushed), repeats);
+        tasks = List.of(new ButtonListenerTask(), dark, new MemoTask(), new DrillTask(logbook, silenced),
+                new PushoverEmergencyTask(silenced), repeats);
     }
 
     void add(LocalChannel local) {
@@ -129,7 +129,7 @@ final class TaskScheduler {
     }
 
     /** Reads the tasks' logbook entries, and adds the faults, marks, findings and task failures to {@code state}. */
-    void read(DeliveryState state, BackgroundTask.Reading reading) {
+    void read(DeliveryState state, BackgroundTask.LogbookRead reading) {
         turns = reading.of(turnReader);
         reading.of(faultReader).forEach(state::add);
         // Read marks before memos. A mark is removed after its memo, so the cleanup cannot make a sent memo look unsent.
@@ -154,7 +154,7 @@ final class TaskScheduler {
                 }
             }
         }
-        localChannels.values().forEach(local -> dark.delay(local).ifPresent(state.findings::add));
+        localChannels.values().forEach(local -> dark.delayFinding(local).ifPresent(state.findings::add));
         turns.stream().filter(turn -> rotations.containsKey(turn.key())).forEach(turn -> rotations.get(turn.key()).turn = turn);
         channelOf.forEach((key, channel) -> {
             if (rotations.get(key).isFailing()) {
@@ -192,7 +192,7 @@ final class TaskScheduler {
         HostRotation rotation = rotations.get(job.key);
         boolean hasTurn = rotation != null && isSelf(rotation.sender(), state);
         if (job.running != null && job.listens()) {
-            watchStream(job, hasTurn, state, timer);
+            superviseStream(job, hasTurn, state, timer);
         }
         long readyAt = readyAt(job, rotation, state, timer.now);
         timer.lookAgainAt(readyAt);
@@ -201,7 +201,7 @@ final class TaskScheduler {
             rotation.hosts.stream().filter(host -> isSelf(host, state)).forEach(self -> standBy(job, rotation, self, state, timer));
             return Optional.empty();
         }
-        job.takeover.rest();
+        job.takeover.reset();
         if (!isReady) {
             return Optional.empty();
         }
@@ -209,7 +209,7 @@ final class TaskScheduler {
                 .map(errand -> new Send(job.local.spec, List.of(), job.task == repeats ? job.local.repeating : List.of(), errand))
                 .orElse(null);
         job.begunAt = timer.now;
-        job.isCalledOff = false;
+        job.isCancelled = false;
         if (job.listens()) {
             timer.lookAgainAt(job.begunAt + OPEN_MS);
         }
@@ -221,9 +221,9 @@ final class TaskScheduler {
     }
 
     /** Supervises the open-ended stream of button taps: cancels it if necessary, or records that it works again. */
-    private void watchStream(Job job, boolean hasTurn, DeliveryState state, StepTimer timer) {
+    private void superviseStream(Job job, boolean hasTurn, DeliveryState state, StepTimer timer) {
         // Also cancel after catching up on an alarm: taps for it were ignored while it was unknown, and a new stream replays them.
-        job.isCalledOff |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
+        job.isCancelled |= !hasTurn || state.alarms.stream().filter(alarm -> !alarm.isOver()).map(AlarmMessages::first)
                 .anyMatch(raised -> raised.at() > job.begunAt && raised.since() < raised.at());
         if (hasTurn && rotations.get(job.key).isFailing()) {
             timer.whenDue(job.begunAt + OPEN_MS, () -> succeeded(job));
@@ -231,7 +231,7 @@ final class TaskScheduler {
     }
 
     private void standBy(Job job, HostRotation rotation, Seen<ChannelOffer> self, DeliveryState state, StepTimer timer) {
-        Optional<Takeover.Owed> owed = job.task.watchOwedWork(job.local, state, timer);
+        Optional<Takeover.Owed> owed = job.task.trackOwedWork(job.local, state, timer);
         long at = job.takeover.at(rotation, self, owed.orElseGet(() -> Takeover.suspected(rotation, self, degraded)), timer.now);
         if (owed.isPresent()) {
             job.takeover.askForQuotaBefore(at, job.local, timer);
@@ -267,8 +267,8 @@ final class TaskScheduler {
         return turns;
     }
 
-    boolean isCalledOff(Send send) {
-        return jobs.values().stream().anyMatch(job -> job.isCalledOff && send.equals(job.running));
+    boolean isCancelled(Send send) {
+        return jobs.values().stream().anyMatch(job -> job.isCancelled && send.equals(job.running));
     }
 
     /** Handles the result of any request. That includes alarms, which update the faults and may start a Pushover emergency. */
@@ -279,7 +279,7 @@ final class TaskScheduler {
             append(isCheck ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
             Optional.ofNullable(peopleChecks.get(send.channel().id())).ifPresent(person -> person.observe(result, isCheck, now));
             if (isCheck) {
-                peopleChecks.values().forEach(person -> append(person.follow(check, offer, now)));
+                peopleChecks.values().forEach(person -> append(person.applyBaseResult(check, offer, now)));
             }
         }
         if (send.errand() instanceof Errand.AskQuota) {
@@ -295,7 +295,7 @@ final class TaskScheduler {
         Errand errand = job.running.errand();
         job.running = null;
         job.task.ended(job.local, result, now);
-        if (job.isCalledOff) {
+        if (job.isCancelled) {
             return;
         }
         if (result.isSent()) {
@@ -305,8 +305,8 @@ final class TaskScheduler {
         }
         HostRotation rotation = rotations.getOrDefault(job.key, new HostRotation());
         job.failures = Math.max(rotation.hosts.size() > 1 ? 0 : job.failures, rotation.failure().failures()) + 1;
-        int slower = result.verdict() == Verdict.FAILED ? SLOWER : SLOWER_IF_REFUSED;
-        long backoff = Turn.backoffMs(job.failures, rotation.hosts.size()) * slower;
+        int factor = result.verdict() == Verdict.FAILED ? BACKOFF_FACTOR : REFUSED_BACKOFF_FACTOR;
+        long backoff = Turn.backoffMs(job.failures, rotation.hosts.size()) * factor;
         job.notBefore = now + Math.max(FULL_MS, Math.max(backoff, Turn.holdMs(result)));
         SendResult named = new SendResult(result.verdict(), job.task.name() + ": " + result.problem(), result.retryAfterMs());
         rotation.afterFailure(logbook.roster().self(), job.failures, backoff, named, job.local.traits.target())

@@ -49,7 +49,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
 
     /** Returns whether the service is only briefly rate limiting. This host is not at fault, and a test can wait for the retry. */
     static boolean isBriefPause(SendResult result) {
-        return result.isTooMany() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
+        return result.isRateLimited() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
     }
 
     /** Returns this turn for another host, without the backoff, and with {@code elapsedMs} deducted from the service's pause. */

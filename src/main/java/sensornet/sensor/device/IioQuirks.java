@@ -22,12 +22,12 @@ record IioQuirks(String chip) {
      * The threshold between the two units: affected chips have a scale of at most 0.0625 in degrees or percent, but above 1 in thousandths.
      */
     private static final BigDecimal LARGEST_STEP = new BigDecimal("0.1");
-    private static final BigDecimal MOST_KILOPASCALS = BigDecimal.valueOf(200);
+    private static final BigDecimal MAX_KILOPASCALS = BigDecimal.valueOf(200);
     private static final BigDecimal ICP10100_OFFSET = BigDecimal.valueOf(-45_000);
 
     private static final Further CO2_FRACTION = new Further("co2", "_ppm", 6);
     private static final Further VOC_FRACTION = new Further("voc", "_ppb", 9);
-    private static final Map<String, Further> FURTHER = Map.of(
+    private static final Map<String, Further> EXTRA_FIELDS = Map.of(
             "sgp40 in_concentration", new Further("voc", "_index", 0),
             "sgp40 in_resistance", new Further("resistance", "_raw", 0), // ticks on a logarithmic scale
             // These chips report concentrations as a fraction of 1, not in percent.
@@ -64,14 +64,14 @@ record IioQuirks(String chip) {
         if (!chip.startsWith("bme68")) {
             return value;
         }
-        if (quantity == Quantity.PRESSURE && value.compareTo(MOST_KILOPASCALS) > 0) {
+        if (quantity == Quantity.PRESSURE && value.compareTo(MAX_KILOPASCALS) > 0) {
             return value.movePointLeft(1);
         }
         return quantity == Quantity.TEMPERATURE && value.scale() > 0 ? value.movePointRight(3) : value;
     }
 
     Further further(IioChannel channel, IioType type) {
-        return FURTHER.getOrDefault(chip + ' ' + channel.name(),
+        return EXTRA_FIELDS.getOrDefault(chip + ' ' + channel.name(),
                 new Further(channel.word(type.word), type.unit(channel.modifier()), type.shift(channel.modifier())));
     }
 }

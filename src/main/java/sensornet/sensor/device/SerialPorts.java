@@ -23,8 +23,8 @@ final class SerialPorts {
         for (Path port : ports) {
             String name = Sysfs.realName(port);
             if (!name.isEmpty() && seen.add(name)) {
-                String trouble = Files.isReadable(port) ? "" : "this user may not read it: add the user to the group dialout";
-                found.add(new HostSensors.Found("serial", name, "", "", "", Collections.emptySortedMap(), trouble,
+                String problem = Files.isReadable(port) ? "" : "this user may not read it: add the user to the group dialout";
+                found.add(new HostSensors.Found("serial", name, "", "", "", Collections.emptySortedMap(), problem,
                         "serial:" + port + "@9600"));
             }
         }

@@ -29,10 +29,10 @@ final class Admissions {
     private static final int WINDOW_DIVISOR = 20;
     private static final int JOINING_WINDOW_DIVISOR = 1000;
     /** While the group is unreachable, at least this many new ids may be pending before a source blocks. */
-    private static final int LEAST_STALLED_WINDOW = 100;
+    private static final int MIN_STALLED_WINDOW = 100;
     /** The pause between directory listings, as a multiple of the time that the last listing took. */
     private static final int PAUSE_FACTOR = 10;
-    private static final long LEAST_PAUSE_NANOS = 5_000_000;
+    private static final long MIN_PAUSE_NANOS = 5_000_000;
 
     enum Verdict {
         ADMITTED, FULL,
@@ -82,7 +82,7 @@ final class Admissions {
         if (isFull) {
             return Verdict.FULL;
         }
-        if (mayWait && !isCurrent && pending.size() >= Math.max(LEAST_STALLED_WINDOW, max / WINDOW_DIVISOR)) {
+        if (mayWait && !isCurrent && pending.size() >= Math.max(MIN_STALLED_WINDOW, max / WINDOW_DIVISOR)) {
             return Verdict.WAIT; // Otherwise a host that is slow to join could double the group's number of sensors.
         }
         pending.put(id, nanos.getAsLong());
@@ -119,6 +119,6 @@ final class Admissions {
         }
         isStalled = isStalled && (!current || !pending.isEmpty());
         long end = nanos.getAsLong();
-        nextListing = end + Math.max(LEAST_PAUSE_NANOS, PAUSE_FACTOR * (end - start));
+        nextListing = end + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * (end - start));
     }
 }

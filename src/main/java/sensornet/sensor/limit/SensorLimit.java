@@ -48,7 +48,7 @@ public final class SensorLimit {
     }
 
     private final int max;
-    private final Admissions count;
+    private final Admissions admissions;
     private final LongSupplier nanos;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 1, Duration.ofHours(1));
     private final AtomicLong overLimit = new AtomicLong();
@@ -66,13 +66,13 @@ public final class SensorLimit {
 
     SensorLimit(Path directory, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
         this.max = max;
-        this.count = new Admissions(new RecordedIds(directory), max, caughtUp, nanos);
+        this.admissions = new Admissions(new RecordedIds(directory), max, caughtUp, nanos);
         this.nanos = nanos;
     }
 
     /** Sets which ids to refuse. The predicate's results are cached, so call this method again whenever they change. */
     public void stopRecording(Predicate<String> ids) {
-        rules.set(new Rules(ids, count.generation()));
+        rules.set(new Rules(ids, admissions.generation()));
     }
 
     /**
@@ -95,7 +95,7 @@ public final class SensorLimit {
     }
 
     private List<Refusal> submit(byte[] payloads, ReadingSink outbox, Duration patience, boolean mayBlock) throws InterruptedException {
-        int generation = count.generation();
+        int generation = admissions.generation();
         Rules now = rules.updateAndGet(old -> old.generation == generation ? old : new Rules(old.stopped, generation));
         List<Refusal> refused = new ArrayList<>();
         AdmittedBatch batch = new AdmittedBatch(payloads, outbox);
@@ -107,7 +107,7 @@ public final class SensorLimit {
             if (cached == null || !Arrays.equals(cached, 0, cached.length, payloads, from + ID_START, idEnd)) {
                 byte[] id = Arrays.copyOfRange(payloads, from + ID_START, idEnd);
                 String sensor = new String(id, StandardCharsets.US_ASCII);
-                Refusal.Reason reason = judge(sensor, now, batch, patience, mayBlock);
+                Refusal.Reason reason = refusalReason(sensor, now, batch, patience, mayBlock);
                 if (reason != null) {
                     refused.add(new Refusal(index, sensor, reason));
                     from = end + 1;
@@ -123,13 +123,13 @@ public final class SensorLimit {
     }
 
     /** Returns why the sensor is refused, or null if it is admitted. */
-    private Refusal.Reason judge(String sensor, Rules now, AdmittedBatch batch, Duration patience, boolean mayBlock)
+    private Refusal.Reason refusalReason(String sensor, Rules now, AdmittedBatch batch, Duration patience, boolean mayBlock)
             throws InterruptedException {
         if (now.stopped.test(sensor)) {
             stopped.incrementAndGet();
             return Refusal.Reason.RECORDING_STOPPED;
         }
-        Admissions.Verdict verdict = count.admit(sensor, !patience.isZero());
+        Admissions.Verdict verdict = admissions.admit(sensor, !patience.isZero());
         if (verdict == Admissions.Verdict.WAIT) {
             batch.flush(); // The batch may hold the pending ids whose files the wait depends on.
             verdict = await(sensor, patience, mayBlock);
@@ -139,7 +139,7 @@ public final class SensorLimit {
         }
         overLimit.incrementAndGet();
         last = new LastRefusal(sensor, nanos.getAsLong());
-        log.warn("full", "Sensor " + sensor + " is not recorded: " + wayOut());
+        log.warn("full", "Sensor " + sensor + " is not recorded: " + advice());
         return Refusal.Reason.TOO_MANY_SENSORS;
     }
 
@@ -147,14 +147,14 @@ public final class SensorLimit {
         long began = nanos.getAsLong();
         while (nanos.getAsLong() - began < patience.toNanos()) {
             Thread.sleep(WAIT_MILLIS);
-            Admissions.Verdict verdict = count.admit(sensor, true);
+            Admissions.Verdict verdict = admissions.admit(sensor, true);
             if (verdict != Admissions.Verdict.WAIT) {
                 return verdict;
             }
         }
-        count.stalled();
-        Admissions.Verdict verdict = count.admit(sensor, mayBlock);
-        for (; verdict == Admissions.Verdict.WAIT; verdict = count.admit(sensor, true)) {
+        admissions.stalled();
+        Admissions.Verdict verdict = admissions.admit(sensor, mayBlock);
+        for (; verdict == Admissions.Verdict.WAIT; verdict = admissions.admit(sensor, true)) {
             Thread.sleep(BLOCKED_MILLIS);
         }
         return verdict;
@@ -173,10 +173,10 @@ public final class SensorLimit {
         }
         long n = overLimit.get();
         return (n == 1 ? "1 reading of a new sensor was" : n + " readings of new sensors were") + " refused, most recently from "
-                + refusal.sensor + ": " + wayOut();
+                + refusal.sensor + ": " + advice();
     }
 
-    private String wayOut() {
+    private String advice() {
         return "the record has reached --max-sensors " + max + ". Existing sensors go on. Keep unwanted ids out at their source"
                 + " (rtl_433 -R) or with peer hide PATTERN --stop-recording."
                 + " To make room, let old ones expire with --keep-for, or raise --max-sensors";

@@ -87,12 +87,12 @@ public record BluetoothRadio(Path sysfs, String python) {
         if (!IS_LINUX) {
             return new Check(hardwareProblem().stream().toList(), "");
         }
-        ToolOutput said = ToolOutput.of(Duration.ofMinutes(2), python, script(), "--check");
-        String last = said.text().substring(said.text().lastIndexOf('\n') + 1);
+        ToolOutput output = ToolOutput.of(Duration.ofMinutes(2), python, script(), "--check");
+        String last = output.text().substring(output.text().lastIndexOf('\n') + 1);
         List<String> problems = new ArrayList<>(hardwareProblem().stream().toList());
-        if (!said.succeeded()) {
-            problems.add(said.equals(ToolOutput.missing(python)) ? NO_PYTHON : last);
+        if (!output.succeeded()) {
+            problems.add(output.equals(ToolOutput.missing(python)) ? NO_PYTHON : last);
         }
-        return new Check(problems, said.succeeded() ? last : "");
+        return new Check(problems, output.succeeded() ? last : "");
     }
 }

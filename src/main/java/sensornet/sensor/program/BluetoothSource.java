@@ -34,7 +34,7 @@ public final class BluetoothSource implements SensorSource {
     private final ProgramLines lines;
     private final SensorProgram runs;
     /** The script's last stderr line other than a status message, or null. Reported as the reason if the script exits. */
-    private volatile String lastWords;
+    private volatile String lastError;
     /** The reasons why the script last failed. Empty while the script is listening, even if it receives nothing. */
     private volatile List<String> problems = List.of();
 
@@ -44,7 +44,7 @@ public final class BluetoothSource implements SensorSource {
         spells = new Spells(id, LOG::warn, LOG::info);
         lines = new ProgramLines(setup, new Gate(id, id, () -> Ranges.PROGRAM, setup.options(), spells), LOG::warn, LOG::info);
         String command = "exec python3 '" + BluetoothRadio.script().replace("'", "'\\''") + "' " + setup.argument();
-        runs = new SensorProgram(id, command, this::said);
+        runs = new SensorProgram(id, command, this::onStderr);
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class BluetoothSource implements SensorSource {
 
     /** Runs the script until it exits, and returns the reason for the exit. */
     private String listen(ReadingSink sink) throws InterruptedException {
-        lastWords = null;
+        lastError = null;
         try {
             Program script = runs.start();
             if (script == null) {
@@ -80,20 +80,20 @@ public final class BluetoothSource implements SensorSource {
             if (ending.startsWith("exit code " + NOT_FOUND)) {
                 return BluetoothRadio.NO_PYTHON;
             }
-            return lastWords == null ? "the script has ended (" + ending + "), and is started again" : lastWords;
+            return lastError == null ? "the script has ended (" + ending + "), and is started again" : lastError;
         } catch (IOException e) {
             return "the script cannot be started: " + Texts.reason(e);
         }
     }
 
-    private void said(String line) {
+    private void onStderr(String line) {
         Matcher found = FOUND.matcher(line);
         if (found.matches()) {
             BluetoothIds.noteModel(setup.options().choices(), found.group(1), found.group(2));
         } else if (line.startsWith("listening")) {
             problems = List.of();
         } else if (!line.startsWith("left out")) {
-            lastWords = line;
+            lastError = line;
             return;
         }
         LOG.info("Sensor {}: {}", setup.sensor(), line);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class FromSecondLine extends FilterInputStream {
     static final long SILENCE_NANOS = 300_000_000;
 
-    private static final int LONGEST_HEADER = 1000;
+    private static final int MAX_HEADER_BYTES = 1000;
     private static final Pattern NUMBER = Pattern.compile("(?<!\\w)\\d");
 
     private final LongSupplier nanos;
@@ -48,11 +48,11 @@ final class FromSecondLine extends FilterInputStream {
             boolean isAfterSilence = nanos.getAsLong() - opened >= SILENCE_NANOS;
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             for (; c >= 0 && c != '\n'; c = in.read()) {
-                if (line.size() < LONGEST_HEADER) {
+                if (line.size() < MAX_HEADER_BYTES) {
                     line.write(c);
                 }
             }
-            boolean isHeader = isAfterSilence && c >= 0 && line.size() < LONGEST_HEADER
+            boolean isHeader = isAfterSilence && c >= 0 && line.size() < MAX_HEADER_BYTES
                     && !NUMBER.matcher(line.toString(StandardCharsets.ISO_8859_1)).find();
             line.write('\n');
             header = new ByteArrayInputStream(isHeader ? line.toByteArray() : new byte[0]);

@@ -5,7 +5,7 @@ import sensornet.sensor.source.Texts;
 
 /** The argument of {@code serial:DEVICE[@BAUD]}. It is parsed before logging is set up, so this class must have no logger. */
 public record SerialPort(String device, int baud) {
-    private static final int USUAL_BAUD = 9600;
+    private static final int DEFAULT_BAUD = 9600;
     /** The accepted baud rates, which {@code stty} can set on Linux. */
     private static final List<String> RATES = List.of("300", "600", "1200", "1800", "2400", "4800", "9600", "19200", "38400", "57600",
             "115200", "230400", "460800", "500000", "576000", "921600", "1000000", "1500000", "2000000", "3000000");
@@ -14,7 +14,7 @@ public record SerialPort(String device, int baud) {
     public static SerialPort parse(String argument) {
         int at = argument.lastIndexOf('@');
         if (at <= argument.lastIndexOf('/')) {
-            return new SerialPort(argument, USUAL_BAUD);
+            return new SerialPort(argument, DEFAULT_BAUD);
         }
         String baud = argument.substring(at + 1);
         if (at == 0) {

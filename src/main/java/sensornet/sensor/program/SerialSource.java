@@ -21,13 +21,13 @@ import sensornet.sensor.text.ProgramLines;
 /** The source {@code serial:DEVICE[@BAUD]}: reads lines from a serial port, and reopens the port when its device reconnects. */
 public final class SerialSource implements SensorSource {
     private static final Logger LOG = LoggerFactory.getLogger(SerialSource.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final String PORT = "its port";
 
     private final String sensor;
     private final SerialPort port;
     /** How long the device may send nothing before the port is reopened, or null for no limit. */
-    private final Duration silence;
+    private final Duration idleTimeout;
     private final Spells spells;
     private final ProgramLines lines;
     private final SensorProgram runs;
@@ -39,7 +39,7 @@ public final class SerialSource implements SensorSource {
     public SerialSource(SourceSetup setup) {
         sensor = setup.sensor();
         port = SerialPort.parse(setup.argument());
-        silence = setup.options().timeLimit(sensor, sensor);
+        idleTimeout = setup.options().timeLimit(sensor, sensor);
         spells = new Spells(sensor, LOG::warn, LOG::info);
         lines = new ProgramLines(setup, new Gate(sensor, sensor, () -> Ranges.PROGRAM, setup.options(), spells), LOG::warn, LOG::info);
         runs = new SensorProgram(sensor, port.command(), Duration.ofHours(1));
@@ -52,7 +52,7 @@ public final class SerialSource implements SensorSource {
         }
         File device = new File(port.device());
         while (!runs.isStopped()) {
-            Duration pause = LOOK_AGAIN;
+            Duration pause = RETRY_INTERVAL;
             if (!device.canRead()) {
                 backoff = new Backoff();
                 report(device.exists() ? "may not be read: add this user to the group dialout" + Sandbox.hint()
@@ -84,8 +84,8 @@ public final class SerialSource implements SensorSource {
         // Always discard an unterminated last line: unplugging has truncated it, even if cat exits with 0.
         LinePump pump = new LinePump("Sensor " + sensor, new FromSecondLine(program.stdout(), System::nanoTime), new PortLines(),
                 () -> false);
-        count(pump);
-        Thread watch = silence == null ? null : FollowSource.watch(sensor, port.device(), silence, program, pump);
+        switchPump(pump);
+        Thread watchdog = idleTimeout == null ? null : FollowSource.watch(sensor, port.device(), idleTimeout, program, pump);
         try {
             String ending = FollowSource.follow(program, pump, (payloads, count) -> {
                 spells.good(PORT, "readings come");
@@ -95,8 +95,8 @@ public final class SerialSource implements SensorSource {
                 report("was unplugged or cannot be read (" + ending + "); it is opened again");
             }
         } finally {
-            if (watch != null) {
-                watch.interrupt();
+            if (watchdog != null) {
+                watchdog.interrupt();
             }
         }
         return pump.lines() > 0;
@@ -121,14 +121,14 @@ public final class SerialSource implements SensorSource {
     }
 
     /** Reports a problem with the port, unless it repeats the latest problem. */
-    private void report(String trouble) {
-        String message = port.device() + " " + trouble;
+    private void report(String problem) {
+        String message = port.device() + " " + problem;
         if (!message.equals(spells.latest())) {
             spells.bad(PORT, message);
         }
     }
 
-    private synchronized void count(LinePump next) {
+    private synchronized void switchPump(LinePump next) {
         badLines += running == null ? 0 : running.badLines();
         running = next;
     }

@@ -20,13 +20,13 @@ import sensornet.payload.QuantityNames;
 public record RecordedIds(Path directory) {
     private static final String SUFFIX = ".csv";
     /** The suffix that the store uses while the normal file name is taken, as can happen on a case-insensitive file system. */
-    private static final String BESIDE = SUFFIX + LiveFiles.BESIDE;
+    private static final String FALLBACK_SUFFIX = SUFFIX + LiveFiles.BESIDE;
     /** The number of recent rows to inspect. One row is not enough, because some devices send each quantity separately. */
-    private static final int NEWEST = 200;
+    private static final int RECENT_ROWS = 200;
 
     /** Returns whether the sensor has a CSV file. The id must be valid. */
     public boolean has(String id) {
-        return directory.resolve(id + SUFFIX).toFile().exists() || directory.resolve(id + BESIDE).toFile().exists();
+        return directory.resolve(id + SUFFIX).toFile().exists() || directory.resolve(id + FALLBACK_SUFFIX).toFile().exists();
     }
 
     /** Returns the names of the sensor's extra columns, or an empty set if it has no readable file. */
@@ -36,20 +36,20 @@ public record RecordedIds(Path directory) {
 
     /** Returns the main quantities that have values in the sensor's newest rows. */
     Set<Quantity> measured(String id) {
-        return read(id, file -> file.newestRows(NEWEST, -1).stream().flatMap(row -> Stream.of(Quantity.values())
+        return read(id, file -> file.newestRows(RECENT_ROWS, -1).stream().flatMap(row -> Stream.of(Quantity.values())
                 .filter(each -> !row.values().get(each.ordinal()).isEmpty())).collect(Collectors.toSet()));
     }
 
-    private interface Question<T> {
+    private interface FileQuery<T> {
         Set<T> ask(SensorFile file) throws IOException;
     }
 
-    private <T> Set<T> read(String id, Question<T> question) {
+    private <T> Set<T> read(String id, FileQuery<T> query) {
         if (!SensorIds.isValid(id) || !has(id)) {
             return Set.of();
         }
         try (SensorFile file = new SensorFile(directory.resolve(id + SUFFIX))) {
-            return question.ask(file);
+            return query.ask(file);
         } catch (IOException e) {
             return Set.of(); // The file has just expired, or there is a disk error that the store will report.
         }
@@ -61,7 +61,7 @@ public record RecordedIds(Path directory) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 String name = file.toFile().getName();
-                if (name.endsWith(SUFFIX) || name.endsWith(BESIDE)) {
+                if (name.endsWith(SUFFIX) || name.endsWith(FALLBACK_SUFFIX)) {
                     ids.add(name.substring(0, name.lastIndexOf(SUFFIX)));
                 }
             }

@@ -35,7 +35,7 @@ final class ColumnOffers {
     private static final Pattern SETTING = Pattern.compile("wait|time|timer|duration|control|ctrl|fan|relay|switch|state|on|off|sensors"
             + "|sensitivity");
     /** Matches words that mark the measured value, such as "current". Omits "pv", which beside a plain temperature means a solar panel. */
-    static final Pattern PRESENT = Pattern.compile("(?!pv)(?:curr?|" + TitleWords.MEASURED + ")");
+    static final Pattern MEASURED_WORD = Pattern.compile("(?!pv)(?:curr?|" + TitleWords.MEASURED + ")");
 
     /** Why a field qualifies for a main column, from the weakest reason to the strongest. */
     enum Reason { ELECTRONICS, TITLE, INNER_NAME, NAME }
@@ -74,7 +74,8 @@ final class ColumnOffers {
          */
         boolean isSetPointOf(Offer other) {
             boolean mayBePair = reason != Reason.TITLE && other.reason == Reason.TITLE && other.isFor(unit.quantity());
-            return mayBePair && other.title().qualifiers().size() == 1 && other.title().says(PRESENT) && object().equals(other.object());
+            return mayBePair && other.title().qualifiers().size() == 1 && other.title().hasQualifier(MEASURED_WORD)
+                    && object().equals(other.object());
         }
 
         /** Returns whether the other field is the same measurement in a different unit. */
@@ -128,7 +129,7 @@ final class ColumnOffers {
     private final SetPoints setPoints;
 
     /** A line's candidates for the main columns in field order, and the candidates that were rejected as set points. */
-    record Offers(List<Offer> open, List<Offer> setPoints) {
+    record Offers(List<Offer> candidates, List<Offer> setPoints) {
     }
 
     /** @param hasTemperature tests whether a sensor's temperature field has been chosen since startup */
@@ -168,11 +169,11 @@ final class ColumnOffers {
                     + setPoint.map() + " says that it is measured");
             offers.remove(setPoint);
         }
-        for (Offer doubted : offers.stream().filter(each -> mayBeKelvin(id, each, fields)).toList()) {
-            omissions.sayOnce(doubted.name(), () -> doubted.field.asSent() + " may be in kelvin, and is an extra field; map="
-                    + doubted.name() + ":temperature_k or :temperature_c says which it is");
+        for (Offer suspect : offers.stream().filter(each -> mayBeKelvin(id, each, fields)).toList()) {
+            omissions.sayOnce(suspect.name(), () -> suspect.field.asSent() + " may be in kelvin, and is an extra field; map="
+                    + suspect.name() + ":temperature_k or :temperature_c says which it is");
             // Drop weaker candidates too, since they would lose the column as soon as this value fell below the kelvin range.
-            offers.removeIf(each -> each.equals(doubted) || (each.isFor(Quantity.TEMPERATURE) && doubted.beats(each)));
+            offers.removeIf(each -> each.equals(suspect) || (each.isFor(Quantity.TEMPERATURE) && suspect.beats(each)));
         }
         return new Offers(offers, extra);
     }
@@ -241,8 +242,9 @@ final class ColumnOffers {
         String name = field.meaning().name();
         TitleMeaning title = FieldTitles.of(field.field());
         boolean isT = field.field().path().equalsIgnoreCase("t") && hasHumidity(fields);
-        boolean isOpen = title.mayBeProbe(fields.stream().map(each -> FieldTitles.of(each.field()))) && mayBeProbe(id, field, title);
-        boolean mayCount = isOpen || title.isMeasured();
+        boolean isPossibleProbe = title.mayBeProbe(fields.stream().map(each -> FieldTitles.of(each.field())))
+                && mayBeProbe(id, field, title);
+        boolean mayCount = isPossibleProbe || title.isMeasured();
         if ((!isT && !mayCount) || isAlwaysExtra(field, title) || KeptColumns.isInOptions(wanted, name)) {
             return null;
         }
@@ -250,7 +252,7 @@ final class ColumnOffers {
             return new Offer(field, Unit.of(Quantity.TEMPERATURE, title.unit()), Reason.TITLE, Rank.LETTER);
         }
         Unit unit = Unit.of(Quantity.measuring(title.quantity()), title.unit());
-        if (!isOpen && !title.isUnderstood() && !hasFilledColumn(id, name, title, unit.quantity())) {
+        if (!isPossibleProbe && !title.isUnderstood() && !hasFilledColumn(id, name, title, unit.quantity())) {
             return null;
         }
         return new Offer(field, unit, Reason.TITLE, rankOfTitle(title));
@@ -261,7 +263,7 @@ final class ColumnOffers {
      * because the measurement that a limit belongs to may arrive in another line.
      */
     private boolean mayBeProbe(String id, NamedField field, TitleMeaning title) {
-        Stream<String> columns = Stream.concat(kept.inFile(id).stream(), Stream.of(kept.titleSoFar(id, Quantity.TEMPERATURE)));
+        Stream<String> columns = Stream.concat(kept.extraColumns(id).stream(), Stream.of(kept.titleSoFar(id, Quantity.TEMPERATURE)));
         return !field.text().matches("true|false") && !isOfElectronics(field.field().path())
                 && title.mayBeProbe(columns.map(FieldTitles::of));
     }
@@ -272,7 +274,7 @@ final class ColumnOffers {
     }
 
     private static boolean isAlwaysExtra(NamedField field, TitleMeaning title) {
-        return title.says(TitleWords.OF_LOGGER) || Meaning.isOfProcessor(field.field().path(), field.field().name())
+        return title.hasQualifier(TitleWords.OF_LOGGER) || Meaning.isOfProcessor(field.field().path(), field.field().name())
                 || ALWAYS_EXTRA.matcher(field.meaning().name()).matches();
     }
 
@@ -285,11 +287,11 @@ final class ColumnOffers {
         if (kept.title(id, quantity).filter(stored -> stored.name().equals(name)).isPresent()) {
             return true;
         }
-        return !title.says(SETTING) && kept.hasMain(id, quantity) && !kept.inFile(id).contains(name);
+        return !title.hasQualifier(SETTING) && kept.hasMain(id, quantity) && !kept.extraColumns(id).contains(name);
     }
 
     private static Rank rankOfTitle(TitleMeaning title) {
-        if (title.isMeasured() && title.says(TitleWords.MEASURED)) {
+        if (title.isMeasured() && title.hasQualifier(TitleWords.MEASURED)) {
             return Rank.CURRENT;
         }
         return title.qualifiers().isEmpty() ? Rank.PLAIN : Rank.PLACED;

@@ -14,13 +14,13 @@ import sensornet.sensor.source.SensorIds;
  * class can return the old id in place of the new one. Each method handles one kind of id. Not thread-safe.
  */
 final class ContinuedIds {
-    private static final int MOST = 2000;
+    private static final int MAX_CACHED = 2000;
 
     private final FormerIds former;
     /** Caches the chosen ids, so that the disk is checked only once for each sensor. */
-    private final Map<String, String> decided = BoundedMap.of(MOST);
+    private final Map<String, String> decided = BoundedMap.of(MAX_CACHED);
     /** Maps each file's id to the current id of the sensor that claimed the file, so that two sensors never share a file. */
-    private final Map<String, String> writers = BoundedMap.of(MOST);
+    private final Map<String, String> writers = BoundedMap.of(MAX_CACHED);
 
     ContinuedIds(FormerIds former) {
         this.former = former;
@@ -58,17 +58,17 @@ final class ContinuedIds {
      * Returns the id to use for a device with a serial number, which release 0.3.0 left out of some ids. If only the id without the serial
      * number has a file, the first device seen continues that file.
      */
-    String ofDevice(String id, String without) {
-        return decided.computeIfAbsent(id, key -> !former.continued(id, without).equals(id)
-                && id.equals(writers.computeIfAbsent(without + " by serial", file -> id)) ? without : id);
+    String ofDevice(String id, String withoutSerial) {
+        return decided.computeIfAbsent(id, key -> !former.continued(id, withoutSerial).equals(id)
+                && id.equals(writers.computeIfAbsent(withoutSerial + " by serial", file -> id)) ? withoutSerial : id);
     }
 
     /**
      * Returns the id without its place suffix if only that form has a file, or else {@code id}. The result depends only on the files, so it
      * is the same on every host and after a restart.
      */
-    String ofPlace(String id, String without) {
-        return decided.computeIfAbsent("at " + id, key -> former.continued(id, without));
+    String ofPlace(String id, String withoutPlace) {
+        return decided.computeIfAbsent("at " + id, key -> former.continued(id, withoutPlace));
     }
 
     boolean hasFile(String id) {

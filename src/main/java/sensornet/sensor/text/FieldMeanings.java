@@ -10,19 +10,19 @@ import sensornet.base.BoundedMap;
  * sensor's columns. Only meanings learned before a line's sensor is identified are shared. Not thread-safe.
  */
 final class FieldMeanings {
-    private static final int MOST_NAMES = 2000;
-    private static final int MOST_LEARNED = 9000;
+    private static final int MAX_NAMES = 2000;
+    private static final int MAX_LEARNED = 9000;
 
     /** The cache key of a field. The path alone is ambiguous, since {@code a.b} may be one key or a member of a nested object. */
     private record Name(String path, String leaf) {
     }
 
-    private record OfSensor(String sensor, String path) {
+    private record SensorField(String sensor, String path) {
     }
 
-    private final Map<Name, Meaning> byName = BoundedMap.of(MOST_NAMES);
-    private final Map<String, Meaning> shared = BoundedMap.of(MOST_NAMES);
-    private final Map<OfSensor, Meaning> bySensor = BoundedMap.of(MOST_LEARNED);
+    private final Map<Name, Meaning> byName = BoundedMap.of(MAX_NAMES);
+    private final Map<String, Meaning> shared = BoundedMap.of(MAX_NAMES);
+    private final Map<SensorField, Meaning> bySensor = BoundedMap.of(MAX_LEARNED);
 
     /** Returns a field's meaning from its name alone, ignoring learned meanings. */
     Meaning of(String path, String leaf) {
@@ -32,7 +32,7 @@ final class FieldMeanings {
 
     /** Returns the field's learned meaning, or else that of its name. {@code sensor} is null if it is not identified yet. */
     Meaning of(String sensor, Field field) {
-        Meaning learned = sensor == null ? shared.get(field.path()) : bySensor.get(new OfSensor(sensor, field.path()));
+        Meaning learned = sensor == null ? shared.get(field.path()) : bySensor.get(new SensorField(sensor, field.path()));
         return learned == null ? of(field.path(), field.name()) : learned;
     }
 
@@ -44,7 +44,7 @@ final class FieldMeanings {
         if (sensor == null) {
             shared.put(field.path(), meaning);
         } else if (sensor.length() <= NamedFields.LONG_NAME) {
-            bySensor.put(new OfSensor(sensor, field.path()), meaning);
+            bySensor.put(new SensorField(sensor, field.path()), meaning);
         }
     }
 
@@ -52,7 +52,7 @@ final class FieldMeanings {
     void inherit(String sensor, List<Field> line) {
         for (Field field : line) {
             Meaning meaning = shared.get(field.path());
-            if (meaning != null && !bySensor.containsKey(new OfSensor(sensor, field.path()))) {
+            if (meaning != null && !bySensor.containsKey(new SensorField(sensor, field.path()))) {
                 learn(sensor, field, meaning);
             }
         }

@@ -11,15 +11,15 @@ import sensornet.internal.quantity.TitleMeaning;
  * cached. Thread-safe.
  */
 final class FieldTitles {
-    private static final int MOST = 4000;
+    private static final int MAX_CACHED = 4000;
     private static final TitleMeaning OTHER = TitleMeaning.of("", "");
-    private static final Map<String, TitleMeaning> KNOWN = Collections.synchronizedMap(BoundedMap.of(MOST));
+    private static final Map<String, TitleMeaning> CACHE = Collections.synchronizedMap(BoundedMap.of(MAX_CACHED));
 
     private FieldTitles() {
     }
 
     static TitleMeaning of(String title) {
-        return title.length() > NamedFields.LONG_NAME ? OTHER : KNOWN.computeIfAbsent(title, text -> TitleMeaning.of(text, ""));
+        return title.length() > NamedFields.LONG_NAME ? OTHER : CACHE.computeIfAbsent(title, text -> TitleMeaning.of(text, ""));
     }
 
     static TitleMeaning of(Field field) {

@@ -10,7 +10,7 @@ import java.util.NoSuchElementException;
  */
 final class InfluxBatch implements Iterator<String> {
     /** The longest quoted value that is kept. A longer one cannot be a number, a state or an id. */
-    private static final int LONGEST_TEXT = 256;
+    private static final int MAX_TEXT_LENGTH = 256;
 
     private final String text;
     private int at;
@@ -36,7 +36,7 @@ final class InfluxBatch implements Iterator<String> {
         for (; at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '\r'; at++) {
             inFields |= text.charAt(at) == ' ' && at > from && text.charAt(at - 1) != '\\' && !isComment;
             int end = inFields && text.charAt(at) == '"' && text.charAt(at - 1) == '=' ? closingQuote() : -1;
-            if (end > 0 && (end - at > LONGEST_TEXT || text.substring(at, end + 1).lines().count() > 1)) {
+            if (end > 0 && (end - at > MAX_TEXT_LENGTH || text.substring(at, end + 1).lines().count() > 1)) {
                 point.append(text, from, at).append("\"...");
                 from = end;
             }

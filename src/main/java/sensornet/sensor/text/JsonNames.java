@@ -19,22 +19,22 @@ final class JsonNames {
             + "|setpoint|target|desired|calibration|offset).*|hourly|daily|alarm|alert");
 
     /** Matches keys, as normalized by {@link #plain}, that describe the message, its transport or the sender's software. */
-    private static final Pattern OF_MESSAGE = Pattern.compile(".*(?:version|revision|firmware|nonce|interval|timestamp|format|channel|chan"
+    private static final Pattern METADATA = Pattern.compile(".*(?:version|revision|firmware|nonce|interval|timestamp|format|channel|chan"
             + "|phy|heap|type|sn)|(?:gw|ble|wifi|msg|message|frame|rxinfo|txinfo).*|(?:fw|sw|hw)(?:ver|rev)?|ver|rev|build|f?cnt"
             + "|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
             + "|prio|millis|boots?|bootcount");
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)?(?:[eE][-+]?\\d+)?(?: ?[\u00b0%].*| \\p{L}+)?");
     /** Words that may name a place as well as a limit or a computed value. */
     private static final Pattern AMBIGUOUS = Pattern.compile("low?|high|upper|lower|dew.*|frost.*|chill|wet|heat|raw|qc");
-    private static final int MOST = 2000;
-    private static final Map<String, Meaning> KNOWN = Collections.synchronizedMap(BoundedMap.of(MOST));
+    private static final int MAX_CACHED = 2000;
+    private static final Map<String, Meaning> CACHE = Collections.synchronizedMap(BoundedMap.of(MAX_CACHED));
 
     private JsonNames() {
     }
 
     static Meaning meaning(Object key) {
         String name = (String) key;
-        return name.length() > NamedFields.LONG_NAME ? Meaning.of(name, name) : KNOWN.computeIfAbsent(name, each -> Meaning.of(each, each));
+        return name.length() > NamedFields.LONG_NAME ? Meaning.of(name, name) : CACHE.computeIfAbsent(name, each -> Meaning.of(each, each));
     }
 
     /** Normalizes a key to lowercase letters and digits. */
@@ -57,7 +57,7 @@ final class JsonNames {
 
     /** Returns whether the key holds metadata, such as a version or a sequence number, rather than a measurement. */
     static boolean isAboutMessage(String name) {
-        return OF_MESSAGE.matcher(plain(name)).matches();
+        return METADATA.matcher(plain(name)).matches();
     }
 
     /** Returns whether the JSON tree contains a number anywhere, including a quoted number or one with a unit. */
@@ -98,7 +98,7 @@ final class JsonNames {
             return true;
         }
         TitleMeaning title = FieldTitles.of(name);
-        return title.isUnderstood() && !title.says(AMBIGUOUS);
+        return title.isUnderstood() && !title.hasQualifier(AMBIGUOUS);
     }
 
     /** Returns whether the JSON tree contains a temperature, humidity or pressure at any depth. */

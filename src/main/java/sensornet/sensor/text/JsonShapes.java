@@ -24,18 +24,18 @@ import sensornet.payload.Payload;
  */
 final class JsonShapes {
     /** The sender's options and CSV columns, which can keep a member unsplit and decide how labels and mapped fields are read. */
-    record Exempt(BiPredicate<String, Boolean> covers, ListLabels labels, MappedItems mapped) {
+    record Exempt(BiPredicate<String, Boolean> staysWhole, ListLabels labels, MappedItems mapped) {
     }
 
-    private static final Pattern OF_READINGS = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
+    private static final Pattern READINGS_KEY = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
             + "|data|tags|nodes|probes|updates|observations");
-    private static final Pattern OF_DEVICES = Pattern.compile("devices|tags|nodes|zbreceived");
+    private static final Pattern DEVICES_KEY = Pattern.compile("devices|tags|nodes|zbreceived");
     /** Keys whose numbers describe the message itself. They alone do not justify a reading for the sender. */
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
     /** Keys that give the time of one item, and override the sender's time. They are too vague for a whole message. */
     private static final Pattern ITEM_TIME = Pattern.compile("(?:observed|updated?|sampled|measured|captured)(?:at)?");
-    private static final int MOST_INHERITED = 16;
-    private static final int SHORTEST_ADDRESS = 12;
+    private static final int MAX_INHERITED = 16;
+    private static final int MIN_ADDRESS_LENGTH = 12;
 
     /** A device, and the members that its readings inherit. */
     private record Scope(JsonPart.Origin origin, Map<Object, Object> context) {
@@ -45,7 +45,7 @@ final class JsonShapes {
                 all.keySet().removeIf(JsonNames::isTime);
             }
             members.forEach((key, value) -> {
-                if (JsonNames.isScalar(value) && JsonNames.meaning(key).kind() != Meaning.Kind.QUANTITY && all.size() < MOST_INHERITED) {
+                if (JsonNames.isScalar(value) && JsonNames.meaning(key).kind() != Meaning.Kind.QUANTITY && all.size() < MAX_INHERITED) {
                     all.put(key, value);
                 }
             });
@@ -64,19 +64,19 @@ final class JsonShapes {
         }
     }
 
-    private final Supplier<Exempt> askExempt;
+    private final Supplier<Exempt> loadOverrides;
     private final Supplier<String> now;
     private final List<JsonPart> parts = new ArrayList<>();
-    private Exempt exempt;
+    private Exempt overrides;
     private boolean senderMeasures;
     private List<Field> ownValues = List.of();
     /** Counts the listed values, items and empty device maps that have been extracted from the message. */
-    private int taken;
+    private int extracted;
     /** Whether the message has an empty map of devices, as when a gateway tests its URL or receives no device. */
     private boolean hasNoDevices;
 
-    JsonShapes(Supplier<Exempt> exempt, Supplier<String> now) {
-        this.askExempt = exempt;
+    JsonShapes(Supplier<Exempt> loadOverrides, Supplier<String> now) {
+        this.loadOverrides = loadOverrides;
         this.now = now;
     }
 
@@ -101,7 +101,7 @@ final class JsonShapes {
         senderMeasures = JsonNames.hasMainQuantity(message, false);
         ownValues = senderMeasures ? JsonFields.of(message, false) : List.of();
         read(SenmlPack.withoutEnvelope(message), "", new Scope(null, Map.of()));
-        return taken == 0 || (parts.isEmpty() && !hasNoDevices) ? null : parts;
+        return extracted == 0 || (parts.isEmpty() && !hasNoDevices) ? null : parts;
     }
 
     private static boolean isSignalK(List<Map<?, ?>> updates) {
@@ -150,22 +150,22 @@ final class JsonShapes {
     }
 
     private static boolean isPlainObject(String name, Map<?, ?> object) {
-        return name.length() < SHORTEST_ADDRESS && !JsonNames.hasTime(object) && !object.isEmpty()
+        return name.length() < MIN_ADDRESS_LENGTH && !JsonNames.hasTime(object) && !object.isEmpty()
                 && object.values().stream().allMatch(JsonNames::isScalar);
     }
 
     private void read(Map<?, ?> object, String path, Scope around) {
-        int before = taken;
+        int before = extracted;
         Map<Scope, Map<Object, Object>> listed = new LinkedHashMap<>();
-        Map<Object, Object> rest = rest(object, path, around, listed);
-        if (taken == 0) {
+        Map<Object, Object> rest = extractParts(object, path, around, listed);
+        if (extracted == 0) {
             return;
         }
         List<Scope> own = listed.keySet().stream().filter(scope -> Objects.equals(scope.origin, around.origin)).toList();
         if (own.size() == 1) {
             rest.keySet().removeIf(JsonNames::isTime);
             listed.put(own.get(0), rest).forEach((key, value) -> put(rest, (String) key, value));
-        } else if (taken == before || hasValue(rest)) {
+        } else if (extracted == before || hasValue(rest)) {
             emit(around.with(null, rest), rest);
         }
         listed.forEach(this::emit);
@@ -178,12 +178,12 @@ final class JsonShapes {
     }
 
     /** Extracts the object's devices and lists into {@link #parts} and {@code listed}, and returns the remaining members. */
-    private Map<Object, Object> rest(Map<?, ?> object, String path, Scope around, Map<Scope, Map<Object, Object>> listed) {
+    private Map<Object, Object> extractParts(Map<?, ?> object, String path, Scope around, Map<Scope, Map<Object, Object>> listed) {
         Scope scope = around.with(null, object);
         Map<Object, Object> rest = new LinkedHashMap<>();
-        if (object.isEmpty() && !senderMeasures && OF_DEVICES.matcher(last(path)).matches()) {
+        if (object.isEmpty() && !senderMeasures && DEVICES_KEY.matcher(lastKey(path)).matches()) {
             hasNoDevices = true;
-            taken++;
+            extracted++;
         }
         Set<Object> devices = devices(object, path);
         Set<Object> backlogs = backlogs(object, path, scope);
@@ -192,9 +192,9 @@ final class JsonShapes {
                     || JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches()) {
                 rest.put(key, value);
             } else if (value instanceof Map<?, ?> inner && devices.contains(key)) {
-                item(inner, path + key + '.', scope, JsonPart.Origin.of((String) key));
+                readItem(inner, path + key + '.', scope, JsonPart.Origin.of((String) key));
             } else if (value instanceof Map<?, ?> inner) {
-                rest.put(key, rest(inner, path + key + '.', scope, listed));
+                rest.put(key, extractParts(inner, path + key + '.', scope, listed));
             } else if (value instanceof List<?> list) {
                 Scope owner = backlogs.contains(key) ? scope.with(JsonPart.Origin.of((String) key), Map.of()) : scope;
                 boolean isTaken = takeList(objects(list), path + key, owner, listed);
@@ -210,10 +210,10 @@ final class JsonShapes {
 
     /** Returns the keys of members that are devices. A device's own chips are objects too, but have no address or time. */
     private Set<Object> devices(Map<?, ?> object, String path) {
-        boolean areAll = OF_DEVICES.matcher(last(path)).matches();
-        boolean haveOwnTimes = last(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
+        boolean allAreDevices = DEVICES_KEY.matcher(lastKey(path)).matches();
+        boolean haveOwnTimes = lastKey(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
         Set<Object> devices = object.entrySet().stream().filter(each -> each.getValue() instanceof Map)
-                .filter(each -> areAll || JsonPart.Origin.of((String) each.getKey()).isAddress()
+                .filter(each -> allAreDevices || JsonPart.Origin.of((String) each.getKey()).isAddress()
                         || (haveOwnTimes && isReading(each.getValue())))
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
         return devices.stream().anyMatch(key -> isExempt(path + key, false)) ? Set.of() : devices;
@@ -223,7 +223,7 @@ final class JsonShapes {
     private Set<Object> backlogs(Map<?, ?> object, String path, Scope scope) {
         Set<Object> names = object.keySet().stream().filter(key -> object.get(key) instanceof List<?> list
                 && mayNameDevice((String) key) && hasMainQuantity(objects(list), scope)).collect(Collectors.toSet());
-        if (last(path).equals("sensors") || OF_DEVICES.matcher(last(path)).matches()) {
+        if (lastKey(path).equals("sensors") || DEVICES_KEY.matcher(lastKey(path)).matches()) {
             return names;
         }
         // If only one list is readable without a map= option, it belongs to the sender, so that existing sensors keep their ids.
@@ -237,7 +237,7 @@ final class JsonShapes {
 
     /** Returns true for a key such as "fridge", and false for "temperature", "readings" or "forecast", which describe content. */
     private static boolean mayNameDevice(String key) {
-        return !JsonNames.isMainQuantity(key) && !OF_READINGS.matcher(JsonNames.plain(key)).matches()
+        return !JsonNames.isMainQuantity(key) && !READINGS_KEY.matcher(JsonNames.plain(key)).matches()
                 && !JsonNames.NOT_MEASURED.matcher(JsonNames.plain(key)).matches();
     }
 
@@ -246,11 +246,11 @@ final class JsonShapes {
                 && inner.keySet().stream().anyMatch(key -> JsonNames.isMainQuantity((String) key));
     }
 
-    private static String last(String path) {
+    private static String lastKey(String path) {
         return JsonNames.plain(path.substring(path.lastIndexOf('.', path.length() - 2) + 1));
     }
 
-    private void item(Map<?, ?> item, String path, Scope scope, JsonPart.Origin origin) {
+    private void readItem(Map<?, ?> item, String path, Scope scope, JsonPart.Origin origin) {
         Map<Object, Object> members = new LinkedHashMap<>(item);
         members.entrySet().removeIf(each -> JsonNames.namesDevice(each.getKey(), each.getValue()));
         item.forEach((key, value) -> {
@@ -258,9 +258,9 @@ final class JsonShapes {
                 members.put("time", members.remove(key));
             }
         });
-        taken++;
+        extracted++;
         Scope inner = scope.with(origin, Map.of());
-        if (JsonNames.hasTime(exempt().mapped.of(members, inner::below))) {
+        if (JsonNames.hasTime(overrides().mapped.of(members, inner::below))) {
             inner.context.keySet().removeIf(JsonNames::isTime);
         }
         read(members, path, inner);
@@ -273,14 +273,14 @@ final class JsonShapes {
         List<ListedValue> values = SenmlPack.is(items) ? SenmlPack.values(items, Instant.parse(now.get()))
                 : ListedValue.allOf(ListedValue.withNames(items));
         for (ListedValue each : values) {
-            taken++;
-            boolean isBeside = each.origin() == null && scope.origin == null && isSaidBeside(each.title());
+            extracted++;
+            boolean isExtra = each.origin() == null && scope.origin == null && senderHasQuantity(each.title());
             put(listed.computeIfAbsent(scope.with(each.origin(), each.context()), key -> new LinkedHashMap<>()),
-                    (isBeside ? Meaning.FURTHER + path + '.' : "") + each.title(), each.value());
+                    (isExtra ? Meaning.FURTHER + path + '.' : "") + each.title(), each.value());
         }
         List<Map<?, ?>> named = values.isEmpty() ? withLabelsAsNames(items, path, scope) : items;
         if (values.isEmpty() && areReadings(named, path, scope)) {
-            named.forEach(item -> item(item, path + '.', scope, JsonNames.origin(item)));
+            named.forEach(item -> readItem(item, path + '.', scope, JsonNames.origin(item)));
             return true;
         }
         return !values.isEmpty();
@@ -288,12 +288,12 @@ final class JsonShapes {
 
     /** Turns the items' labels into device names if they name probes. The user's {@code map} option overrides the heuristics. */
     private List<Map<?, ?>> withLabelsAsNames(List<Map<?, ?>> items, String path, Scope scope) {
-        String key = exempt.labels.mappedKey(items, path).orElse(null);
+        String key = overrides.labels.mappedKey(items, path).orElse(null);
         if (key != null) {
-            boolean keepIds = areReadings(items, path, scope) && exempt.labels.haveOtherIds(key, items, scope::below);
+            boolean keepIds = areReadings(items, path, scope) && overrides.labels.haveOtherIds(key, items, scope::below);
             return items.stream().<Map<?, ?>>map(item -> {
                 Map<?, ?> named = ListLabels.namedBy(key, item);
-                return keepIds && !exempt.labels.hasSensor(scope.below(JsonNames.origin(named))) ? item : named;
+                return keepIds && !overrides.labels.hasSensor(scope.below(JsonNames.origin(named))) ? item : named;
             }).toList();
         }
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
@@ -306,8 +306,8 @@ final class JsonShapes {
      */
     private boolean mayUseLabels(List<Map<?, ?>> items, String path, Scope scope) {
         if (senderMeasures) {
-            boolean mayBeProbes = OF_READINGS.matcher(last(path)).matches() || last(path).matches("probe|sensor|channels?");
-            return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || exempt.labels.areNames(items, path, scope::below));
+            boolean mayBeProbes = READINGS_KEY.matcher(lastKey(path)).matches() || lastKey(path).matches("probe|sensor|channels?");
+            return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || overrides.labels.areNames(items, path, scope::below));
         }
         if (!areReadings(items, path, scope)) {
             return true;
@@ -315,11 +315,11 @@ final class JsonShapes {
         if (!hasMainQuantity(items, scope)) {
             return false;
         }
-        if (!maySplit(items, path, scope) || exempt.labels.hasFilledSender(path)) {
-            exempt.labels.noteUnused(items, path);
+        if (!maySplit(items, path, scope) || overrides.labels.hasFilledSender(path)) {
+            overrides.labels.warnIfLabelsDiffer(items, path);
             return false;
         }
-        return exempt.labels.areNames(items, path, scope::below);
+        return overrides.labels.areNames(items, path, scope::below);
     }
 
     /**
@@ -329,15 +329,15 @@ final class JsonShapes {
     private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
         return JsonNames.hasMainQuantity(items, true)
-                || (hasMainQuantity(labelled, scope) && exempt.labels.areProbes(items, path, scope::below));
+                || (hasMainQuantity(labelled, scope) && overrides.labels.areProbes(items, path, scope::below));
     }
 
     private boolean hasMainQuantity(List<Map<?, ?>> items, Scope scope) {
-        return !items.isEmpty() && JsonNames.hasMainQuantity(exempt().mapped.of(items, scope::below), true);
+        return !items.isEmpty() && JsonNames.hasMainQuantity(overrides().mapped.of(items, scope::below), true);
     }
 
     /** Returns whether the sender itself reports this quantity. If so, it keeps the column, as a listed value may be a limit. */
-    private boolean isSaidBeside(String title) {
+    private boolean senderHasQuantity(String title) {
         Unit listed = JsonNames.meaning(title).unit();
         return listed != null && ownValues.stream().filter(each -> !ColumnOffers.isOfElectronics(each.path()))
                 .map(each -> Meaning.of(each.path(), each.name()).unit())
@@ -346,8 +346,8 @@ final class JsonShapes {
 
     /** Each item needs a device or a time. A time is not enough if the sender has its own values: the list may be a forecast. */
     private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
-        List<Map<?, ?>> items = exempt.mapped.of(sent, scope::below);
-        if (!OF_READINGS.matcher(last(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
+        List<Map<?, ?>> items = overrides.mapped.of(sent, scope::below);
+        if (!READINGS_KEY.matcher(lastKey(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
             return false;
         }
         boolean isAlone = items.size() == 1;
@@ -356,11 +356,11 @@ final class JsonShapes {
 
     /** Returns whether the item has a time, has a {@code values} list that may hold times, or is the only item and so is current. */
     private static boolean hasKnownTime(Map<?, ?> item, boolean isAlone) {
-        return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hidesTime(item));
+        return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hasUnreadableTime(item));
     }
 
     /** Returns whether the item has a time in an unsupported form. Using the arrival time for such an item would be wrong. */
-    private static boolean hidesTime(Map<?, ?> item) {
+    private static boolean hasUnreadableTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));
     }
@@ -389,11 +389,11 @@ final class JsonShapes {
     }
 
     private boolean isExempt(String path, boolean isList) {
-        return exempt().covers.test(path, isList);
+        return overrides().staysWhole.test(path, isList);
     }
 
-    private Exempt exempt() {
-        exempt = exempt == null ? askExempt.get() : exempt;
-        return exempt;
+    private Exempt overrides() {
+        overrides = overrides == null ? loadOverrides.get() : overrides;
+        return overrides;
     }
 }

@@ -26,15 +26,15 @@ import sensornet.sensor.source.SensorIds;
  * waits, for a limited time, until the peer has caught up. Not thread-safe.
  */
 final class KeptColumns {
-    private static final int MOST_SENSORS = 3000;
+    private static final int MAX_SENSORS = 3000;
 
     private final FormerIds former;
     private final FirstChoices group;
     private final SeenFields seen;
-    private final Map<String, Set<String>> files = BoundedMap.of(MOST_SENSORS);
-    private final Map<String, Set<Quantity>> measured = BoundedMap.of(MOST_SENSORS);
+    private final Map<String, Set<String>> files = BoundedMap.of(MAX_SENSORS);
+    private final Map<String, Set<Quantity>> measured = BoundedMap.of(MAX_SENSORS);
     /** The cached choices by sensor and subject, including choices that the logbook had no room for. */
-    private final Map<String, Map<String, String>> choices = BoundedMap.of(3 * MOST_SENSORS);
+    private final Map<String, Map<String, String>> choices = BoundedMap.of(3 * MAX_SENSORS);
 
     KeptColumns(FormerIds former, FirstChoices group) {
         this.former = former;
@@ -57,7 +57,7 @@ final class KeptColumns {
     }
 
     /** Returns the extra columns of the sensor's CSV file. The first result is cached, so columns added later are missing. */
-    Set<String> inFile(String sensor) {
+    Set<String> extraColumns(String sensor) {
         return files.computeIfAbsent(sensor, id -> awaited().columns().apply(id));
     }
 
@@ -89,15 +89,15 @@ final class KeptColumns {
     /**
      * Reports a finding that a value has two possible interpretations. A sensor that has recorded the first one keeps using it.
      *
-     * @param keeping the value of {@code map} that selects the first interpretation
-     * @param changing the value of {@code map} that selects the other interpretation
+     * @param firstMap the value of {@code map} that selects the first interpretation
+     * @param otherMap the value of {@code map} that selects the other interpretation
      * @param candidates the columns that a rule can name to resolve the ambiguity; empty if the unit is ambiguous
      */
-    void doubt(String sensor, boolean isRecorded, String first, String other, String keeping, String changing, List<String> candidates) {
+    void doubt(String sensor, boolean isRecorded, String first, String other, String firstMap, String otherMap, List<String> candidates) {
         String option = "--sensor-option " + sensor + ":map=";
-        group.doubt(changing, Finding.trouble("reading_in_doubt", sensor,
+        group.doubt(otherMap, Finding.trouble("reading_in_doubt", sensor,
                 (isRecorded ? "it still records " : "it has no temperature yet: it could record ") + first + ", but it may be " + other,
-                "on each host that receives it, run sudo peer setup " + option + keeping + " for the first, or " + option + changing
+                "on each host that receives it, run sudo peer setup " + option + firstMap + " for the first, or " + option + otherMap
                         + " for the second").meaning(sensor + " may show wrong values").withCandidates(candidates));
     }
 
@@ -156,9 +156,9 @@ final class KeptColumns {
 
     /** Stores a choice in the cache and the logbook. An empty {@code fields} map removes the choice. */
     void choose(String sensor, String subject, Map<String, String> fields, String summary) {
-        boolean isKnown = fields.isEmpty() && choice(sensor, subject).isEmpty();
+        boolean nothingToRemove = fields.isEmpty() && choice(sensor, subject).isEmpty();
         choices.put(sensor + ' ' + subject, fields);
-        if (!isKnown && SensorIds.isValid(sensor)) { // A line with an invalid id is rejected later anyway.
+        if (!nothingToRemove && SensorIds.isValid(sensor)) { // A line with an invalid id is rejected later anyway.
             group.put(sensor, subject, fields, summary);
         }
     }
@@ -178,7 +178,7 @@ final class KeptColumns {
 
     /** Returns whether the name is an extra column of the sensor's CSV file, or occurs in the sensor's options. */
     boolean has(String sensor, FieldRules rules, String name) {
-        return isInOptions(rules, name) || inFile(sensor).contains(name);
+        return isInOptions(rules, name) || extraColumns(sensor).contains(name);
     }
 
     /**
@@ -188,6 +188,6 @@ final class KeptColumns {
     boolean hasBelow(String sensor, FieldRules rules, String path) {
         String name = FieldNames.of(path) + '_';
         String start = name.substring(0, Math.min(name.length(), QuantityNames.MAX_LENGTH - "_01234567".length()));
-        return Stream.concat(rules.names().keySet().stream(), inFile(sensor).stream()).anyMatch(each -> each.startsWith(start));
+        return Stream.concat(rules.names().keySet().stream(), extraColumns(sensor).stream()).anyMatch(each -> each.startsWith(start));
     }
 }

@@ -10,14 +10,14 @@ import java.util.Map;
  * is the public entry to that parser, and returns a plain map from each name to its value.
  */
 public final class LabelledFields {
-    private static final int LONGEST = 2_000;
+    private static final int MAX_LINE_LENGTH = 2_000;
 
     private LabelledFields() {
     }
 
     /** Returns the line's values by name, or an empty map if the line has another format. A value may end with its unit. */
     public static Map<String, String> of(String line) {
-        List<Field> fields = line.isEmpty() || line.length() > LONGEST ? null : SketchLine.labelled(line);
+        List<Field> fields = line.isEmpty() || line.length() > MAX_LINE_LENGTH ? null : SketchLine.labelled(line);
         Map<String, String> values = new LinkedHashMap<>();
         for (Field field : fields == null ? List.<Field>of() : fields) {
             String name = field.name().replace(Meaning.FURTHER, "");

@@ -16,11 +16,11 @@ import sensornet.sensor.source.Quantity;
 /**
  * Decides whether the labels in a sender's list of readings name its probes, or are a status such as "normal" and "warm".
  *
- * @param wanted the options that apply to the sender
- * @param ofSource those of the options that apply to every sensor of the source
+ * @param senderRules the options that apply to the sender
+ * @param sourceRules those of the options that apply to every sensor of the source
  * @param ids gives the sensor id that a part of this sender's message would have
  */
-record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules ofSource, Function<JsonPart, String> ids,
+record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, FieldRules sourceRules, Function<JsonPart, String> ids,
                   UnmatchedMaps unmatched) {
     static final Pattern LABEL = Pattern.compile(".*label|title|alias|caption|(?:display|nick|probe|channel)name");
     static final String NAME = "name";
@@ -49,19 +49,19 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
 
     /** Returns the key that the user's {@code map} option maps to {@code name}, if the list has such a key. */
     Optional<String> mappedKey(List<Map<?, ?>> list, String path) {
-        if (!wanted.names().containsValue(NAME)) {
+        if (!senderRules.names().containsValue(NAME)) {
             return Optional.empty();
         }
         Optional<String> found = list.stream().flatMap(item -> item.keySet().stream()).map(String.class::cast).distinct()
-                .filter(key -> isMapped(wanted, key, path) && !isOverruled(key, path)).findFirst();
+                .filter(key -> isMapped(senderRules, key, path) && !isOverruled(key, path)).findFirst();
         found.ifPresent(key -> unmatched.noteMatched(sender, spellings(key, path)));
         return found;
     }
 
     /** Returns whether {@code drop} overrides {@code map} for the key. Only a sensor's own map beats a source-wide drop. */
     private boolean isOverruled(String key, String path) {
-        boolean isMapMoreSpecific = isDropped(ofSource, key, path) && !isMapped(ofSource, key, path);
-        return isDropped(wanted, key, path) && !isMapMoreSpecific;
+        boolean isMapMoreSpecific = isDropped(sourceRules, key, path) && !isMapped(sourceRules, key, path);
+        return isDropped(senderRules, key, path) && !isMapMoreSpecific;
     }
 
     /** Returns the item with the mapped key as its name. A {@code sensor_id} or an address would hide the name, so the two are joined. */
@@ -108,9 +108,9 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
     }
 
     /** Reports a finding if a list that is not split has different labels, since its one sensor may then mix several probes. */
-    void noteUnused(List<Map<?, ?>> list, String path) {
+    void warnIfLabelsDiffer(List<Map<?, ?>> list, String path) {
         if (list.stream().filter(item -> labelKey(item).isPresent()).map(item -> asName(item).get(NAME)).distinct().count() > 1) {
-            openKey(list, path).ifPresent(key -> doubt(key, path));
+            usableLabelKey(list, path).ifPresent(key -> doubt(key, path));
         }
     }
 
@@ -121,7 +121,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
      * @param below prefixes a label with the names of the enclosing devices
      */
     boolean areNames(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
-        Optional<String> key = openKey(list, path);
+        Optional<String> key = usableLabelKey(list, path);
         if (key.isEmpty()) {
             return false;
         }
@@ -150,9 +150,9 @@ record ListLabels(String sender, KeptColumns kept, FieldRules wanted, FieldRules
     }
 
     /** Returns the key that holds the list's labels, or empty if there is none or a {@code drop} option names it. */
-    private Optional<String> openKey(List<Map<?, ?>> list, String path) {
+    private Optional<String> usableLabelKey(List<Map<?, ?>> list, String path) {
         List<String> keys = list.stream().flatMap(item -> labelKey(item).stream()).distinct().toList();
-        return keys.stream().anyMatch(key -> isDropped(wanted, key, path)) ? Optional.empty() : keys.stream().findFirst();
+        return keys.stream().anyMatch(key -> isDropped(senderRules, key, path)) ? Optional.empty() : keys.stream().findFirst();
     }
 
     private void doubt(String key, String path) {

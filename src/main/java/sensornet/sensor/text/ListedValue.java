@@ -26,9 +26,9 @@ import sensornet.sensor.source.FieldNames;
  * @param title the value's name, including any unit
  */
 record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String title, Object value) {
-    private static final List<String> VALUES = List.of("value", "val", "v", "reading", "measurementvalue", "state");
+    private static final List<String> VALUE_KEYS = List.of("value", "val", "v", "reading", "measurementvalue", "state");
     /** The keys that can hold the value's name, in order of preference. Keys that can also name a device come last. */
-    private static final List<String> NAMES = Stream.concat(SingleValue.NAMES.stream(),
+    private static final List<String> NAME_KEYS = Stream.concat(SingleValue.NAMES.stream(),
             Stream.of("sensortype", "path", "key", "code", "label", "n", "name", "sensor", "measurementid")).toList();
     private static final Pattern DATA_TYPE = Pattern.compile("(?i)|u?int(?:eger)?\\d*|float\\d*|double|number|bool(?:ean)?|string|gauge"
             + "|analog|digital|sensor|.*telemetry");
@@ -39,7 +39,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     /** Comparison operators, which show that an item is a limit and not a measurement. */
     private static final Pattern COMPARISON = Pattern.compile("(?i)above|below|[<>]=?|[gl]te?");
     /** The quantity for each SenseCAP measurement id. SenseCAP's decoders may send only the id. */
-    private static final Map<String, String> NUMBERED = Map.of("4097", "temperature", "4098", "humidity", "4099", "illuminance_lux",
+    private static final Map<String, String> SENSECAP_IDS = Map.of("4097", "temperature", "4098", "humidity", "4099", "illuminance_lux",
             "4100", "co2_ppm", "4101", "pressure", "4102", "soil temperature", "4103", "soil_moisture_pct");
     private static final Pattern SIGNAL_K = Pattern.compile("(?:environment|navigation|electrical|propulsion|tanks|steering|sensors)\\..+");
     private static final Conversion RATIO = new Conversion(BigDecimal.ZERO, new BigDecimal("1e2"), BigDecimal.ONE);
@@ -52,8 +52,8 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     static ListedValue of(Map<?, ?> item, boolean idsNameDevices) {
         Map<String, Object> keys = new HashMap<>();
         item.keySet().forEach(key -> keys.put(JsonNames.plain(key), key));
-        Object valueKey = VALUES.stream().map(keys::get).filter(Objects::nonNull).findFirst().orElse(null);
-        List<Object> naming = NAMES.stream().map(keys::get).filter(key -> key != null && JsonNames.isScalar(item.get(key))
+        Object valueKey = VALUE_KEYS.stream().map(keys::get).filter(Objects::nonNull).findFirst().orElse(null);
+        List<Object> naming = NAME_KEYS.stream().map(keys::get).filter(key -> key != null && JsonNames.isScalar(item.get(key))
                 && !DATA_TYPE.matcher(JsonFields.text(item.get(key))).matches()).toList();
         if (valueKey == null || naming.isEmpty() || isLimit(item, keys)) {
             return null;
@@ -73,21 +73,21 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         JsonPart.Origin origin = JsonNames.origin(rest);
         String unit = unitIn(rest);
         rest.keySet().removeIf(key -> !JsonNames.isTime(key));
-        return of(origin, rest, nameKey.equals(keys.get("measurementid")) ? NUMBERED.getOrDefault(name, "measurement_" + name) : name,
+        return of(origin, rest, nameKey.equals(keys.get("measurementid")) ? SENSECAP_IDS.getOrDefault(name, "measurement_" + name) : name,
                 unit, item.get(valueKey));
     }
 
     /** If this value came from the key {@code v}, which may mean volts, returns the other members that could be the real value. */
     List<ListedValue> rivalsIn(Map<?, ?> item) {
         List<String> keys = item.keySet().stream().map(JsonNames::plain).toList();
-        boolean isOfV = VALUES.stream().filter(keys::contains).findFirst().equals(Optional.of("v"));
+        boolean usesKeyV = VALUE_KEYS.stream().filter(keys::contains).findFirst().equals(Optional.of("v"));
         List<ListedValue> rivals = new ArrayList<>();
         item.forEach((key, other) -> {
             String name = JsonNames.plain(key);
-            boolean namesValue = (VALUES.contains(name) && !name.equals("v")) || RIVAL.matcher(name).matches();
+            boolean namesValue = (VALUE_KEYS.contains(name) && !name.equals("v")) || RIVAL.matcher(name).matches();
             boolean isNumber = JsonNames.isScalar(other) && JsonNames.hasNumber(other) && !JsonFields.hasMoment(other);
             boolean mayBeNumber = other == null || isNumber; // A failed probe sends null.
-            if (isOfV && namesValue && mayBeNumber && !JsonNames.isId(key)) {
+            if (usesKeyV && namesValue && mayBeNumber && !JsonNames.isId(key)) {
                 rivals.add(new ListedValue(origin, context, RivalValues.MARK + name + ' ' + title, other));
             }
         });
@@ -126,7 +126,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                         && !JsonNames.meaning(each.getKey()).saysUnit()).<Object>map(Map.Entry::getKey).findFirst().orElse(null);
         return naming == null ? items : items.stream().<Map<?, ?>>map(item -> {
             Map<Object, Object> named = new LinkedHashMap<>(item);
-            named.put(NAMES.get(0), named.remove(naming));
+            named.put(NAME_KEYS.get(0), named.remove(naming));
             return named;
         }).toList();
     }
@@ -141,10 +141,10 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         String ending = known.map(UnitOfMeasure::ending).orElse(unit);
         String shown = UnitsInText.isRelativeHumidity(unit) && !JsonNames.isMainQuantity(name) ? unit
                 : known.filter(each -> each.conversion().isPresent()).map(UnitOfMeasure::symbol).orElse(ending);
-        boolean isSaid = unit.isEmpty() || FieldNames.of(name).endsWith('_' + ending);
-        String title = isSaid ? name : name + " (" + shown + ")";
+        boolean needsNoSuffix = unit.isEmpty() || FieldNames.of(name).endsWith('_' + ending);
+        String title = needsNoSuffix ? name : name + " (" + shown + ")";
         // Use an extra field, so that an unknown unit is not mistaken for °C, and an item named "location" does not rename its sensor.
-        boolean isExtra = (!isSaid && known.isEmpty() && !UnitsInText.isUnit(unit)) || JsonNames.isId(title);
+        boolean isExtra = (!needsNoSuffix && known.isEmpty() && !UnitsInText.isUnit(unit)) || JsonNames.isId(title);
         return new ListedValue(origin, context, isExtra ? Meaning.FURTHER + title : title, value);
     }
 
@@ -162,9 +162,9 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
             return new ListedValue(origin, Map.of(), (lower.equals("temperature") ? "" : Meaning.FURTHER) + name + "_c",
                     celsius == null ? null : new JsonFields.Digits(celsius));
         }
-        boolean isOfAir = lower.equals("pressure") && path.startsWith("environment");
+        boolean isAirPressure = lower.equals("pressure") && path.startsWith("environment");
         String unit = signalKUnit(lower);
-        return of(origin, Map.of(), unit.equals("/") || isOfAir ? name : Meaning.FURTHER + name, unit, value);
+        return of(origin, Map.of(), unit.equals("/") || isAirPressure ? name : Meaning.FURTHER + name, unit, value);
     }
 
     /** Returns the unit that a Signal K name implies: {@code /} for a ratio, or an empty string if the unit is unknown. */

@@ -36,9 +36,9 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  * thread-safe.
  */
 final class MainColumns {
-    private static final int MOST_REMEMBERED = 9000;
+    private static final int MAX_REMEMBERED = 9000;
     /** The plausible values for a field that qualifies only by its title, by quantity ordinal. Pressure means air pressure. */
-    private static final List<Range> LIKELY = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
+    private static final List<Range> PLAUSIBLE = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
     /** Stands for a column that no field may take by its title alone. */
     private static final Chosen NO_TITLE = new Chosen("", Reason.TITLE);
 
@@ -59,12 +59,12 @@ final class MainColumns {
     private final SetPoints setPoints;
     private final RivalColumns rivalColumns;
     private final Function<String, List<List<NamedField>>> otherLines;
-    private final Map<Slot, Chosen> chosen = BoundedMap.of(MOST_REMEMBERED);
+    private final Map<Slot, Chosen> chosen = BoundedMap.of(MAX_REMEMBERED);
     /**
      * The last field that gave each column a number, or the ambiguous field that keeps the column empty. It is remembered because a
      * competing field may arrive in a separate line.
      */
-    private final Map<Slot, Offer> last = BoundedMap.of(MOST_REMEMBERED);
+    private final Map<Slot, Offer> last = BoundedMap.of(MAX_REMEMBERED);
 
     /** @param otherLines returns a sensor's fields in each line of the current request */
     MainColumns(KeptColumns kept, Omissions omissions, MappedColumns mapped, Function<String, List<List<NamedField>>> otherLines) {
@@ -81,7 +81,7 @@ final class MainColumns {
     Map<NamedField, Unit> choose(String id, List<NamedField> fields, FieldRules wanted) {
         Map<NamedField, Unit> main = new IdentityHashMap<>(Quantity.values().length);
         ColumnOffers.Offers all = candidates.of(id, fields, wanted);
-        List<Offer> offers = all.open();
+        List<Offer> offers = all.candidates();
         for (Quantity quantity : Quantity.values()) {
             Slot slot = new Slot(id, quantity);
             Offer best = fill(slot, offers, fields, wanted);
@@ -95,10 +95,10 @@ final class MainColumns {
             if (best != null && Numbers.isNumber(best.field().text())) {
                 last.put(slot, best);
             }
-            offers.stream().filter(each -> isOpen(slot, each, fields)).forEach(each -> last.putIfAbsent(slot, each));
+            offers.stream().filter(each -> isAmbiguous(slot, each, fields)).forEach(each -> last.putIfAbsent(slot, each));
             Offer holder = best == null ? last.get(slot) : best;
             if (holder != null && !holder.isMapped(wanted)) {
-                doubt(slot, holder, offers, fields);
+                reportAmbiguity(slot, holder, offers, fields);
             }
         }
         if (offers.stream().anyMatch(each -> each.reason() == Reason.TITLE) || !wanted.equals(FieldRules.NONE)) {
@@ -172,7 +172,7 @@ final class MainColumns {
             known = title(slot).filter(title -> !KeptColumns.isInOptions(wanted, title.name()))
                     .map(title -> new Chosen(title.name(), Reason.TITLE)).orElse(null);
         }
-        return known == null ? probe(slot, offers, wanted) : known;
+        return known == null ? storedProbe(slot, offers, wanted) : known;
     }
 
     private String measured(Slot slot, FieldRules wanted) {
@@ -188,14 +188,14 @@ final class MainColumns {
 
     private void rememberInner(Slot slot, Offer best) {
         chosen.put(slot, new Chosen(best.name(), best.reason()));
-        sayChosen(best);
+        logChosen(best);
         if (best.reason() == Reason.INNER_NAME && !NumberedProbes.known(kept, slot.sensor).isEmpty()) {
             kept.choose(slot.sensor, slot.quantity.word, Map.of("probe", best.name()), best.name() + " is " + slot.quantity.column);
         }
     }
 
     /** Returns the nested probe that the logbook assigns to the column, or null. The probe keeps the column even if it fails. */
-    private Chosen probe(Slot slot, List<Offer> offers, FieldRules wanted) {
+    private Chosen storedProbe(Slot slot, List<Offer> offers, FieldRules wanted) {
         long inner = offers.stream().filter(each -> each.isFor(slot.quantity) && each.reason() == Reason.INNER_NAME).count();
         String name = inner > 1 || (inner == 1 && NumberedProbes.known(kept, slot.sensor).size() > 1)
                 ? kept.choice(slot.sensor, slot.quantity.word).get("probe") : null;
@@ -217,26 +217,27 @@ final class MainColumns {
     }
 
     private Offer fillByTitle(Slot slot, Offer best, boolean isNew, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
-        boolean isOpen = best.mayBeLimit() || isOpen(slot, best, fields);
-        if (isNew && (isOpen || hasEqual(slot, best, offers, wanted) || !isLikely(best, fields))) {
+        boolean isAmbiguous = best.mayBeLimit() || isAmbiguous(slot, best, fields);
+        if (isNew && (isAmbiguous || isTied(slot, best, offers, wanted) || !isPlausible(best, fields))) {
             chosen.put(slot, NO_TITLE);
             return null;
         }
         // A value in bar or psi may be a pipe's pressure that is only briefly in the atmospheric range, so every value is checked.
         boolean mayBeOfPipe = slot.quantity == Quantity.PRESSURE && !best.unit().isOurs();
-        if (mayBeOfPipe && !isLikely(best, fields)) {
+        if (mayBeOfPipe && !isPlausible(best, fields)) {
             return null;
         }
         if (isNew || !chosen.containsKey(slot)) {
             chosen.put(slot, new Chosen(best.name(), Reason.TITLE));
-            sayChosen(best);
+            logChosen(best);
         }
         Unit unit = Objects.requireNonNullElse(Quantities.unit(best.field(), best.unit(), fields), best.unit());
         if (isNew) {
             rememberTitle(slot, best, unit, List.of());
             return best;
         }
-        return title(slot).filter(stored -> hasOtherGuess(stored, best)).map(stored -> keepUnit(slot, stored, best, unit)).orElse(best);
+        return title(slot).filter(stored -> hasScaleConflict(stored, best)).map(stored -> resolveUnit(slot, stored, best, unit))
+                .orElse(best);
     }
 
     private void rememberTitle(Slot slot, Offer best, Unit unit, List<String> rivals) {
@@ -249,7 +250,7 @@ final class MainColumns {
      * Returns whether the field's name is interpreted with a different temperature scale than the stored one. If the name mentions neither
      * scale, there is no conflict: the stored scale was sent along with the value.
      */
-    private static boolean hasOtherGuess(ChosenTitle stored, Offer offer) {
+    private static boolean hasScaleConflict(ChosenTitle stored, Offer offer) {
         if (!offer.isFor(Quantity.TEMPERATURE) || stored.unit() == offer.unit().measure()) {
             return false;
         }
@@ -259,18 +260,18 @@ final class MainColumns {
     /**
      * Resolves a conflict with the stored unit. An explicitly stated unit replaces it, while a guess only causes a finding.
      *
-     * @param today the unit that a new sensor would get, from the field's name or from a separate unit field
+     * @param detected the unit that a new sensor would get, from the field's name or from a separate unit field
      */
-    private Offer keepUnit(Slot slot, ChosenTitle stored, Offer best, Unit today) {
-        boolean isStated = !today.equals(best.unit()) || TitleMeaning.spellsScale(best.field().field().name());
+    private Offer resolveUnit(Slot slot, ChosenTitle stored, Offer best, Unit detected) {
+        boolean isStated = !detected.equals(best.unit()) || TitleMeaning.spellsScale(best.field().field().name());
         if (isStated) {
-            if (today.measure() != stored.unit()) {
-                rememberTitle(slot, best, today, stored.rivals()); // Rules under the field's own name convert with the stored unit.
+            if (detected.measure() != stored.unit()) {
+                rememberTitle(slot, best, detected, stored.rivals()); // Rules under the field's own name convert with the stored unit.
             }
             return best;
         }
         Offer before = new Offer(best.field(), new Unit(slot.quantity, true, stored.unit()), best.reason(), best.rank());
-        doubtScale(slot, true, before, today);
+        doubtScale(slot, true, before, detected);
         return before;
     }
 
@@ -284,14 +285,14 @@ final class MainColumns {
     }
 
     /** Returns whether the column stays empty until the user resolves an ambiguity: the field may be a limit, or may be in °F. */
-    private boolean isOpen(Slot slot, Offer offer, List<NamedField> fields) {
+    private boolean isAmbiguous(Slot slot, Offer offer, List<NamedField> fields) {
         return offer.isFor(slot.quantity) && (offer.mayBeLimit() || offer.mayBeFahrenheit(fields))
                 && !kept.hasMain(slot.sensor, slot.quantity);
     }
 
     /** Reports a finding if another field or unit may be the right one. A second humidity or pressure alone is not a conflict. */
-    private void doubt(Slot slot, Offer holder, List<Offer> offers, List<NamedField> fields) {
-        boolean isRecorded = !isOpen(slot, holder, fields);
+    private void reportAmbiguity(Slot slot, Offer holder, List<Offer> offers, List<NamedField> fields) {
+        boolean isRecorded = !isAmbiguous(slot, holder, fields);
         for (Offer each : offers) {
             boolean isHolder = each.name().equals(holder.name());
             boolean hasClaim = each.isTitleOfTemperature() && each.isFor(slot.quantity) && !holder.beats(each) && !each.isTwinOf(holder);
@@ -311,11 +312,11 @@ final class MainColumns {
      */
     private boolean isUnsettled(Slot slot, Offer holder, Offer other) {
         List<String> rivals = title(slot).map(ChosenTitle::rivals).orElse(List.of());
-        boolean isPassedOver = kept.inFile(slot.sensor).contains(other.name()) && !rivals.contains(other.name());
+        boolean isPassedOver = kept.extraColumns(slot.sensor).contains(other.name()) && !rivals.contains(other.name());
         return holder.mayBeLimit() ? !other.mayBeLimit() : other.mayBeLimit() || isPassedOver;
     }
 
-    private void sayChosen(Offer offer) {
+    private void logChosen(Offer offer) {
         omissions.sayOnce(offer.name() + " chosen", () -> offer.field().asSent() + " is recorded as " + offer.unit().quantity().column
                 + "; map=" + offer.name() + ":NAME gives it a column of its own");
     }
@@ -345,7 +346,7 @@ final class MainColumns {
         if (before != null && before.reason.compareTo(offer.reason()) >= 0) {
             return false;
         }
-        Set<String> file = kept.inFile(slot.sensor);
+        Set<String> file = kept.extraColumns(slot.sensor);
         Predicate<Offer> hasColumn = each -> file.contains(each.name()) || file.contains(each.name() + "_c");
         if (!hasColumn.test(offer)) {
             return true;
@@ -360,27 +361,27 @@ final class MainColumns {
     }
 
     /** Returns whether another field ranks as high, so that neither gets the column. The same value in another unit is ignored. */
-    private boolean hasEqual(Slot slot, Offer best, List<Offer> offers, FieldRules wanted) {
+    private boolean isTied(Slot slot, Offer best, List<Offer> offers, FieldRules wanted) {
         Stream<Offer> elsewhere = otherLines.apply(slot.sensor).stream()
-                .flatMap(line -> candidates.of(slot.sensor, line, wanted).open().stream())
+                .flatMap(line -> candidates.of(slot.sensor, line, wanted).candidates().stream())
                 .filter(each -> !each.name().equals(best.name()));
         return Stream.concat(offers.stream(), elsewhere)
-                .filter(each -> !each.equals(best) && each.isFor(slot.quantity) && !best.beats(each) && !hasLost(slot, each))
+                .filter(each -> !each.equals(best) && each.isFor(slot.quantity) && !best.beats(each) && !isAlreadyExtra(slot, each))
                 .anyMatch(each -> !each.isTwinOf(best) && !each.isSetPointOf(best));
     }
 
     /** Returns whether the field already has an extra column in the sensor's file, while another field fills the main column. */
-    private boolean hasLost(Slot slot, Offer offer) {
-        return kept.inFile(slot.sensor).contains(offer.name()) && kept.hasMain(slot.sensor, slot.quantity);
+    private boolean isAlreadyExtra(Slot slot, Offer offer) {
+        return kept.extraColumns(slot.sensor).contains(offer.name()) && kept.hasMain(slot.sensor, slot.quantity);
     }
 
-    private static boolean isLikely(Offer best, List<NamedField> fields) {
+    private static boolean isPlausible(Offer best, List<NamedField> fields) {
         String text = best.field().text();
         if (!Numbers.isNumber(text)) {
             return StateWords.parse(text, "").isEmpty(); // A probe that reports an error still qualifies, but an on/off state does not.
         }
         Unit unit = Quantities.unit(best.field(), best.unit(), fields);
         String value = unit == null || Math.abs(Double.parseDouble(text)) > 1e9 ? null : unit.convert(text);
-        return value != null && LIKELY.get(unit.quantity().ordinal()).holds(BigDecimal.valueOf(Double.parseDouble(value)));
+        return value != null && PLAUSIBLE.get(unit.quantity().ordinal()).holds(BigDecimal.valueOf(Double.parseDouble(value)));
     }
 }

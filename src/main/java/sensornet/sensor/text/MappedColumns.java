@@ -17,17 +17,17 @@ import sensornet.sensor.source.Quantity;
  */
 final class MappedColumns {
     private static final List<String> LISTS = Stream.concat(ChosenTitle.COLUMNS.stream(), Stream.of(SeenFields.EXTRA)).toList();
-    private static final int MOST_NAMES = 2000;
+    private static final int MAX_NAMES = 2000;
 
     private final KeptColumns kept;
     /**
      * The logbook entry that {@link #note} last saw, by sensor and mapped fields. It lets that method skip its update until the entry
      * changes, for example on another host.
      */
-    private final Map<String, Map<String, String>> noted = BoundedMap.of(MOST_NAMES);
-    private final Map<String, String> columns = BoundedMap.of(MOST_NAMES);
+    private final Map<String, Map<String, String>> noted = BoundedMap.of(MAX_NAMES);
+    private final Map<String, String> columns = BoundedMap.of(MAX_NAMES);
     /** Counts the lines since the mapped field last arrived in which another field got a numbered name, by sensor and column. */
-    private final Map<String, Integer> numberedLines = BoundedMap.of(MOST_NAMES);
+    private final Map<String, Integer> numberedLines = BoundedMap.of(MAX_NAMES);
 
     MappedColumns(KeptColumns kept) {
         this.kept = kept;
@@ -87,7 +87,7 @@ final class MappedColumns {
     boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
         return kept.seen().get(id, SeenFields.MAPPED + listOf(name, wanted)).contains(name)
                 || Stream.of(Quantity.values()).anyMatch(quantity -> kept.titleSoFar(id, quantity).equals(name))
-                || (kept.inFile(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
+                || (kept.extraColumns(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
     }
 
     /** Returns whether the column may result from renaming, converting or numbering this field, rather than from a sent name. */

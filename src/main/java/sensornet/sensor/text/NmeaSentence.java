@@ -15,15 +15,15 @@ final class NmeaSentence {
     private static final Pattern START = Pattern.compile("[$!][A-Z][A-Z0-9]{3,5}[,*]");
     private static final Pattern WHOLE = Pattern.compile(".([^*]*+)\\*(\\p{XDigit}{2})");
     private static final Pattern NUMBER = Pattern.compile("[-+]?(?:\\d{1,12}(?:\\.\\d{0,12})?|\\.\\d{1,12})");
-    private static final int TALKER = 2;
+    private static final int TALKER_LENGTH = 2;
     private static final int XDR_CELLS = 4;
     /** Names of transducers that measure the air, and so fill the main columns. Engines, tanks and the sea get extra columns. */
     private static final Pattern AIR = Pattern.compile("(?i)(?:env|outside|out|air|atmos|ambient|barometer|baro|temperature|temp"
             + "|pressure|press?|humidity|hum|rh|[thp0_ ])*+");
     /** The power of ten that converts each pressure unit to hPa: B is bar, P is pascal, and H is Vaisala's code for hPa. */
-    private static final Map<String, Integer> PRESSURES = Map.of("B", 3, "P", -2, "H", 0);
+    private static final Map<String, Integer> HPA_EXPONENTS = Map.of("B", 3, "P", -2, "H", 0);
     /** The column name suffix for each pair of transducer type and unit letters. */
-    private static final Map<String, String> UNITS = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
+    private static final Map<String, String> SUFFIXES = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
             "VP", "_pct", "EP", "_pct", "VM", "_m3", "HP", "_pct");
 
     private final List<String> cells;
@@ -50,7 +50,7 @@ final class NmeaSentence {
             throw new IllegalArgumentException("an NMEA sentence with a wrong checksum: " + Texts.shown(line));
         }
         NmeaSentence sentence = new NmeaSentence(List.of(whole.group(1).split(",", -1)));
-        switch (line.charAt(1) == 'P' ? "" : sentence.cell(0).substring(TALKER)) { // P marks a proprietary sentence.
+        switch (line.charAt(1) == 'P' ? "" : sentence.cell(0).substring(TALKER_LENGTH)) { // P marks a proprietary sentence.
             case "MDA" -> sentence.weather();
             case "MTW" -> sentence.add("water_temperature_c", sentence.celsius(1));
             case "XDR" -> sentence.transducers();
@@ -62,8 +62,8 @@ final class NmeaSentence {
     private void weather() {
         // MDA gives the pressure in both inHg and bar. Prefer inHg if the instrument rounds the value in bar to 10 hPa.
         String bars = cell(3);
-        boolean isFine = bars.indexOf('.') >= 0 && bars.length() - bars.indexOf('.') > 3;
-        if (isFine || cell(1).isEmpty()) {
+        boolean isPrecise = bars.indexOf('.') >= 0 && bars.length() - bars.indexOf('.') > 3;
+        if (isPrecise || cell(1).isEmpty()) {
             add(Quantity.PRESSURE.column, shifted(3, 3));
         } else {
             add("pressure_inhg", shifted(1, 0));
@@ -88,8 +88,8 @@ final class NmeaSentence {
             boolean isAir = AIR.matcher(name).matches();
             if (type.equals("C")) {
                 add(isAir ? Quantity.TEMPERATURE.column : Meaning.FURTHER + name + "_c", celsius(i + 1));
-            } else if (type.equals("P") && PRESSURES.containsKey(unit)) {
-                add(isAir ? Quantity.PRESSURE.column : Meaning.FURTHER + name + "_hpa", shifted(i + 1, PRESSURES.get(unit)));
+            } else if (type.equals("P") && HPA_EXPONENTS.containsKey(unit)) {
+                add(isAir ? Quantity.PRESSURE.column : Meaning.FURTHER + name + "_hpa", shifted(i + 1, HPA_EXPONENTS.get(unit)));
             } else if (type.equals("H") && isAir) {
                 add(Quantity.HUMIDITY.column, shifted(i + 1, 0));
             } else if (!cell(i + 1).isEmpty()) {
@@ -103,13 +103,14 @@ final class NmeaSentence {
      * several types share a unit letter.
      */
     private static Field transducer(String type, String unit, String name, String value) {
-        Field field = Field.of(Meaning.FURTHER + (name.isEmpty() ? "xdr_" + type : name) + UNITS.getOrDefault(type + unit, '_' + unit),
+        Field field = Field.of(Meaning.FURTHER + (name.isEmpty() ? "xdr_" + type : name) + SUFFIXES.getOrDefault(type + unit, '_' + unit),
                 value);
         String kind = Meaning.FURTHER + "xdr_" + type;
         if (name.matches("\\d+")) {
-            return field.renamed(UNITS.containsKey(type + unit) ? kind + '_' + name + UNITS.get(type + unit) : kind + unit + '_' + name);
+            return field.renamed(SUFFIXES.containsKey(type + unit) ? kind + '_' + name + SUFFIXES.get(type + unit)
+                    : kind + unit + '_' + name);
         }
-        return name.contains("#") && !UNITS.containsKey(type + unit) ? field.renamed(kind + unit + '_' + name) : field;
+        return name.contains("#") && !SUFFIXES.containsKey(type + unit) ? field.renamed(kind + unit + '_' + name) : field;
     }
 
     private String cell(int index) {

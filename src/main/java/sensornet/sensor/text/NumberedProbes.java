@@ -19,9 +19,9 @@ final class NumberedProbes {
     private static final String SUBJECT = "probes";
     private static final Pattern SERIAL = Pattern.compile("\\p{XDigit}[\\p{XDigit}:-]{5,22}");
     private static final Pattern NUMBERED = Pattern.compile("(?=.{1,60}$).*\\d.*");
-    private static final int MOST_PROBES = 30;
+    private static final int MAX_PROBES = 30;
     /** Limits logbook writes per sensor until a restart. Two devices with one sensor id would keep replacing each other's probe. */
-    private static final int MOST_WRITES = 2 * MOST_PROBES;
+    private static final int MAX_WRITES = 2 * MAX_PROBES;
 
     private final KeptColumns kept;
     private final Omissions omissions;
@@ -50,7 +50,7 @@ final class NumberedProbes {
         if (serials.isEmpty() || serials.values().stream().distinct().count() < serials.size()) {
             return fields; // An id that two objects share identifies their device, not a probe.
         }
-        if (known(kept, sensor).isEmpty() && lacksOne(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
+        if (known(kept, sensor).isEmpty() && isProbeMissing(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;
         }
         List<String> present = serials.values().stream().map("p"::concat).toList();
@@ -77,28 +77,29 @@ final class NumberedProbes {
      * Returns whether the CSV file, written by an older release, has a probe that this message lacks. The other probes may then have been
      * renumbered, so their names must not be stored yet.
      */
-    private boolean lacksOne(String sensor, List<String> sent) {
+    private boolean isProbeMissing(String sensor, List<String> sent) {
         Pattern ofAProbe = Pattern.compile("(" + sent.get(0).replaceFirst("_\\d+$", "") + "_\\d+)_.*");
-        return kept.inFile(sensor).stream().map(ofAProbe::matcher).anyMatch(column -> column.matches() && !sent.contains(column.group(1)));
+        return kept.extraColumns(sensor).stream().map(ofAProbe::matcher)
+                .anyMatch(column -> column.matches() && !sent.contains(column.group(1)));
     }
 
     /**
      * Returns the probe's stored name, or assigns one if the probe is new.
      *
      * @param sent the name of the probe's object in this message
-     * @param present the logbook keys of all probes in this message
+     * @param sentKeys the logbook keys of all probes in this message
      */
-    private String assignName(String sensor, String sent, String serial, List<String> present) {
+    private String assignName(String sensor, String sent, String serial, List<String> sentKeys) {
         Map<String, String> known = known(kept, sensor);
         if (known.containsKey('p' + serial)) {
             return known.get('p' + serial);
         }
-        if (present.size() == 1 && known.size() == 1) {
+        if (sentKeys.size() == 1 && known.size() == 1) {
             known.values().remove(sent); // The only probe was replaced. The new probe inherits its name, so it is monitored too.
         }
-        boolean mayReplaceOne = !present.containsAll(known.keySet()) && present.stream().anyMatch(known::containsKey);
+        boolean mayReplaceOne = !sentKeys.containsAll(known.keySet()) && sentKeys.stream().anyMatch(known::containsKey);
         String name = mayReplaceOne || known.containsValue(sent) ? FieldNames.of("probe_" + serial) : sent;
-        if (known.size() < MOST_PROBES && writes.merge(sensor, 1, Integer::sum) <= MOST_WRITES) {
+        if (known.size() < MAX_PROBES && writes.merge(sensor, 1, Integer::sum) <= MAX_WRITES) {
             known.put('p' + serial, name);
             kept.choose(sensor, SUBJECT, known, "the probe " + serial + " is " + name);
             omissions.say("the probe " + serial + " of " + sensor + " is " + name + " from now on, whatever number its device gives it");

@@ -18,16 +18,16 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  * the sensor's temperature monitors both.
  */
 record RivalColumns(KeptColumns kept, Omissions omissions) {
-    private static final int MOST_RIVALS = 32;
+    private static final int MAX_RIVALS = 32;
 
     void note(String id, ChosenTitle title, List<Offer> offers, List<NamedField> fields, FieldRules wanted) {
         Set<String> rivals = new TreeSet<>(title.rivals());
         rivals.removeIf(name -> isSettledByOption(name, wanted));
         for (Offer each : offers) {
             String column = each.name().equals(title.name()) ? null : columnAsRival(id, each, fields, wanted);
-            if (column != null && rivals.size() < MOST_RIVALS && !rivals.contains(column)) {
+            if (column != null && rivals.size() < MAX_RIVALS && !rivals.contains(column)) {
                 rivals.add(column);
-                sayRival(each, title);
+                logRival(each, title);
             }
         }
         if (!title.rivals().equals(List.copyOf(rivals))) {
@@ -49,7 +49,7 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
             return null;
         }
         // Older releases did not monitor extra columns as rivals, and an upgrade must not start monitoring an existing column.
-        boolean isOld = kept.inFile(id).contains(column) || kept.has(id, wanted, offer.name());
+        boolean isOld = kept.extraColumns(id).contains(column) || kept.has(id, wanted, offer.name());
         return isOld ? null : column;
     }
 
@@ -57,10 +57,10 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
         return KeptColumns.isInOptions(wanted, column) || KeptColumns.isInOptions(wanted, column.replaceFirst("_c$", ""));
     }
 
-    private void sayRival(Offer rival, ChosenTitle title) {
-        String wayOut = title.name().equals(title.column()) ? rival.name() + ":NAME ends that"
+    private void logRival(Offer rival, ChosenTitle title) {
+        String advice = title.name().equals(title.column()) ? rival.name() + ":NAME ends that"
                 : title.name() + ":temperature_" + title.unit().ending() + " chooses one";
         omissions.say(rival.field().asSent() + " has the same claim to temperature_c as " + title.name() + ", so rules watch both; map="
-                + wayOut);
+                + advice);
     }
 }

@@ -15,12 +15,12 @@ import sensornet.sensor.source.Texts;
 final class SenmlPack {
     private static final Set<String> LABELS = Set.of("bn", "bt", "bu", "bv", "bs", "bver", "n", "u", "v", "vs", "vb", "vd", "s", "t", "ut");
     /** The smallest absolute time, in Unix seconds. SenML treats smaller times as relative to now. */
-    private static final BigDecimal ABSOLUTE = BigDecimal.valueOf(1 << 28);
+    private static final BigDecimal MIN_ABSOLUTE_TIME = BigDecimal.valueOf(1 << 28);
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(?:\\.\\d{1,20})?(?:[eE][-+]?\\d\\d?)?");
     /** The quantity that each unit implies, for records whose name only identifies the device. */
     private static final Map<String, String> BY_UNIT = Map.of("Cel", "temperature", "K", "temperature", "%RH", "humidity",
             "Pa", "pressure", "hPa", "pressure", "%EL", "battery");
-    private static final int LONGEST_NAME = 300;
+    private static final int MAX_NAME_LENGTH = 300;
 
     private SenmlPack() {
     }
@@ -82,17 +82,17 @@ final class SenmlPack {
                 || (base.equals(whole) && !JsonNames.isMainQuantity(leaf));
         String device = (isDevice ? whole : whole.substring(0, split)).replaceAll("[:/]+", ".").replaceFirst("[-_.]+$", "");
         BigDecimal time = sum(resolved, "t");
-        BigDecimal seconds = time.compareTo(ABSOLUTE) < 0 ? time.add(BigDecimal.valueOf(now.toEpochMilli(), 3)) : time;
+        BigDecimal seconds = time.compareTo(MIN_ABSOLUTE_TIME) < 0 ? time.add(BigDecimal.valueOf(now.toEpochMilli(), 3)) : time;
         return ListedValue.of(device.isEmpty() ? null : new JsonPart.Origin(device, true, false, true),
                 time.signum() == 0 ? Map.of() : Map.of("timestamp", new JsonFields.Digits(seconds.toPlainString())),
                 isDevice ? BY_UNIT.getOrDefault(unit, "value") : leaf, unit, value);
     }
 
     private static String text(Map<Object, Object> resolved, String label) {
-        if (resolved.getOrDefault(label, "") instanceof String text && text.length() <= LONGEST_NAME) {
+        if (resolved.getOrDefault(label, "") instanceof String text && text.length() <= MAX_NAME_LENGTH) {
             return text;
         }
-        throw new IllegalArgumentException("SenML's " + label + " must be a text of at most " + LONGEST_NAME + " characters");
+        throw new IllegalArgumentException("SenML's " + label + " must be a text of at most " + MAX_NAME_LENGTH + " characters");
     }
 
     private static BigDecimal sum(Map<Object, Object> resolved, String label) {

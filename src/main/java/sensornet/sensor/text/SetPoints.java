@@ -19,16 +19,16 @@ import sensornet.sensor.text.ColumnOffers.Reason;
 final class SetPoints {
     /** The number of consecutive lines that suggests a replaced device. A thermostat being adjusted sends only a few set points. */
     static final int LINES_BEFORE_DOUBT = 5;
-    private static final int MOST_COUNTED = 3000;
+    private static final int MAX_COUNTED = 3000;
 
     private final KeptColumns kept;
     private final SeenFields seen;
     private final MappedColumns mapped;
     private final BiPredicate<String, Quantity> hadValue;
     /** Counts the consecutive lines that had only a set point, by sensor and quantity. */
-    private final Map<String, Integer> loneLines = BoundedMap.of(MOST_COUNTED);
+    private final Map<String, Integer> loneLines = BoundedMap.of(MAX_COUNTED);
     /** Counts the consecutive lines in which a new substitute filled the column, by sensor and quantity. */
-    private final Map<String, Integer> substitutedLines = BoundedMap.of(MOST_COUNTED);
+    private final Map<String, Integer> substitutedLines = BoundedMap.of(MAX_COUNTED);
 
     /** @param hadValue tells whether a main column of a sensor has had a value since startup */
     SetPoints(KeptColumns kept, MappedColumns mapped, BiPredicate<String, Quantity> hadValue) {
@@ -41,7 +41,7 @@ final class SetPoints {
     /** Returns whether the name's last qualifier is a word such as "current". Earlier qualifiers may name enclosing objects. */
     private static boolean isMeasured(String name) {
         List<String> words = FieldTitles.of(name).qualifiers();
-        return !words.isEmpty() && ColumnOffers.PRESENT.matcher(words.get(words.size() - 1)).matches();
+        return !words.isEmpty() && ColumnOffers.MEASURED_WORD.matcher(words.get(words.size() - 1)).matches();
     }
 
     /** Returns the measured field assigned to the main column, even while a substitute fills that column, or "" if there is none. */
@@ -54,14 +54,14 @@ final class SetPoints {
     List<Offer> find(String id, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
         List<Offer> found = new ArrayList<>();
         for (Offer offer : offers) {
-            if (offer.reason() != Reason.TITLE && !offer.isMapped(wanted) && givesWay(id, offer, offers, line, wanted)) {
+            if (offer.reason() != Reason.TITLE && !offer.isMapped(wanted) && staysExtra(id, offer, offers, line, wanted)) {
                 found.add(offer);
             }
         }
         return found;
     }
 
-    private boolean givesWay(String id, Offer offer, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
+    private boolean staysExtra(String id, Offer offer, List<Offer> offers, List<NamedField> line, FieldRules wanted) {
         String expected = expectedField(id, offer, wanted);
         if (offers.stream().anyMatch(each -> each.name().equals(expected)) || isPaired(id, offer, offers)) {
             seen.add(id, SeenFields.SET_POINTS, offer.field().sentName());
@@ -76,7 +76,7 @@ final class SetPoints {
             return true;
         }
         // Older releases did not store set points, so only the sensor's file or options show that this was an extra field.
-        boolean wasExtra = kept.inFile(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
+        boolean wasExtra = kept.extraColumns(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
         return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
     }
 
@@ -108,8 +108,8 @@ final class SetPoints {
         if (hadValue.test(id, plain.unit().quantity())) {
             return true;
         }
-        boolean isMeasuredExtra = kept.inFile(id).contains(measured.name());
-        boolean isPlainExtra = kept.inFile(id).contains(plain.name());
+        boolean isMeasuredExtra = kept.extraColumns(id).contains(measured.name());
+        boolean isPlainExtra = kept.extraColumns(id).contains(plain.name());
         return isMeasuredExtra == isPlainExtra ? kept.hasMain(id, plain.unit().quantity()) : isMeasuredExtra;
     }
 

@@ -10,36 +10,36 @@ final class SignalKIds {
     static final String SELF = "vessels.self";
 
     /** The prefix of a server's own vessel if it has no MMSI (a ship's radio id). Vessels received by AIS always have an MMSI. */
-    private static final String BY_UUID = "vessels.urn:mrn:signalk:uuid:";
-    private static final int MOST_PATHS = 3000;
-    private static final int MOST_SOURCES = 16;
+    private static final String UUID_PREFIX = "vessels.urn:mrn:signalk:uuid:";
+    private static final int MAX_PATHS = 3000;
+    private static final int MAX_SOURCES = 16;
 
     /**
      * The sources that have sent one Signal K path.
      *
-     * @param inTurn the sources that may have replaced one another, in order of arrival
-     * @param beside the sources that are known to be additional instruments
+     * @param successive the sources that may have replaced one another, in order of arrival
+     * @param additional the sources that are known to be additional instruments
      */
-    private record Sources(List<String> inTurn, List<String> beside) {
+    private record Sources(List<String> successive, List<String> additional) {
         /**
          * Notes a value from the source. An instrument's source name changes when its bus is renumbered, so a new source only counts as a
          * second instrument once an earlier source sends again.
          */
-        void noteTurn(String source) {
-            int place = inTurn.indexOf(source);
+        void noteSource(String source) {
+            int place = successive.indexOf(source);
             if (place >= 0) {
-                List<String> later = inTurn.subList(place + 1, inTurn.size());
-                beside.addAll(later);
+                List<String> later = successive.subList(place + 1, successive.size());
+                additional.addAll(later);
                 later.clear();
-            } else if (inTurn.size() + beside.size() < MOST_SOURCES) {
-                inTurn.add(source);
+            } else if (successive.size() + additional.size() < MAX_SOURCES) {
+                successive.add(source);
             }
         }
     }
 
     private final NamedIds ids;
     private final KeptColumns kept;
-    private final Map<String, Sources> paths = BoundedMap.of(MOST_PATHS);
+    private final Map<String, Sources> paths = BoundedMap.of(MAX_PATHS);
 
     SignalKIds(NamedIds ids, KeptColumns kept) {
         this.ids = ids;
@@ -56,21 +56,21 @@ final class SignalKIds {
             String name = part.vessel().replaceFirst("^(?:.*:|vessels\\.)", "") + (part.origin() == null ? "" : '-' + part.origin().name());
             return ids.ofPart(sender, isGiven, new JsonPart.Origin(name, false, false), false);
         }
-        String own = NamedIds.checked(id + '-' + part.source());
-        boolean isBeside = false;
+        String instrumentId = NamedIds.checked(id + '-' + part.source());
+        boolean isAdditional = false;
         for (NamedField each : fields) {
             if (part.source().isEmpty() || each.meaning().kind() != Meaning.Kind.QUANTITY) {
                 continue;
             }
             Sources sources = paths.computeIfAbsent(id + ' ' + each.meaning().name(),
                     key -> new Sources(new ArrayList<>(), new ArrayList<>()));
-            if (sources.beside.contains(own) || hasColumn(own, each.meaning())) {
-                isBeside = true;
+            if (sources.additional.contains(instrumentId) || hasColumn(instrumentId, each.meaning())) {
+                isAdditional = true;
             } else {
-                sources.noteTurn(own);
+                sources.noteSource(instrumentId);
             }
         }
-        return isBeside ? own : id;
+        return isAdditional ? instrumentId : id;
     }
 
     /**
@@ -78,7 +78,7 @@ final class SignalKIds {
      * existing sensor is assumed to be the vessel that sent its earlier readings.
      */
     private boolean mayBeOwnVessel(String vessel, String id, List<NamedField> fields) {
-        if (vessel.equals(SELF) || vessel.startsWith(BY_UUID)) {
+        if (vessel.equals(SELF) || vessel.startsWith(UUID_PREFIX)) {
             return true;
         }
         return vessel.startsWith("vessels.") && fields.stream().anyMatch(each -> each.meaning().unit() != null)
@@ -87,6 +87,6 @@ final class SignalKIds {
 
     /** Returns whether the sensor's CSV file has this quantity. This is how a second instrument is recognised after a restart. */
     private boolean hasColumn(String sensor, Meaning path) {
-        return path.unit() == null ? kept.inFile(sensor).contains(path.name()) : kept.hasMain(sensor, path.unit().quantity());
+        return path.unit() == null ? kept.extraColumns(sensor).contains(path.name()) : kept.hasMain(sensor, path.unit().quantity());
     }
 }

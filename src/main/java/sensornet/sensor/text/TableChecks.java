@@ -19,7 +19,7 @@ final class TableChecks {
     static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
 
     /** The minimum size of a suspected header. A table without a header has five columns, and a row number may have no title. */
-    private static final int LEAST_TITLES = 4;
+    private static final int MIN_TITLES = 4;
     private static final Pattern TITLE = Pattern.compile("#?|(?!\\d+[-./:]\\d|(?i:nan|null)$).*\\p{L}.*|%");
     private static final Pattern UNIT = Pattern.compile(".*(?:[\u00b0\u00ba][CF]|[(\\[]%|[\u2103\u2109]).*");
     private static final Pattern UNIT_VALUE = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)? ?[\u00b0\u00ba%].*");
@@ -46,7 +46,7 @@ final class TableChecks {
                 && !UNIT_VALUE.matcher(cell).matches());
         long titles = cells.stream().filter(cell -> !cell.isEmpty()).count();
         return areTitles && (afterRows ? titles > 1 && cells.stream().anyMatch(cell -> UNIT.matcher(cell).matches())
-                : titles >= LEAST_TITLES);
+                : titles >= MIN_TITLES);
     }
 
     static boolean saysFahrenheit(String line) {
@@ -73,12 +73,12 @@ final class TableChecks {
      */
     static void checkUntimed(List<NamedField> row, FieldRules wanted, boolean hadTime) {
         // In Sensornet's own CSV format, an empty timestamp means the current time.
-        boolean isOurs = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
-        if (hadTime || (!isOurs && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME))) {
+        boolean isOwnFormat = row.stream().map(cell -> cell.meaning().name()).toList().containsAll(List.of(Meaning.SENSOR_ID, "timestamp"));
+        if (hadTime || (!isOwnFormat && row.stream().anyMatch(cell -> cell.meaning().kind() == Meaning.Kind.TIME))) {
             throw new IllegalArgumentException("a row without a time, in a table with times, is no reading" + IMPORT);
         }
         List<NamedField> numbers = row.stream().filter(cell -> Numbers.isNumber(cell.text())).toList();
-        if (!isOurs && numbers.size() > 1 && row.size() > numbers.size() + 1
+        if (!isOwnFormat && numbers.size() > 1 && row.size() > numbers.size() + 1
                 && numbers.stream().allMatch(cell -> PLACE.matcher(cell.meaning().name()).matches())) {
             throw new IllegalArgumentException("a row of names and a position, without a time, describes a station" + IMPORT);
         }

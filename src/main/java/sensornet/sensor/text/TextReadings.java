@@ -28,7 +28,7 @@ public final class TextReadings {
     /** The number of bad lines after which the rest of a text is skipped. */
     public static final int MOST_BAD_LINES = 20;
     /** The limit on bad lines for InfluxDB's line protocol. It is higher because the valid lines of such a text are recorded. */
-    private static final int MOST_BAD_POINTS = 10_000;
+    private static final int MAX_BAD_POINTS = 10_000;
 
     /** A rejected line, with its 1-based line number. */
     public record BadLine(int number, String reason) {
@@ -46,9 +46,9 @@ public final class TextReadings {
     private final Gate gate;
     /** Receives each reading as it is parsed. If null, the readings are returned in the {@link Result}. */
     private Consumer<Reading> sink;
-    /** Whether the current text gave a definite measurement. {@link #hasMeasured} also counts values that may be measurements. */
-    private boolean hasSure;
-    private boolean hasMeasured;
+    /** Whether the current text gave a definite measurement. {@link #hasPossibleValue} also counts values that may be measurements. */
+    private boolean hasDefiniteValue;
+    private boolean hasPossibleValue;
 
     /** @param spells reports values out of range */
     public TextReadings(SourceSetup setup, Spells spells, Consumer<String> log) {
@@ -84,7 +84,7 @@ public final class TextReadings {
      */
     public Result influx(String text, TimeUnit precision) {
         Iterable<String> points = () -> text.indexOf('"') < 0 ? text.lines().iterator() : new InfluxBatch(text);
-        return read(null, points, line -> parser.influx(line, precision), MOST_BAD_POINTS);
+        return read(null, points, line -> parser.influx(line, precision), MAX_BAD_POINTS);
     }
 
     /**
@@ -118,18 +118,18 @@ public final class TextReadings {
      */
     public Optional<String> unread() {
         return Optional.ofNullable(parser.takeUnread())
-                .filter(field -> field.text().equals(JsonFields.MEASUREMENTS) ? !hasSure : !hasMeasured)
+                .filter(field -> field.text().equals(JsonFields.MEASUREMENTS) ? !hasDefiniteValue : !hasPossibleValue)
                 .map(field -> field.meaning().name());
     }
 
-    private List<Reading> all(String line, Function<String, Reading> parse) {
+    private List<Reading> parseLine(String line, Function<String, Reading> parse) {
         boolean isLong = line.length() > LinePump.MAX_LINE;
         List<Reading> all = new ArrayList<>(1);
         if (!isLong || (line.length() <= JsonFields.MAX_MESSAGE && line.matches("(?s)\\s*+[{\\[].*"))) {
             for (Reading reading = parse.apply(line); reading != null; reading = parser.next()) {
                 all.add(reading);
-                hasSure = hasSure || isSurelyMeasured(reading);
-                hasMeasured = hasMeasured || hasSure || measured(reading).findAny().isPresent();
+                hasDefiniteValue = hasDefiniteValue || isSurelyMeasured(reading);
+                hasPossibleValue = hasPossibleValue || hasDefiniteValue || measured(reading).findAny().isPresent();
             }
         }
         if (isLong && all.size() < 2) {
@@ -149,10 +149,10 @@ public final class TextReadings {
                 .filter(each -> !each.isHousekeeping() && (each.isTemperature() || !JsonNames.isAboutMessage(each.label())));
     }
 
-    private Result read(String sensor, Iterable<String> lines, Function<String, Reading> parse, int mostBad) {
+    private Result read(String sensor, Iterable<String> lines, Function<String, Reading> parse, int maxBad) {
         parser.beginText(sensor, lines);
-        hasSure = false;
-        hasMeasured = false;
+        hasDefiniteValue = false;
+        hasPossibleValue = false;
         List<Reading> readings = new ArrayList<>();
         Consumer<Reading> each = sink == null ? readings::add : sink;
         List<BadLine> bad = new ArrayList<>();
@@ -160,7 +160,7 @@ public final class TextReadings {
         for (String line : lines) {
             number++;
             try {
-                for (Reading reading : all(line, parse)) {
+                for (Reading reading : parseLine(line, parse)) {
                     Reading passed = gate.pass(reading, parser.wasCopy());
                     if (passed != null) {
                         each.accept(passed);
@@ -168,7 +168,7 @@ public final class TextReadings {
                 }
             } catch (IllegalArgumentException e) {
                 bad.add(new BadLine(number, e.getMessage()));
-                if (bad.size() == mostBad) {
+                if (bad.size() == maxBad) {
                     break;
                 }
             }

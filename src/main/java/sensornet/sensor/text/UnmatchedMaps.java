@@ -12,7 +12,7 @@ import sensornet.sensor.source.SensorOptions;
 
 /** Logs each sensor-specific {@code map} option that matches no field in the first line after startup. Not thread-safe. */
 final class UnmatchedMaps {
-    private static final int MOST_SHOWN = 30;
+    private static final int MAX_SHOWN = 30;
 
     /** The values of the {@code map} options that have not been checked yet, by sensor id. */
     private final Map<String, List<String>> unchecked;
@@ -46,7 +46,7 @@ final class UnmatchedMaps {
             boolean hasRenamed = reading != null && reading.further().containsKey(target) && !sent.contains(target);
             if (!hasRenamed && !mapped.wasSent(id, field, line, wanted)) {
                 omissions.say(id + ":map=" + map + " has matched no field of " + id + " so far; it has sent "
-                        + sent.stream().limit(MOST_SHOWN).collect(Collectors.joining(", ")));
+                        + sent.stream().limit(MAX_SHOWN).collect(Collectors.joining(", ")));
             }
         }
     }

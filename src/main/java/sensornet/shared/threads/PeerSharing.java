@@ -38,7 +38,7 @@ import sensornet.shared.SharingReport;
 public final class PeerSharing implements SourceSharing, Follower, Logbook.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSharing.class);
     private static final long FLUSH_MS = 500;
-    private static final int MOST_CHECKSUMS = 1_000;
+    private static final int MAX_CHECKSUMS = 1_000;
 
     private final String self;
     private final Logbook logbook;
@@ -49,9 +49,9 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     private final PostedCopies posted;
     private volatile boolean listens;
     /** The cached checksums of sensor options, by source and sensor. Guarded by the map's own monitor. */
-    private final Map<String, String> checksums = BoundedMap.of(MOST_CHECKSUMS);
+    private final Map<String, String> checksums = BoundedMap.of(MAX_CHECKSUMS);
     /** The declarations of the current view's members, by host. */
-    private volatile Map<String, Declaration> present = Map.of();
+    private volatile Map<String, Declaration> declarations = Map.of();
     private volatile int hearingHosts;
     /** A shared sensor whose id comes from this peer's id, or null. */
     private volatile String namedAfterHost;
@@ -130,7 +130,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     private synchronized void rank() {
         Roster roster = logbook.roster();
         Map<String, Declaration> members = declared(host -> roster.members().contains(host));
-        present = members;
+        declarations = members;
         List<String> hearing = roster.members().stream().filter(host -> members.getOrDefault(host, Declaration.NONE).hears()).toList();
         List<String> polling = roster.members().stream().filter(host -> members.getOrDefault(host, Declaration.NONE).polls()).toList();
         hearingHosts = hearing.size();
@@ -160,7 +160,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         if (listens) {
             posted.committed(row, key(reading), now);
         }
-        if (!receivers.isEmpty() && (present.getOrDefault(row.host(), Declaration.NONE).hears() || publisher.knows(row.sensor()))) {
+        if (!receivers.isEmpty() && (declarations.getOrDefault(row.host(), Declaration.NONE).hears() || publisher.knows(row.sensor()))) {
             MessageKey key = key(reading);
             boolean justNow = false;
             for (SharedReceiver receiver : receivers) {
@@ -231,7 +231,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
     }
 
     boolean isPolledElsewhere(String sensor) {
-        return present.entrySet().stream().anyMatch(host -> !host.getKey().equals(self) && host.getValue().gets(sensor));
+        return declarations.entrySet().stream().anyMatch(host -> !host.getKey().equals(self) && host.getValue().gets(sensor));
     }
 
     /** Returns which hosts receive each shared sensor, with the warnings that this peer should show. */

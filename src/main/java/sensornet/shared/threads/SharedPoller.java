@@ -66,10 +66,10 @@ final class SharedPoller implements SensorSource {
     }
 
     /** Waits until the next poll is due, and returns the current steady time. */
-    private synchronized long awaitTurn(boolean always) throws InterruptedException {
+    private synchronized long awaitTurn(boolean ignoreTurn) throws InterruptedException {
         while (true) {
             long now = PeerSharing.now();
-            long due = always ? turn.nextInterval() : turn.due();
+            long due = ignoreTurn ? turn.nextInterval() : turn.due();
             if (due <= now) {
                 return now;
             }

@@ -111,11 +111,11 @@ final class SharedReceiver implements SensorSource {
 
     private void releaseWhenDue(ReadingSink sink) {
         try {
-            boolean goesOn;
+            boolean isRunning;
             do {
-                goesOn = awaitDue();
+                isRunning = awaitDue();
                 submit(List.of(), sink);
-            } while (goesOn);
+            } while (isRunning);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The peer is shutting down.
         }

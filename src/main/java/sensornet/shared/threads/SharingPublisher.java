@@ -16,14 +16,14 @@ import sensornet.shared.WritePace;
 final class SharingPublisher implements AutoCloseable {
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(SharingPublisher.class));
     /** The delay before a write. It batches changes, and lets the first poll after a restart confirm the stored declaration. */
-    private static final long GATHER_MS = 1_000;
+    private static final long BATCH_MS = 1_000;
 
     private final String self;
     private final Logbook logbook;
     private final OwnClaims claims = new OwnClaims();
     /** A separate rate limit for source failures, so that frequent minor changes, such as passing cars, do not delay them. */
-    private final WritePace failures = new WritePace();
-    private final WritePace news = new WritePace();
+    private final WritePace failurePace = new WritePace();
+    private final WritePace updatePace = new WritePace();
     private boolean hears;
     private boolean polls;
     private boolean isRunning;
@@ -53,7 +53,7 @@ final class SharingPublisher implements AutoCloseable {
     /** Applies {@code change} to the claims, and schedules a write if it returns true. */
     synchronized void change(Predicate<OwnClaims> change) {
         if (change.test(claims)) {
-            plan(GATHER_MS);
+            plan(BATCH_MS);
         }
     }
 
@@ -73,7 +73,7 @@ final class SharingPublisher implements AutoCloseable {
         if (declared.hears() != hears || declared.polls() != polls) {
             write();
         } else if (hears || polls) {
-            plan(GATHER_MS);
+            plan(BATCH_MS);
         }
     }
 
@@ -103,7 +103,7 @@ final class SharingPublisher implements AutoCloseable {
         if (!isRunning || !hasResumed || actual.equals(declared)) {
             return;
         }
-        WritePace pace = actual.down().equals(declared.down()) ? news : failures;
+        WritePace pace = actual.down().equals(declared.down()) ? updatePace : failurePace;
         if (pace.remaining(now) > 0) {
             plan(pace.remaining(now));
             return;

@@ -21,14 +21,14 @@ import sensornet.store.file.LineScanner;
 final class CsvPayloads {
     /** The maximum number of readings held in memory at a time. */
     static final int WINDOW = 8_192;
-    private static final int FIRST_FURTHER = CsvHeader.COMMON.size();
+    private static final int FIRST_EXTRA = CsvHeader.COMMON.size();
     /** Marks a sequence number that occurs in several rows, none of which can be trusted. */
-    private static final byte[] DISPUTED = new byte[0];
+    private static final byte[] DUPLICATE = new byte[0];
     private final Disk disk;
     private final CsvRow row = new CsvRow();
     private final Payload grammar = new Payload();
-    private long following;
-    private int disputed;
+    private long nextSeq;
+    private int duplicates;
 
     CsvPayloads(Disk disk) {
         this.disk = disk;
@@ -44,9 +44,9 @@ final class CsvPayloads {
         return true;
     }
 
-    /** Like {@link #found}, but returns null if any payload is missing. */
+    /** Like {@link #find}, but returns null if any payload is missing. */
     byte[][] window(long from, long to) throws IOException {
-        byte[][] found = found(from, to);
+        byte[][] found = find(from, to);
         return Arrays.asList(found).contains(null) ? null : found;
     }
 
@@ -54,10 +54,10 @@ final class CsvPayloads {
      * Returns the payloads for an inclusive range of sequence numbers, limited to the first {@link #WINDOW}. An element is null if its
      * number has no valid row, or several.
      */
-    byte[][] found(long from, long to) throws IOException {
+    byte[][] find(long from, long to) throws IOException {
         byte[][] found = new byte[(int) Math.min(WINDOW, to - from + 1)][];
-        following = Long.MAX_VALUE;
-        disputed = 0;
+        nextSeq = Long.MAX_VALUE;
+        duplicates = 0;
         for (String name : disk.list()) {
             if (CsvName.matches(name) && disk.isUsable(name)) {
                 try (DiskFile file = disk.open(name).salvaged()) {
@@ -65,38 +65,38 @@ final class CsvPayloads {
                 }
             }
         }
-        return Arrays.stream(found).map(payload -> payload == DISPUTED ? null : payload).toArray(byte[][]::new);
+        return Arrays.stream(found).map(payload -> payload == DUPLICATE ? null : payload).toArray(byte[][]::new);
     }
 
-    /** Returns the lowest sequence number seen beyond the last {@link #found} window, or {@code Long.MAX_VALUE} if there was none. */
-    long following() {
-        return following;
+    /** Returns the lowest sequence number seen beyond the last {@link #find} window, or {@code Long.MAX_VALUE} if there was none. */
+    long nextSeq() {
+        return nextSeq;
     }
 
-    /** Returns how many rows repeated another row's sequence number in the last call of {@link #found}. */
-    int disputed() {
-        return disputed;
+    /** Returns how many rows repeated another row's sequence number in the last call of {@link #find}. */
+    int duplicates() {
+        return duplicates;
     }
 
     private void collect(DiskFile file, byte[] sensor, long from, byte[][] found) throws IOException {
         CsvHeader header = CsvHeader.read(file);
-        int fields = header == null ? FIRST_FURTHER : header.columns().size();
-        LineScanner lines = new LineScanner(file, placeBefore(file, from));
+        int fields = header == null ? FIRST_EXTRA : header.columns().size();
+        LineScanner lines = new LineScanner(file, offsetBefore(file, from));
         int beyond = 0; // Stop at the second row past the range, since the first may just have a corrupt number.
         while (beyond < 2 && lines.next()) {
             long seq = lines.complete ? CsvLine.checked(lines.buf, lines.from, lines.to, sensor, fields) : -1;
             beyond = seq >= from + found.length ? beyond + 1 : 0;
-            following = beyond > 0 ? Math.min(following, seq) : following;
+            nextSeq = beyond > 0 ? Math.min(nextSeq, seq) : nextSeq;
             if (seq >= from && beyond == 0) {
                 int at = (int) (seq - from);
-                disputed += found[at] == null ? 0 : 1;
-                found[at] = found[at] == null ? payload(lines, header) : DISPUTED;
+                duplicates += found[at] == null ? 0 : 1;
+                found[at] = found[at] == null ? payload(lines, header) : DUPLICATE;
             }
         }
     }
 
     /** Returns the offset of a line at or before the row {@code seq}, found by binary search. */
-    private static long placeBefore(DiskFile file, long seq) throws IOException {
+    private static long offsetBefore(DiskFile file, long seq) throws IOException {
         long low = 0;
         long high = file.size();
         while (high - low > LineScanner.MAX_LINE) {
@@ -121,15 +121,15 @@ final class CsvPayloads {
     private byte[] payload(LineScanner line, CsvHeader header) {
         row.read(line.buf, line.from, line.to);
         StringBuilder text = new StringBuilder("DATA|").append(row.text(CsvHeader.SENSOR)).append('|').append(row.text(1));
-        Map<String, String> further = new TreeMap<>();
+        Map<String, String> extraFields = new TreeMap<>();
         for (int field = CsvHeader.BEFORE_VALUES; field < row.fields(); field++) {
-            if (field < FIRST_FURTHER) {
+            if (field < FIRST_EXTRA) {
                 text.append('|').append(row.text(field));
             } else if (row.from(field) < row.to(field)) {
-                further.put(header.further().get(field - FIRST_FURTHER), row.text(field));
+                extraFields.put(header.further().get(field - FIRST_EXTRA), row.text(field));
             }
         }
-        further.forEach((name, value) -> text.append('|').append(name).append('=').append(value));
+        extraFields.forEach((name, value) -> text.append('|').append(name).append('=').append(value));
         byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
         return grammar.read(bytes, 0, bytes.length) == bytes.length ? bytes : null;
     }

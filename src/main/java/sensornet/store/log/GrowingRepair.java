@@ -38,9 +38,9 @@ final class GrowingRepair extends HoleRepair {
     /** The sequence number of the last entry before this file. */
     private final long start;
     private ViewId view;
-    private boolean saysFurther;
+    private boolean extraFieldsDeclared;
     /** The last sequence number of the latest hole. That entry has a CSV row, so it was committed. */
-    private long shown;
+    private long committed;
     /** The offset that {@link #mark} adds to a leader's incarnation. It starts at 0 and grows with each unverified hole. */
     private long shift;
 
@@ -86,14 +86,14 @@ final class GrowingRepair extends HoleRepair {
             JournalHead.write(file.buffer(), head.base(), head.known().views().between(1, head.base().seq()));
         }
         if (head.known().further()) {
-            sayFurther();
+            declareExtraFields();
         }
     }
 
-    private void sayFurther() throws IOException {
-        if (!saysFurther) {
+    private void declareExtraFields() throws IOException {
+        if (!extraFieldsDeclared) {
             JournalLine.format(file.buffer(), JournalLine.ANY_QUANTITY);
-            saysFurther = true;
+            extraFieldsDeclared = true;
         }
     }
 
@@ -106,7 +106,7 @@ final class GrowingRepair extends HoleRepair {
             mark(line.toMark(line.toIdentity()));
             return;
         }
-        saysFurther |= line.kind == JournalLine.FORMAT && line.first == JournalLine.ANY_QUANTITY;
+        extraFieldsDeclared |= line.kind == JournalLine.FORMAT && line.first == JournalLine.ANY_QUANTITY;
         file.buffer().put(text.buf, text.from, text.to).put('\n');
     }
 
@@ -123,12 +123,12 @@ final class GrowingRepair extends HoleRepair {
     /** Gives unverified readings a stand-in origin and a new view id, since the hole may have held a view change. */
     @Override
     List<Entries> runs(Hole hole, byte[][] payloads) throws IOException {
-        shown = hole.to();
+        committed = hole.to();
         Identity standIn = standIn(last() + 1, hash(), payloads);
         List<Entries> runs = pack(last() + 1, payloads, payload -> standIn, new HashMap<>());
-        Entries asItWas = runs.size() == 1 ? asItWas(hole, runs.get(0)) : null;
-        if (asItWas != null) {
-            return List.of(asItWas);
+        Entries original = runs.size() == 1 ? recoverOriginal(hole, runs.get(0)) : null;
+        if (original != null) {
+            return List.of(original);
         }
         if (last() < hole.from() && !(runs.isEmpty() && isCommitMark(hole))) {
             shift += 1 + Integer.toUnsignedLong(standIn.hashCode());
@@ -141,23 +141,24 @@ final class GrowingRepair extends HoleRepair {
      * Tries to recover the single line that the hole held, by encoding the readings as each known origin's next run. Returns the run whose
      * line matches the damaged line in either its checksum or the rest of its text, or null if none does.
      */
-    private Entries asItWas(Hole hole, Entries rows) throws IOException {
+    private Entries recoverOriginal(Hole hole, Entries rows) throws IOException {
         if (hole.bytes() > LineScanner.MAX_LINE || rows.first() != hole.from() || rows.last() != hole.to()) {
             return null;
         }
-        byte[] was = new byte[(int) hole.bytes()];
-        for (int at = 0, n = 0; at < was.length && n >= 0; at += n) {
-            n = old.read(hole.start() + at, was, at, was.length - at);
+        byte[] damaged = new byte[(int) hole.bytes()];
+        for (int at = 0, n = 0; at < damaged.length && n >= 0; at += n) {
+            n = old.read(hole.start() + at, damaged, at, damaged.length - at);
         }
-        Bytes line = new Bytes(was.length);
+        Bytes line = new Bytes(damaged.length);
         int sum = JournalLine.CHECKSUM - 1;
         for (Identity origin : Stream.concat(lastOf.keySet().stream(), hole.nextCounter().keySet().stream()).toList()) {
             long next = lastOf.getOrDefault(origin, 0L) + 1;
             Entries run = new Entries(rows.first(), new Run(origin, next, rows.run().count(), rows.run().payloads()));
             line.clear();
             JournalLine.entries(line, run);
-            if (line.size == was.length
-                    && (Arrays.equals(was, 0, sum, line.buf, 0, sum) || Arrays.equals(was, sum, was.length, line.buf, sum, was.length))) {
+            if (line.size == damaged.length
+                    && (Arrays.equals(damaged, 0, sum, line.buf, 0, sum)
+                            || Arrays.equals(damaged, sum, damaged.length, line.buf, sum, damaged.length))) {
                 return run;
             }
         }
@@ -174,11 +175,11 @@ final class GrowingRepair extends HoleRepair {
     @Override
     void write(Entries entries) throws IOException {
         if (entries.run().hasFurther()) {
-            sayFurther();
+            declareExtraFields();
         }
         JournalLine.entries(file.buffer(), entries);
-        if (entries.last() == shown) {
-            JournalLine.commit(file.buffer(), shown);
+        if (entries.last() == committed) {
+            JournalLine.commit(file.buffer(), committed);
         }
     }
 }

@@ -17,7 +17,7 @@ import sensornet.store.file.LineScanner;
  */
 final class Holes {
     /** A file with more holes than this is considered beyond repair. */
-    private static final int MOST = 1_000;
+    private static final int MAX_HOLES = 1_000;
 
     /**
      * @param start the offset of the first damaged line
@@ -56,15 +56,15 @@ final class Holes {
         JournalLine line = new JournalLine();
         LineScanner lines = new LineScanner(text, begin);
         long committed = 0;
-        long soundEnd = begin;
-        while (holes.found.size() < MOST && lines.next()) {
+        long intactEnd = begin;
+        while (holes.found.size() < MAX_HOLES && lines.next()) {
             if (!lines.complete || !line.parse(lines.buf, lines.from, lines.to)
                     || (line.kind == JournalLine.ENTRIES && !line.isCounted())) {
                 holes.damagedAt = holes.damagedAt < 0 ? lines.offset : holes.damagedAt;
                 holes.damagedBytes += lines.nextOffset() - lines.offset;
                 continue;
             }
-            soundEnd = lines.nextOffset();
+            intactEnd = lines.nextOffset();
             if (line.kind == JournalLine.COMMIT) {
                 committed = line.first;
             } else if (line.kind == JournalLine.ENTRIES || (line.kind == JournalLine.VIEW && !isOfHead(line, before))) {
@@ -73,11 +73,11 @@ final class Holes {
         }
         if (after != null) {
             holes.close(text.size(), after.seq());
-        } else if (holes.damagedAt >= 0 && holes.damagedAt < soundEnd) {
-            holes.close(soundEnd, committed);
+        } else if (holes.damagedAt >= 0 && holes.damagedAt < intactEnd) {
+            holes.close(intactEnd, committed);
         }
-        holes.passBack(after);
-        holes.end = soundEnd;
+        holes.propagateCounters(after);
+        holes.end = intactEnd;
         return holes;
     }
 
@@ -121,7 +121,7 @@ final class Holes {
     }
 
     /** Propagates counters backwards: an origin with no run between two holes gets the same next counter for both. */
-    private void passBack(Base after) {
+    private void propagateCounters(Base after) {
         Map<Identity, Long> next = new HashMap<>();
         if (after != null) {
             after.lastOf().forEach((origin, n) -> next.put(origin, n + 1));

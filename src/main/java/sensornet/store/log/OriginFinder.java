@@ -64,20 +64,20 @@ final class OriginFinder {
      * @param counters each origin's highest counter, which the caller updates after each assignment
      * @param standIn the placeholder origin, used when no origin has a gap left
      */
-    Function<byte[], Identity> dealing(Hole hole, byte[][] payloads, Map<Identity, Long> counters, Identity standIn) {
+    Function<byte[], Identity> assigner(Hole hole, byte[][] payloads, Map<Identity, Long> counters, Identity standIn) {
         ToLongFunction<Identity> lacking = origin -> hole.nextCounter().getOrDefault(origin, 0L) - counters.getOrDefault(origin, 0L) - 1;
         Predicate<Identity> lacks = origin -> lacking.applyAsLong(origin) > 0;
-        Map<String, Identity> behind = new HashMap<>(hole.nextOrigin());
+        Map<String, Identity> originAfter = new HashMap<>(hole.nextOrigin());
         Map<Identity, Long> toCome = new HashMap<>();
         for (byte[] payload : payloads) {
-            toCome.merge(behind.computeIfAbsent(sensor(payload), sensor -> hole.nextCounter().keySet().stream().filter(lacks).sorted()
+            toCome.merge(originAfter.computeIfAbsent(sensor(payload), sensor -> hole.nextCounter().keySet().stream().filter(lacks).sorted()
                     .filter(origin -> origin.id().equals(lastOrigin.getOrDefault(sensor, standIn).id())) // The peer may have restarted.
                     .findFirst().orElse(standIn)), 1L, Long::sum);
         }
         return payload -> {
             String sensor = sensor(payload);
-            toCome.merge(behind.get(sensor), -1L, Long::sum);
-            return Stream.of(lastOrigin.get(sensor), behind.get(sensor)).filter(lacks).findFirst().orElseGet(() -> {
+            toCome.merge(originAfter.get(sensor), -1L, Long::sum);
+            return Stream.of(lastOrigin.get(sensor), originAfter.get(sensor)).filter(lacks).findFirst().orElseGet(() -> {
                 lastOrigin.put(sensor, hole.nextCounter().keySet().stream().filter(lacks).sorted()
                         .max(Comparator.comparingLong(origin -> lacking.applyAsLong(origin) - toCome.getOrDefault(origin, 0L)))
                         .orElse(standIn));

@@ -40,7 +40,7 @@ abstract class ProvenRepair extends HoleRepair {
 
     @Override
     List<Entries> runs(Hole hole, byte[][] payloads) {
-        return pack(last() + 1, payloads, origins.dealing(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
+        return pack(last() + 1, payloads, origins.assigner(hole, payloads, lastOf, standIn(last() + 1, hash(), payloads)), lastOf);
     }
 
     /** Writes one line, which already ends with a line feed. */

@@ -42,7 +42,7 @@ final class SealedRepair extends ProvenRepair {
         if (proof == null || (before == null && part.first() > 1) || numbers.views().under(before == null ? 1 : before.seq() + 1) == null) {
             return false;
         }
-        try (SoundBlocks text = new SoundBlocks(openOrNull(disk, part)); SealedWriter writer = new SealedWriter(disk, NAME, before)) {
+        try (IntactBlocks text = new IntactBlocks(openOrNull(disk, part)); SealedWriter writer = new SealedWriter(disk, NAME, before)) {
             SealedRepair repair = new SealedRepair(disk, before, numbers.views(), writer);
             if (!repair.runUpTo(text, text.begin(), part.last(), proof)) {
                 return false;
@@ -90,10 +90,10 @@ final class SealedRepair extends ProvenRepair {
     }
 
     /** Reads a sealed file, and returns empty lines for a damaged block. A missing file, or one whose index is lost, reads as empty. */
-    private static final class SoundBlocks extends ReadOnlyFile {
+    private static final class IntactBlocks extends ReadOnlyFile {
         private final SealedFile file;
 
-        SoundBlocks(SealedFile file) {
+        IntactBlocks(SealedFile file) {
             this.file = file;
         }
 

@@ -56,13 +56,13 @@ final class TailRepair {
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
             // A new view signals to followers that these sequence numbers may have belonged to different rows before.
             JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, leader), last + 1));
-            boolean saysFurther = numbers.further();
+            boolean extraFieldsDeclared = numbers.further();
             for (; found.length > 0; found = tail.nextRows()) {
                 Identity standIn = HoleRepair.standIn(last + 1, numbers.hash(), found);
                 for (Entries entries : HoleRepair.pack(last + 1, found, payload -> standIn, new HashMap<>())) {
-                    if (entries.run().hasFurther() && !saysFurther) {
+                    if (entries.run().hasFurther() && !extraFieldsDeclared) {
                         JournalLine.format(file.buffer(), JournalLine.ANY_QUANTITY);
-                        saysFurther = true;
+                        extraFieldsDeclared = true;
                     }
                     JournalLine.entries(file.buffer(), entries);
                 }
@@ -88,8 +88,8 @@ final class TailRepair {
     /** Detects a CSV file copied from another history by its duplicate sequence numbers. A single duplicate may just be corruption. */
     private static boolean hasForeignRows(Disk disk, long last) throws IOException {
         CsvPayloads before = new CsvPayloads(disk);
-        before.found(Math.max(0, last - CsvPayloads.WINDOW) + 1, last);
-        return before.disputed() > 1;
+        before.find(Math.max(0, last - CsvPayloads.WINDOW) + 1, last);
+        return before.duplicates() > 1;
     }
 
     static boolean hasRows(Disk disk, long from) throws IOException {
@@ -101,21 +101,21 @@ final class TailRepair {
      * it is probably an earlier row with a corrupt number.
      */
     private byte[][] nextRows() throws IOException {
-        List<byte[]> believed = new ArrayList<>();
-        while (believed.isEmpty() && next < Long.MAX_VALUE) {
-            byte[][] found = rows.found(next, Long.MAX_VALUE);
-            long behind = next + found.length;
+        List<byte[]> trusted = new ArrayList<>();
+        while (trusted.isEmpty() && next < Long.MAX_VALUE) {
+            byte[][] found = rows.find(next, Long.MAX_VALUE);
+            long windowEnd = next + found.length;
             for (int i = 0; i < found.length; i++) {
-                boolean precedesRow = i + 1 < found.length ? found[i + 1] != null : rows.following() == behind;
+                boolean precedesRow = i + 1 < found.length ? found[i + 1] != null : rows.nextSeq() == windowEnd;
                 if (found[i] != null && (followsRow || precedesRow)) {
-                    believed.add(found[i]);
+                    trusted.add(found[i]);
                     unmoved += next + i == unmoved + 1 ? 1 : 0;
                 }
                 followsRow = found[i] != null;
             }
-            next = rows.following();
-            followsRow = followsRow && next == behind;
+            next = rows.nextSeq();
+            followsRow = followsRow && next == windowEnd;
         }
-        return believed.toArray(byte[][]::new);
+        return trusted.toArray(byte[][]::new);
     }
 }

@@ -30,8 +30,8 @@ import sensornet.model.Run;
  */
 final class Yielding {
     /** How many entries to search on each side of the readings' old sequence numbers. The search blocks the store. */
-    private static final int REACH = 200_000;
-    private static final int PIECE = 1 << 20;
+    private static final int SEARCH_RANGE = 200_000;
+    private static final int READ_BYTES = 1 << 20;
 
     /** A reading that was kept for resubmission. */
     private static final class Kept {
@@ -69,8 +69,8 @@ final class Yielding {
         Yielding search = new Yielding();
         List<List<Kept>> readings = piece.stream().map(each -> search.add(each, journal.before())).toList();
         if (search.unmatched > 0) { // Search forward first: most duplicates are at their old sequence numbers or a little later.
-            search.lookInto(journal, search.byNumber.firstKey(), search.byNumber.lastKey() + REACH);
-            search.lookInto(journal, search.byNumber.firstKey() - REACH, search.byNumber.firstKey() - 1);
+            search.scan(journal, search.byNumber.firstKey(), search.byNumber.lastKey() + SEARCH_RANGE);
+            search.scan(journal, search.byNumber.firstKey() - SEARCH_RANGE, search.byNumber.firstKey() - 1);
         }
         List<Run> rest = new ArrayList<>();
         for (int i = 0; i < piece.size(); i++) {
@@ -102,10 +102,10 @@ final class Yielding {
         return readings;
     }
 
-    private void lookInto(Journal journal, long from, long to) throws IOException {
+    private void scan(Journal journal, long from, long to) throws IOException {
         long next = Math.max(from, journal.before() + 1);
         while (unmatched > 0 && next <= Math.min(journal.last(), to)) {
-            ReadResult read = journal.read(new StoreOp.Read(next, 0, PIECE, null));
+            ReadResult read = journal.read(new StoreOp.Read(next, 0, READ_BYTES, null));
             for (JournalRecord record : read.records()) {
                 if (record instanceof Entries entries) {
                     List<String> payloads = payloads(entries).toList();

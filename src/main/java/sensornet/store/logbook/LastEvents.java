@@ -18,11 +18,11 @@ final class LastEvents {
     private LastEvents() {
     }
 
-    /** Returns the last {@code most} matching events between two offsets, in file order. Both offsets must be line boundaries. */
-    static List<LogbookEvent> of(DiskFile file, long from, long to, Predicate<LogbookEvent> wanted, int most) throws IOException {
+    /** Returns the last {@code limit} matching events between two offsets, in file order. Both offsets must be line boundaries. */
+    static List<LogbookEvent> of(DiskFile file, long from, long to, Predicate<LogbookEvent> wanted, int limit) throws IOException {
         Deque<LogbookEvent> found = new ArrayDeque<>();
         long end = Math.min(to, file.size());
-        while (end > from && found.size() < most) {
+        while (end > from && found.size() < limit) {
             long start = Math.max(from, end - BLOCK);
             LogbookLines lines = new LogbookLines(file, start, end);
             // The first line may be partial, so leave it for the next pass. If it fills the whole block, it is invalid and is skipped.
@@ -34,7 +34,7 @@ final class LastEvents {
                     block.add(lines.event());
                 }
             }
-            for (int i = block.size() - 1; i >= 0 && found.size() < most; i--) {
+            for (int i = block.size() - 1; i >= 0 && found.size() < limit; i--) {
                 if (wanted.test(block.get(i))) {
                     found.addFirst(block.get(i));
                 }

@@ -10,7 +10,7 @@ final class LogbookCopy implements AutoCloseable {
     private final Disk disk;
     private final SideFile copy;
     /** The file for damaged lines, or null until it is needed. */
-    private DiskFile aside;
+    private DiskFile damagedFile;
 
     LogbookCopy(Disk disk) throws IOException {
         this.disk = disk;
@@ -30,15 +30,15 @@ final class LogbookCopy implements AutoCloseable {
     /** Saves a damaged line. Skips empty lines, which an unreadable sector produces. */
     void setAside(byte[] line) throws IOException {
         if (line.length > 1) {
-            aside = aside == null ? disk.open(LogbookFile.DAMAGED) : aside;
-            aside.append(line, 0, line.length);
+            damagedFile = damagedFile == null ? disk.open(LogbookFile.DAMAGED) : damagedFile;
+            damagedFile.append(line, 0, line.length);
         }
     }
 
     /** Syncs both files, and renames the copy over the logbook. The caller must sync the directory. */
     void finish() throws IOException {
-        if (aside != null) {
-            aside.force();
+        if (damagedFile != null) {
+            damagedFile.force();
         }
         copy.force();
         copy.finish(false);
@@ -47,8 +47,8 @@ final class LogbookCopy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (copy) {
-            if (aside != null) {
-                aside.close();
+            if (damagedFile != null) {
+                damagedFile.close();
             }
         }
     }

@@ -32,17 +32,17 @@ public final class LogbookFile implements AutoCloseable {
     private final Disk disk;
     /** The byte offset of every {@link #INDEX_EVERY}th event. */
     private final List<Long> offsets = new ArrayList<>();
-    /** The positions of events lost to damage since startup. Peers replicate by position, so {@link #standIn} fills these gaps. */
+    /** The positions of events lost to damage since startup. Peers replicate by position, so {@link #filler} fills these gaps. */
     private final BitSet gaps = new BitSet();
     /** The file's first event, which is sent in place of a lost event. Receivers discard it as a duplicate. */
-    private String standIn;
+    private String filler;
     /** The open logbook file, or null if it does not exist yet. */
     private DiskFile file;
     private boolean nameIsForced;
     /** The number of bytes and of events that are already synced to disk. */
     private long size;
     private long count;
-    private Consumer<String> damage = what -> { };
+    private Consumer<String> damageListener = what -> { };
 
     public LogbookFile(Disk disk) {
         this.disk = disk;
@@ -50,7 +50,7 @@ public final class LogbookFile implements AutoCloseable {
 
     /** Sets the listener that receives a short message whenever damage is found or repaired. Call this before {@link #open}. */
     public void onDamage(Consumer<String> listener) {
-        damage = listener;
+        damageListener = listener;
     }
 
     /**
@@ -92,14 +92,14 @@ public final class LogbookFile implements AutoCloseable {
             rewrite(damaged, lost > 0 ? onLoss.apply(lost).stream().filter(taker).map(EventText::encode).toList() : List.of());
             LOG.warn("{}: moved {} damaged lines of the logbook to {}; their events come back if another host has them", disk,
                     damaged.cardinality(), DAMAGED);
-            damage.accept("found damaged lines in its logbook; they are restored if another host has a copy");
+            damageListener.accept("found damaged lines in its logbook; they are restored if another host has a copy");
         }
         file.truncate(size);
         force(); // These events count as stored from here on, but the previous process may have crashed before syncing them.
     }
 
     private void index(long offset, String event) {
-        standIn = count == 0 ? event : standIn;
+        filler = count == 0 ? event : filler;
         if (count++ % INDEX_EVERY == 0) {
             offsets.add(offset);
         }
@@ -125,10 +125,10 @@ public final class LogbookFile implements AutoCloseable {
             size = copy.size();
             copy.finish();
         }
-        openAgain();
+        reopen();
     }
 
-    private void openAgain() throws IOException {
+    private void reopen() throws IOException {
         nameIsForced = false;
         DiskFile before = file;
         file = disk.open(NAME);
@@ -138,11 +138,11 @@ public final class LogbookFile implements AutoCloseable {
     /**
      * Scans the whole file, and removes damaged lines. No event moves to an earlier position.
      *
-     * @param left receives each surviving event if the file was damaged
+     * @param survivors receives each surviving event if the file was damaged
      * @return whether the file was damaged
      */
-    public boolean repair(Consumer<LogbookEvent> left) throws IOException {
-        if (file == null || count == 0 || isSound()) {
+    public boolean repair(Consumer<LogbookEvent> survivors) throws IOException {
+        if (file == null || count == 0 || isIntact()) {
             return false;
         }
         List<Long> moved = new ArrayList<>();
@@ -152,23 +152,23 @@ public final class LogbookFile implements AutoCloseable {
             DiskFile text = file.salvaged();
             for (int block = 0; block < offsets.size(); block++) {
                 moved.add(copy.size());
-                copyBlock(block, text, copy, left, lost);
+                copyBlock(block, text, copy, survivors, lost);
             }
             end = copy.size();
             copy.finish();
         }
-        openAgain();
+        reopen();
         Collections.copy(offsets, moved);
         gaps.or(lost);
         size = end;
         LOG.warn("{}: the logbook was damaged, and has lost {} events; they come back from memory or from other hosts", disk,
                 lost.cardinality());
-        damage.accept("repaired a damaged part of its logbook");
+        damageListener.accept("repaired a damaged part of its logbook");
         return true;
     }
 
     /** Returns whether the file is shorter than what was written. Readers cannot detect such a truncation. */
-    boolean isCut() {
+    boolean isTruncated() {
         try {
             return file != null && disk.exists(NAME) && disk.length(NAME) < size;
         } catch (IOException e) {
@@ -176,7 +176,7 @@ public final class LogbookFile implements AutoCloseable {
         }
     }
 
-    private boolean isSound() throws IOException {
+    private boolean isIntact() throws IOException {
         LogbookLines lines = new LogbookLines(file.salvaged(), 0, size);
         long events = 0;
         while (lines.next()) {
@@ -192,24 +192,24 @@ public final class LogbookFile implements AutoCloseable {
      * Copies the intact events of one index block, and adds the lost positions to {@code lost}. All losses are placed at the first damaged
      * line, so that no intact event moves back to a position that another peer has already passed.
      */
-    private void copyBlock(int block, DiskFile text, LogbookCopy copy, Consumer<LogbookEvent> left, BitSet lost) throws IOException {
+    private void copyBlock(int block, DiskFile text, LogbookCopy copy, Consumer<LogbookEvent> survivors, BitSet lost) throws IOException {
         List<Integer> positions = IntStream.range(block * INDEX_EVERY, (int) Math.min(count, (block + 1L) * INDEX_EVERY))
                 .filter(position -> !gaps.get(position)).boxed().toList();
         LogbookLines lines = new LogbookLines(text, offsets.get(block), block + 1 < offsets.size() ? offsets.get(block + 1) : size);
-        int sound = 0;
+        int intact = 0;
         int beforeDamage = Integer.MAX_VALUE;
         while (lines.next()) {
-            if (lines.type() == LogbookLines.Type.EVENT && sound < positions.size()) {
-                left.accept(lines.event());
+            if (lines.type() == LogbookLines.Type.EVENT && intact < positions.size()) {
+                survivors.accept(lines.event());
                 copy.keep(lines.bytes());
-                sound++;
+                intact++;
             } else {
                 copy.setAside(lines.bytes());
-                beforeDamage = Math.min(beforeDamage, sound);
+                beforeDamage = Math.min(beforeDamage, intact);
             }
         }
-        int first = Math.min(beforeDamage, sound);
-        positions.subList(first, first + positions.size() - sound).forEach(lost::set);
+        int first = Math.min(beforeDamage, intact);
+        positions.subList(first, first + positions.size() - intact).forEach(lost::set);
     }
 
     /** How many events are on disk. */
@@ -273,7 +273,7 @@ public final class LogbookFile implements AutoCloseable {
             copy.force();
         }
         disk.rename(COPY, NAME);
-        openAgain();
+        reopen();
         LOG.warn("{}: the logbook was removed or changed by another program, and is written again", disk);
     }
 
@@ -294,7 +294,7 @@ public final class LogbookFile implements AutoCloseable {
             if (!isGap && !(lines.next() && lines.type() == LogbookLines.Type.EVENT)) {
                 throw new IOException("it is damaged at byte " + lines.offset());
             }
-            if (at >= position && !batch.offer(isGap ? standIn : lines.text())) {
+            if (at >= position && !batch.offer(isGap ? filler : lines.text())) {
                 break;
             }
         }

@@ -25,25 +25,25 @@ import sensornet.store.file.FileView;
  */
 final class LogbookIndex implements Past.Indexed {
     /** The maximum number of lines cached per index. Beyond it, each query scans the rest of the file for the kinds that it needs. */
-    static final int MOST_LINES = 50_000;
+    static final int MAX_LINES = 50_000;
     /** The maximum number of cached indexes, which is more than the program defines. */
-    private static final int MOST_INDEXES = 16;
+    private static final int MAX_INDEXES = 16;
 
-    private record Known<T>(LineMark mark, T outline) {
+    private record CachedLine<T>(LineMark mark, T outline) {
     }
 
     /** @param end the file offset up to which all matching lines are listed */
-    private record Covered<T>(List<Known<T>> lines, long end) {
+    private record Covered<T>(List<CachedLine<T>> lines, long end) {
     }
 
     private final Path path;
-    private final int mostLines;
+    private final int maxLines;
     /** The cache of each index. Synchronize on this map to access it. */
-    private final Map<Past.Index<?>, Shelf<?>> shelves = BoundedMap.of(MOST_INDEXES);
+    private final Map<Past.Index<?>, IndexCache<?>> caches = BoundedMap.of(MAX_INDEXES);
 
-    LogbookIndex(Path directory, int mostLines) {
+    LogbookIndex(Path directory, int maxLines) {
         this.path = directory.resolve(LogbookFile.NAME);
-        this.mostLines = mostLines;
+        this.maxLines = maxLines;
     }
 
     @Override
@@ -52,8 +52,8 @@ final class LogbookIndex implements Past.Indexed {
             return askOnce(question);
         } catch (LineMark.Gone e) {
             DamageReports.report(path);
-            synchronized (shelves) {
-                shelves.clear();
+            synchronized (caches) {
+                caches.clear();
             }
             return askOnce(question);
         }
@@ -70,23 +70,23 @@ final class LogbookIndex implements Past.Indexed {
     }
 
     @SuppressWarnings("unchecked") // Each value has the same type argument as its key.
-    private <T> Shelf<T> shelf(Past.Index<T> index) {
-        synchronized (shelves) {
-            return (Shelf<T>) shelves.computeIfAbsent(index, key -> new Shelf<>(index, mostLines));
+    private <T> IndexCache<T> cacheFor(Past.Index<T> index) {
+        synchronized (caches) {
+            return (IndexCache<T>) caches.computeIfAbsent(index, key -> new IndexCache<>(index, maxLines));
         }
     }
 
     /** The cached lines of one index. Each cache has its own lock, so an alarm never waits while a report's index is built. */
-    private static final class Shelf<T> {
+    private static final class IndexCache<T> {
         private final Past.Index<T> index;
-        private final int mostLines;
-        private final List<Known<T>> known = new ArrayList<>();
+        private final int maxLines;
+        private final List<CachedLine<T>> known = new ArrayList<>();
         /** The last line scanned, or null if none was. If this line moves, the file was rewritten and the cache is stale. */
         private LineMark last;
 
-        Shelf(Past.Index<T> index, int mostLines) {
+        IndexCache(Past.Index<T> index, int maxLines) {
             this.index = index;
-            this.mostLines = mostLines;
+            this.maxLines = maxLines;
         }
 
         /** Indexes newly appended lines. Stops before a damaged line, since a repair may replace it with an event. */
@@ -97,11 +97,11 @@ final class LogbookIndex implements Past.Indexed {
                 last = null;
             }
             LogbookLines lines = new LogbookLines(file, end(), file.size());
-            while (known.size() < mostLines && lines.next() && lines.type() != LogbookLines.Type.DAMAGED
+            while (known.size() < maxLines && lines.next() && lines.type() != LogbookLines.Type.DAMAGED
                     && lines.type() != LogbookLines.Type.TORN) {
                 LineMark mark = LineMark.of(lines);
                 if (isOf(index, lines)) {
-                    index.outline().apply(lines.event()).ifPresent(outline -> known.add(new Known<>(mark, outline)));
+                    index.outline().apply(lines.event()).ifPresent(outline -> known.add(new CachedLine<>(mark, outline)));
                 }
                 last = mark;
             }
@@ -128,7 +128,7 @@ final class LogbookIndex implements Past.Indexed {
         @Override
         public <T> void each(Index<T> index, Consumer<Entry<T>> taker) {
             try {
-                Covered<T> covered = shelf(index).extend(channel);
+                Covered<T> covered = cacheFor(index).extend(channel);
                 DiskFile file = new FileView(channel).salvaged();
                 covered.lines().forEach(line -> taker.accept(new Entry<>(line.outline, line.mark.offset(), () -> line.mark.event(file))));
                 LogbookLines rest = new LogbookLines(file, covered.end(), file.size());
@@ -147,9 +147,9 @@ final class LogbookIndex implements Past.Indexed {
         }
 
         @Override
-        public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most) {
+        public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int limit) {
             try {
-                return LastEvents.of(new FileView(channel).salvaged(), from, to, wanted, most);
+                return LastEvents.of(new FileView(channel).salvaged(), from, to, wanted, limit);
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
@@ -164,7 +164,7 @@ final class LogbookIndex implements Past.Indexed {
         }
 
         @Override
-        public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int most) {
+        public List<LogbookEvent> last(long from, long to, Predicate<LogbookEvent> wanted, int limit) {
             return List.of();
         }
     }

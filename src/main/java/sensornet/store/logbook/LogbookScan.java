@@ -38,7 +38,7 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
 
     /** Returns an in-memory index for repeated queries on the logbook in a peer's directory. */
     public static Past.Indexed index(Path directory) {
-        return new LogbookIndex(directory, LogbookIndex.MOST_LINES);
+        return new LogbookIndex(directory, LogbookIndex.MAX_LINES);
     }
 
     public static LogbookScan of(DiskFile file, Predicate<LogbookEvent> reader) throws IOException {

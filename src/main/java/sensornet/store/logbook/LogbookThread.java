@@ -38,7 +38,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private volatile LongConsumer onStored;
     private volatile BiConsumer<Consumer<List<String>>, List<String>> onRead;
     /** The reason why the last write failed, or null if it succeeded. */
-    private volatile String trouble;
+    private volatile String writeError;
     private volatile Consumer<EventLog> onRepaired = left -> { };
     private final AtomicBoolean isSuspect = new AtomicBoolean();
     private final LongSupplier nanos;
@@ -107,7 +107,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
 
     /** Returns a one-line message for users while the file cannot be written, or null otherwise. Thread-safe. */
     public String trouble() {
-        return trouble;
+        return writeError;
     }
 
     private void run() {
@@ -119,7 +119,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
                 tasks.drainTo(batch);
                 batch.forEach(this::runGuarded);
                 flush();
-                if (file.isCut()) {
+                if (file.isTruncated()) {
                     isSuspect.set(true);
                 }
                 if (!closing && nanosToCheck() <= 0) {
@@ -141,10 +141,10 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private void check() {
         isSuspect.set(false);
         checkedAt = nanos.getAsLong();
-        EventLog left = new EventLog();
+        EventLog survivors = new EventLog();
         try {
-            if (file.repair(left::recover)) {
-                onRepaired.accept(left);
+            if (file.repair(survivors::recover)) {
+                onRepaired.accept(survivors);
             }
         } catch (IOException e) {
             failures.warn("repair",
@@ -169,15 +169,15 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
         try {
             file.append(unwritten);
         } catch (IOException e) {
-            if (trouble == null) {
+            if (writeError == null) {
                 LOG.warn("Cannot write the logbook ({}): changes are in force and not confirmed until it can be written", e.getMessage());
             }
-            trouble = "the logbook cannot be written (" + e.getMessage() + ")";
+            writeError = "the logbook cannot be written (" + e.getMessage() + ")";
             return;
         }
-        if (trouble != null) {
+        if (writeError != null) {
             LOG.info("The logbook can be written again");
-            trouble = null;
+            writeError = null;
         }
         unwritten.clear();
         onStored.accept(file.count());

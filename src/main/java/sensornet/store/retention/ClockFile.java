@@ -41,10 +41,10 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
                 return Optional.empty();
             }
             int text = line.from + JournalLine.CHECKSUM;
-            Bytes right = new Bytes(256);
-            JournalLine.seal(right, line.buf, text, line.to);
-            boolean sound = Arrays.equals(right.buf, 0, right.size - 1, line.buf, line.from, line.to);
-            return sound ? parse(new String(line.buf, text, line.to - text, StandardCharsets.US_ASCII)) : Optional.empty();
+            Bytes expected = new Bytes(256);
+            JournalLine.seal(expected, line.buf, text, line.to);
+            boolean isIntact = Arrays.equals(expected.buf, 0, expected.size - 1, line.buf, line.from, line.to);
+            return isIntact ? parse(new String(line.buf, text, line.to - text, StandardCharsets.US_ASCII)) : Optional.empty();
         }
     }
 

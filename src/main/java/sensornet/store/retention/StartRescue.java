@@ -26,9 +26,9 @@ import sensornet.store.log.Journal;
  */
 public final class StartRescue {
     private static final Logger LOG = LoggerFactory.getLogger(StartRescue.class);
-    private static final int PIECE = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
     /** The bytes reserved during compaction for the views in the journal's header and for partly filled blocks. */
-    private static final int SPARE = 16 * 1024;
+    private static final int SPARE_BYTES = 16 * 1024;
 
     /** The number of expiring rows in one CSV file, and the last one's sequence number. */
     private static final class Rows {
@@ -62,11 +62,11 @@ public final class StartRescue {
             disk.delete(name);
         }
         disk.forceDirectory(); // Some file systems release the space only after a directory sync.
-        while (!journal.trim(upTo, PIECE)) {
+        while (!journal.trim(upTo, CHUNK_BYTES)) {
             LOG.debug("{}: reading the journal up to sequence {}", disk, upTo);
         }
         journal.deleteExpired();
-        journal.compact(disk.free() - disk.length(BaseFile.NAME) - SPARE);
+        journal.compact(disk.free() - disk.length(BaseFile.NAME) - SPARE_BYTES);
         seal();
         LOG.warn("{}: the disk was full, so the readings up to sequence {} have expired at once; the CSV files are rebuilt without them",
                 disk, upTo);
@@ -146,7 +146,7 @@ public final class StartRescue {
     /** Compresses the journal while free space is at its peak. Compression needs space, so it was deferred as the disk filled up. */
     private void seal() throws IOException {
         while (journal.isSealing(journal.marked()) && disk.free() >= journal.roomToSeal()) {
-            journal.seal(journal.marked(), PIECE, () -> true);
+            journal.seal(journal.marked(), CHUNK_BYTES, () -> true);
         }
         journal.stopSealing();
         journal.deleteExpired();

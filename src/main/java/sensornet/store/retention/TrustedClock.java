@@ -34,7 +34,7 @@ public final class TrustedClock {
     /** The number of arrival checkpoints per {@code --keep-for} period. */
     private static final int ARRIVALS = 16;
     /** How many recent entries are scanned for an initial trusted time if no state was saved. */
-    private static final int LAST = 10_000;
+    private static final int RECENT_ENTRIES = 10_000;
 
     private final Disk disk;
     private final Journal journal;
@@ -43,7 +43,7 @@ public final class TrustedClock {
     /** The last sequence number at startup. Later entries cannot validate the clock, because their timestamps may come from it. */
     private long lastAtStart;
     private boolean loaded;
-    private long lookedAt;
+    private long advancedAt;
     private long trusted;
     private long candidate;
     private long doubtedMs = -1;
@@ -74,7 +74,7 @@ public final class TrustedClock {
         if (!loaded) {
             load(now);
         }
-        pass();
+        advance();
         long tolerance = Math.max(keepForMs / 10, Math.min(DAY_MS, keepForMs / 2)); // Allow for a host that is off at night.
         long wait = Math.min(DAY_MS, keepForMs);
         if (disk.exists(CONFIRMED)) {
@@ -108,7 +108,7 @@ public final class TrustedClock {
             mustSave = true;
         }
         saved = trusted;
-        lookedAt = nanos.getAsLong() / 1_000_000;
+        advancedAt = nanos.getAsLong() / 1_000_000;
         loaded = true;
     }
 
@@ -119,7 +119,7 @@ public final class TrustedClock {
     private long newestReading(long now) throws IOException {
         long[] newest = {Long.MIN_VALUE};
         long last = lastAtStart == 0 ? journal.marked() : Math.min(lastAtStart, journal.last());
-        journal.forEachReading(Math.max(1, last - LAST), last, (seq, row) -> {
+        journal.forEachReading(Math.max(1, last - RECENT_ENTRIES), last, (seq, row) -> {
             if (row.isReading() && row.time() <= now) {
                 newest[0] = Math.max(newest[0], row.time());
             }
@@ -127,9 +127,9 @@ public final class TrustedClock {
         return newest[0] == Long.MIN_VALUE ? now : newest[0];
     }
 
-    private void pass() {
-        long passed = nanos.getAsLong() / 1_000_000 - lookedAt;
-        lookedAt += passed;
+    private void advance() {
+        long passed = nanos.getAsLong() / 1_000_000 - advancedAt;
+        advancedAt += passed;
         trusted += passed;
         if (isInDoubt()) {
             candidate += passed;

@@ -28,7 +28,7 @@ class TerminalAppenderTest {
     @Test
     @Timeout(60)
     void aTerminalThatStandsStillHoldsNobodyUpAndLaterSaysWhatItMissed() {
-        int kept = TerminalAppender.MOST_WAITING + 1; // one is being written
+        int kept = TerminalAppender.MAX_QUEUED + 1; // one is being written
         IntStream.range(0, kept + 7).forEach(i -> terminal.append(event("" + i)));
         goesOn.complete(null);
         Await.until("the lines that waited are shown", () -> lines().size() == kept);

@@ -72,6 +72,6 @@ class EnvFileTest {
     @Test
     void aByteOrderMarkIsNamedAsTheReasonForAnIgnoredLine() {
         assertEquals(List.of("line 1 is ignored by the service: save the file without a byte order mark"),
-                EnvFile.of("\ufeffA=1\n".getBytes(StandardCharsets.UTF_8)).slips());
+                EnvFile.of("\ufeffA=1\n".getBytes(StandardCharsets.UTF_8)).warnings());
     }
 }

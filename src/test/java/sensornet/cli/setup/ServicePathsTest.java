@@ -21,7 +21,7 @@ class ServicePathsTest {
     Path root;
 
     private Optional<String> fault(String value) {
-        return new ServicePaths(new SystemService("a"), SystemService.CONFIG.resolve("peer.env"), root).fault(value);
+        return new ServicePaths(new SystemService("a"), SystemService.CONFIG.resolve("peer.env"), root).problem(value);
     }
 
     private void install(String file) throws IOException {

@@ -42,7 +42,7 @@ class SetupBluetoothTest {
     private List<String> sensorsAfterJoin(String source, String python) throws IOException {
         HostOptions options = new HostOptions(dir.resolve("b"));
         options.set(Opt.SENSOR, "mock");
-        onHost(options, python).settle(new JoinLine("a", List.of(GroupKey.random()), Map.of(SetupBluetooth.ON_JOIN_LINE, source)));
+        onHost(options, python).configure(new JoinLine("a", List.of(GroupKey.random()), Map.of(SetupBluetooth.JOIN_VARIABLE, source)));
         return options.all(Opt.SENSOR);
     }
 
@@ -54,14 +54,14 @@ class SetupBluetoothTest {
         assertTrue(first.contains("Warning: this host cannot hear Bluetooth thermometers: there is no Bluetooth adapter"), first);
         String second = SetupCommandTest.run(dir, "a", "", "--no-start", "--yes", "--sensor=" + LISTED);
         assertEquals(List.of(LISTED), new HostOptions(dir.resolve("a")).all(Opt.SENSOR));
-        assertEquals(LISTED, JoinLine.parse(second).options().get(SetupBluetooth.ON_JOIN_LINE));
+        assertEquals(LISTED, JoinLine.parse(second).options().get(SetupBluetooth.JOIN_VARIABLE));
     }
 
     @Test
     void theListOfAJoinLineReplacesTheSourceAndKeepsItsId() throws IOException {
         HostOptions options = new HostOptions(dir.resolve("b"));
         options.set(Opt.SENSOR, "radio=bluetooth");
-        onHost(options, "true").settle(new JoinLine("a", List.of(GroupKey.random()), Map.of(SetupBluetooth.ON_JOIN_LINE, LISTED)));
+        onHost(options, "true").configure(new JoinLine("a", List.of(GroupKey.random()), Map.of(SetupBluetooth.JOIN_VARIABLE, LISTED)));
         assertEquals(List.of("radio=" + LISTED), options.all(Opt.SENSOR));
     }
 

@@ -23,7 +23,7 @@ class SelfCheckTest {
         logbooks.view("a");
         logbooks.settle();
         for (int i = 0; i < looks; i++) {
-            check.look();
+            check.run();
         }
         return new DegradedHosts(logbook).findings().stream().map(Finding::kind).toList();
     }
@@ -34,10 +34,10 @@ class SelfCheckTest {
         assertEquals(List.of(), kindsAfter(2));
         logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
         assertEquals(List.of("host_stalled", "host_relieved"), kindsAfter(1));
-        assertFalse(check.canJudge());
+        assertFalse(check.canEvaluateRules());
         works = true;
         assertEquals(List.of(), kindsAfter(1));
-        assertTrue(check.canJudge());
+        assertTrue(check.canEvaluateRules());
     }
 
     @Test
@@ -52,10 +52,10 @@ class SelfCheckTest {
     void aHostWithoutTheLogbookVouchesForNothing() {
         lagging = List.of("b");
         assertEquals(List.of("logbook_lags"), kindsAfter(3));
-        assertTrue(check.canJudge());
+        assertTrue(check.canEvaluateRules());
         lagging = List.of("b", "a");
         assertEquals(List.of("logbook_lags"), kindsAfter(3));
-        assertFalse(check.canJudge());
+        assertFalse(check.canEvaluateRules());
     }
 
     @ParameterizedTest
@@ -65,9 +65,9 @@ class SelfCheckTest {
         logbooks.settle();
         SelfCheck stalled = new SelfCheck(logbook, Map.of(part, () -> false), List::of);
         for (int i = 0; i < 3; i++) {
-            stalled.look();
+            stalled.run();
         }
-        assertEquals(judges, stalled.canJudge());
+        assertEquals(judges, stalled.canEvaluateRules());
         for (String host : List.of("a", "b")) {
             assertEquals(host.equals(sweeper), new DegradedHosts(logbook).sweeps(logbooks.host(host).roster()), host);
         }

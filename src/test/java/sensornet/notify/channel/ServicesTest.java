@@ -97,7 +97,7 @@ class ServicesTest {
                 List.of(raised("aa"), notice("bb", State.REMINDER, 1), notice("cc", State.REMINDER, 1)));
         ButtonTap tap = ButtonTap.parse(ButtonTap.Button.ACKNOWLEDGE.body(message.excerpt(1_000).alarms()), 0, true);
         assertEquals(List.of(Optional.empty(), Optional.of(-12.5), Optional.of(-12.5)),
-                Stream.of("aa", "bb", "cc").map(tap::shown).toList());
+                Stream.of("aa", "bb", "cc").map(tap::shownValue).toList());
     }
 
     @Test

@@ -109,8 +109,8 @@ class UrlParametersTest {
             publishHoursBefore.accept(10);
             server.answer(200, "{\"limits\":{\"messages\":100},\"stats\":{\"messages_remaining\":35,\"reset_at\":"
                     + resetMs / 1_000 + "}}");
-            quota.ask();
-            assertEquals(3_600_000, quota.affordableMs(), 60_000, "ten spare messages in ten hours");
+            quota.refresh();
+            assertEquals(3_600_000, quota.minIntervalMs(), 60_000, "ten spare messages in ten hours");
             publishHoursBefore.accept(1);
             assertEquals(0.34, quota.left().left(), 1e-9);
             publishHoursBefore.accept(-1);

@@ -43,7 +43,7 @@ public final class MadeUpPast implements Logbook {
     public MadeUpPast(Path parent, Random random) throws IOException {
         this.directory = Files.createTempDirectory(parent, "peer");
         this.random = random;
-        indexed = new IndexedLogbook(this, new LogbookIndex(directory, random.nextInt(4) == 0 ? 20 : LogbookIndex.MOST_LINES));
+        indexed = new IndexedLogbook(this, new LogbookIndex(directory, random.nextInt(4) == 0 ? 20 : LogbookIndex.MAX_LINES));
     }
 
     /** By a right clock. */
