@@ -118,35 +118,61 @@ public final class AlarmWatcher {
      * @throws sensornet.logbook.LogbookFullException if the logbook is full, in which case nothing was written
      */
     public long step(Now now) {
-        if (nextStepAt < now.steady() - PAUSE_MS) {
-            presence.restart(now);
-        }
-        nextStepAt = Now.NEVER;
+        restartTimersAfterPause(now);
         Checked checked = check(now);
         Assessment result = checked.result();
         outage.noteStep(now);
         renewGapLimits(result);
-        List<Edit> edits = new ArrayList<>();
-        if (roster.caughtUp() && !logbook.all(AlarmBook.CHANNELS).isEmpty()) {
-            edits.addAll(own.edits(roster.self(), book, now));
-            edits.addAll(outage.edits(roster.self(), now));
-            result.lookAgainAt(own.nextCheckAt(now));
-        }
         AllClear allClear = new AllClear(watched, presence, result);
+        List<Edit> edits = new ArrayList<>();
         if (roster.caughtUp()) {
+            edits.addAll(ownHostEdits(result));
             edits.addAll(new PartitionRecovery(allClear).report(roster.self()));
         }
         standby.updateRoster(roster);
-        boolean decides = standby.takesPart(roster);
+        boolean mayDecide = standby.takesPart(roster);
         result.lookAgainAt(presence.informedFrom());
         if (result.isDue(presence.informedFrom()) && roster.caughtUp()) {
-            List<Edit> outageEdits = channels.get().isEmpty() ? List.of()
-                    : outage.run(result, allClear, roster, gap -> new Decisions(result, allClear).make(List.of(gap)));
-            edits.addAll(outageEdits.isEmpty() && decides ? decide(checked, allClear) : outageEdits);
+            edits.addAll(alarmEdits(checked, allClear, mayDecide));
         }
-        if (!decides && roster.caughtUp()) {
+        if (!mayDecide && roster.caughtUp()) {
             watched.series().forEach(series -> series.spans.expire(now.steady()));
         }
+        return writeAndSchedule(edits, result, now);
+    }
+
+    private void restartTimersAfterPause(Now now) {
+        if (nextStepAt < now.steady() - PAUSE_MS) {
+            presence.restart(now);
+        }
+        nextStepAt = Now.NEVER;
+    }
+
+    /** Returns the edits that publish this host's state and startup. A group without a notification channel needs neither. */
+    private List<Edit> ownHostEdits(Assessment result) {
+        if (logbook.all(AlarmBook.CHANNELS).isEmpty()) {
+            return List.of();
+        }
+        List<Edit> edits = new ArrayList<>(own.edits(roster.self(), book, result.now));
+        edits.addAll(outage.edits(roster.self(), result.now));
+        result.lookAgainAt(own.nextCheckAt(result.now));
+        return edits;
+    }
+
+    /** Returns the edits about an outage if there are any. All other alarms then wait for the next step. */
+    private List<Edit> alarmEdits(Checked checked, AllClear allClear, boolean mayDecide) {
+        Assessment result = checked.result();
+        List<Edit> outageEdits = channels.get().isEmpty() ? List.of()
+                : outage.run(result, allClear, roster, gap -> new Decisions(result, allClear).make(List.of(gap)));
+        if (!outageEdits.isEmpty() || !mayDecide) {
+            return outageEdits;
+        }
+        DecisionStages stages = new DecisionStages(watched, presence, standby, logbook, result, allClear, roster.isWatcher());
+        return stages.decide(checked.silence(), checked.missingHosts());
+    }
+
+    /** Writes the edits and returns the steady time of the next step, which is due at once if anything was written. */
+    private long writeAndSchedule(List<Edit> edits, Assessment result, Now now) {
         if (!edits.isEmpty()) {
             logbook.append("", edits, outcome -> { });
             return now.steady();
@@ -162,47 +188,6 @@ public final class AlarmWatcher {
             limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now;
             rulesOfLimits = Set.copyOf(book.rules.keys());
         }
-    }
-
-    /** Returns only the edits of the first stage that has any, because each stage depends on what the earlier stages have written. */
-    private List<Edit> decide(Checked checked, AllClear allClear) {
-        Assessment result = checked.result();
-        List<Edit> pairings = roster.isWatcher() ? new PairChanges(checked.silence(), result).edits(watched) : List.of();
-        if (!pairings.isEmpty()) {
-            return pairings;
-        }
-        long settled = presence.isAway() ? Now.NEVER : presence.settledFrom();
-        result.lookAgainAt(settled);
-        if (!result.isDue(settled)) {
-            result.alarms.values().removeIf(alarm -> !isOfThisView(alarm.source()));
-        }
-        standby.yieldSilences(watched, result);
-        List<Edit> edits = RuleEdit.carryOver(watched, result);
-        if (edits.isEmpty()) {
-            edits = new Decisions(result, allClear).make(presence, checked.missingHosts());
-        }
-        boolean isWatcher = roster.isWatcher();
-        long writesFrom = isWatcher ? Now.LONG_AGO : standby.noteOwed(edits, result);
-        result.lookAgainAt(writesFrom);
-        if (!result.isDue(writesFrom)) {
-            if (edits.stream().anyMatch(StandbyWatcher::affectsMessages)) {
-                return List.of();
-            }
-            edits = List.of();
-        }
-        if (edits.isEmpty()) {
-            edits = new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
-                    .run((series, unreported) -> standby.leaveToWatcher(series, unreported, result.now)));
-        }
-        if (!isWatcher) {
-            return standby.withTakeoverNote(edits);
-        }
-        return edits.isEmpty() ? watched.metadataEdits(presence::isMember, result.now) : edits;
-    }
-
-    private boolean isOfThisView(Alarm.Source source) {
-        return source.sensor().isEmpty() ? presence.isMember(source.host())
-                : watched.series(source.sensor()).stream().anyMatch(series -> presence.isMember(series.owner.host()));
     }
 
     private record Checked(Assessment result, SilenceCheck silence, List<String> missingHosts) {

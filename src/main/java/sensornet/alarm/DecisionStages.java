@@ -1,0 +1,67 @@
+package sensornet.alarm;
+
+import java.util.List;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+
+/**
+ * Chooses the logbook edits of one evaluation step. The stages are probe pairings, changed rules, current alarms, late excursions and
+ * sensor metadata. A step writes only the first stage that has edits, because each stage depends on what the earlier ones have written.
+ *
+ * @param isWatcher false on a standby, which writes only what the watcher has left overdue
+ */
+record DecisionStages(WatchList watched, HostPresence presence, StandbyWatcher standby, Logbook logbook, Assessment result,
+        AllClear allClear, boolean isWatcher) {
+
+    List<Edit> decide(SilenceCheck silence, List<String> missingHosts) {
+        return isWatcher ? decideAsWatcher(silence, missingHosts) : standby.withTakeoverNote(decideAsStandby(missingHosts));
+    }
+
+    private List<Edit> decideAsWatcher(SilenceCheck silence, List<String> missingHosts) {
+        List<Edit> edits = new PairChanges(silence, result).edits(watched);
+        if (edits.isEmpty()) {
+            edits = currentAlarmEdits(missingHosts);
+        }
+        if (edits.isEmpty()) {
+            edits = lateExcursionEdits();
+        }
+        return edits.isEmpty() ? watched.metadataEdits(presence::isMember, result.now) : edits;
+    }
+
+    private List<Edit> decideAsStandby(List<String> missingHosts) {
+        List<Edit> edits = currentAlarmEdits(missingHosts);
+        long takeoverAt = standby.noteOwed(edits, result);
+        result.lookAgainAt(takeoverAt);
+        if (result.isDue(takeoverAt) && !edits.isEmpty()) {
+            return edits;
+        }
+        boolean waitsForWatcher = edits.stream().anyMatch(StandbyWatcher::affectsMessages);
+        return waitsForWatcher ? List.of() : lateExcursionEdits();
+    }
+
+    private List<Edit> currentAlarmEdits(List<String> missingHosts) {
+        ignoreAbsentHostsUntilSettled();
+        standby.yieldSilences(watched, result);
+        List<Edit> carriedOver = RuleEdit.carryOver(watched, result);
+        return carriedOver.isEmpty() ? new Decisions(result, allClear).make(presence, missingHosts) : carriedOver;
+    }
+
+    /** While this member is away from its group, and shortly afterwards, it cannot tell whether the other hosts have failed. */
+    private void ignoreAbsentHostsUntilSettled() {
+        long settledAt = presence.isAway() ? Now.NEVER : presence.settledFrom();
+        result.lookAgainAt(settledAt);
+        if (!result.isDue(settledAt)) {
+            result.alarms.values().removeIf(alarm -> !isOfThisView(alarm.source()));
+        }
+    }
+
+    private boolean isOfThisView(Alarm.Source source) {
+        return source.sensor().isEmpty() ? presence.isMember(source.host())
+                : watched.series(source.sensor()).stream().anyMatch(series -> presence.isMember(series.owner.host()));
+    }
+
+    private List<Edit> lateExcursionEdits() {
+        return new Decisions(result, allClear).make(new LateCheck(watched, logbook, result)
+                .run((series, unreported) -> standby.leaveToWatcher(series, unreported, result.now)));
+    }
+}
