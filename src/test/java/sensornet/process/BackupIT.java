@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The directory of a running peer is copied with {@code cp -r}, and comes back in each of the ways that docs/reference/operate.md names. */
+/** The directory of a running peer is copied with {@code cp -r}, and comes back in each of the ways that the user guide names. */
 class BackupIT {
     @RegisterExtension
     final Peers peers = new Peers();
