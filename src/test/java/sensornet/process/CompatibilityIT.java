@@ -189,6 +189,12 @@ class CompatibilityIT {
     }
 
     @Test
+    void aGroupIsDowngradedToTheLastReleaseHostByHost() throws IOException {
+        OldRelease[] releases = OldRelease.values();
+        new RollingDowngrade(peers, this::start).checkAgainst(releases[releases.length - 1].launch());
+    }
+
+    @Test
     void responsesTablesAndMessagesKeepTheirFixedParts() throws IOException {
         List<String> before = ScriptedPeer.play(peers, OldRelease.V0_10_0.launch());
         List<String> now = new ArrayList<>(ScriptedPeer.play(peers, PeerProcess.Launch.PLAIN));
