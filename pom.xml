@@ -140,6 +140,12 @@
       <artifactId>qrcodegen</artifactId>
       <version>1.8.0</version>
     </dependency>
+    <dependency>
+      <!-- Parses HTTP responses. -->
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+      <version>5.4.4</version>
+    </dependency>
     <!-- For bridges, which are only in peer-bridges.jar. The scope provided keeps them out of peer.jar and its bill of materials;
          the shade plugin below names what goes into the other jar. -->
     <dependency>
@@ -298,6 +304,7 @@
                     <include>commons-codec:commons-codec</include>
                     <include>commons-io:commons-io</include>
                     <include>io.nayuki:qrcodegen</include>
+                    <include>org.apache.httpcomponents.core5:httpcore5</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import sensornet.base.Fuse;
+import sensornet.base.HttpResponseStream;
 import sensornet.tls.Tls;
 import sensornet.tls.Untrusted;
 
@@ -113,7 +114,7 @@ public final class HttpText {
     public String get(String peer, String path, int limitMs, int mostBytes) throws IOException {
         try (Stream stream = open(peer, path, limitMs, true)) {
             try {
-                return stream.body.text(mostBytes);
+                return stream.text(mostBytes);
             } catch (IOException e) {
                 throw new IOException("no complete answer from " + url(peer) + " (" + stream.reason(e) + ")", e);
             }
@@ -129,7 +130,7 @@ public final class HttpText {
     public Reply post(String peer, String path, Post post, int limitMs) throws IOException {
         try (Stream stream = send(peer, path, post, limitMs)) {
             try {
-                return new Reply(stream.body.status(), stream.body.text(MOST_REPLY));
+                return new Reply(stream.body.status(), stream.text(MOST_REPLY));
             } catch (IOException e) {
                 throw new IOException("no complete answer from " + url(peer) + " (" + stream.reason(e) + ")", e);
             }
@@ -188,7 +189,7 @@ public final class HttpText {
         private final Socket socket;
         private final Fuse fuse;
         private final int limitMs;
-        private HttpAnswer body;
+        private HttpResponseStream body;
 
         private Stream(int limitMs) {
             this.limitMs = limitMs;
@@ -198,6 +199,14 @@ public final class HttpText {
 
         public InputStream body() {
             return body;
+        }
+
+        private String text(int maxBytes) throws IOException {
+            byte[] bytes = body.readNBytes(maxBytes);
+            if (bytes.length == maxBytes && body.read() >= 0) {
+                throw new IOException("its answer is longer than " + maxBytes + " bytes");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
         }
 
         private String reason(IOException e) {
@@ -273,7 +282,7 @@ public final class HttpText {
     }
 
     /** What a peer says about its refusal. A stranger may say anything, so only the beginning of one line is shown. */
-    private static String why(HttpAnswer refusal) {
+    private static String why(HttpResponseStream refusal) {
         try {
             String text = new String(refusal.readNBytes(MOST_WHY), StandardCharsets.UTF_8).lines().findFirst().orElse("").strip();
             return text.isEmpty() || text.startsWith("<") ? "" : text.replaceAll("\\p{C}", "?");
@@ -283,7 +292,7 @@ public final class HttpText {
     }
 
     /** Never uses a proxy, because peers are on the local network. */
-    private HttpAnswer ask(Socket raw, String address, String path, Post post, int limitMs) throws IOException {
+    private HttpResponseStream ask(Socket raw, String address, String path, Post post, int limitMs) throws IOException {
         int colon = address.lastIndexOf(':');
         String host = address.substring(0, colon).replaceAll("^\\[|]$", "");
         raw.connect(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), limitMs);
@@ -300,6 +309,6 @@ public final class HttpText {
             raw.setTcpNoDelay(true);
             talk.getOutputStream().write(post.body());
         }
-        return new HttpAnswer(talk.getInputStream());
+        return new HttpResponseStream(talk.getInputStream());
     }
 }

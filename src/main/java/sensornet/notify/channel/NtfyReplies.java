@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.Map;
 import java.util.function.Consumer;
+import sensornet.base.HttpResponseStream;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
 import sensornet.notify.delivery.SendResult;
@@ -40,12 +41,12 @@ final class NtfyReplies {
         String problem = "the server ends the stream at once, or is not ntfy";
         try (WebConnection connection = call.connect()) {
             context.closeOnAbort(connection);
-            WebResponse response = connection.exchange("GET", call.headers, null);
-            if (response.status / 100 != 2) {
+            HttpResponseStream response = connection.exchange("GET", call.headers, null);
+            if (response.status() / 100 != 2) {
                 return topic.resultOf(WebCall.Reply.of(response));
             }
             connection.keepOpen(IDLE_MS);
-            replies = new NtfyReplies(response.dateMs(), context::tapped);
+            replies = new NtfyReplies(ResponseTimes.dateMs(response), context::tapped);
             replies.read(response);
         } catch (IOException e) {
             problem = Problems.of(e);

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import sensornet.base.HttpResponseStream;
 import sensornet.json.JsonReader;
 import sensornet.notify.delivery.SendResult;
 
@@ -35,7 +36,7 @@ final class WebCall {
     record Reply(int status, long retryAfterMs, String body, long dateMs) {
 
         /** Reads the response. The status counts even if the body is truncated, because the server has already received the message. */
-        static Reply of(WebResponse response) {
+        static Reply of(HttpResponseStream response) {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             try {
                 for (int c = response.read(); c >= 0 && body.size() < MAX_REPLY_BYTES; c = response.read()) {
@@ -44,7 +45,7 @@ final class WebCall {
             } catch (IOException e) {
                 // Use the part of the body that has arrived.
             }
-            return new Reply(response.status, response.retryAfterMs(), body.toString(UTF_8), response.dateMs());
+            return new Reply(response.status(), ResponseTimes.retryAfterMs(response), body.toString(UTF_8), ResponseTimes.dateMs(response));
         }
 
         /** Returns the body as a JSON object, or an empty map if it is not one. */
@@ -133,7 +134,7 @@ final class WebCall {
      */
     SendResult testConnection() {
         try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, TIMEOUT_MS)) {
-            int status = connection.isForwarded() ? connection.exchange("OPTIONS", Map.of(), null).status : 0;
+            int status = connection.isForwarded() ? connection.exchange("OPTIONS", Map.of(), null).status() : 0;
             return status == 407 || status >= 502 ? SendResult.failed("through the proxy, HTTP " + status) : SendResult.SENT;
         } catch (IOException e) {
             return SendResult.failed(Problems.of(e));

@@ -2,7 +2,6 @@ package sensornet.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +20,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import sensornet.base.Fuse;
+import sensornet.base.HttpResponseStream;
 
 /**
  * Connects to a web server, sends one HTTP request and returns the response. The connection is direct or goes through a proxy, as
@@ -134,7 +134,8 @@ final class WebConnection implements Closeable {
     private void secure(ChannelUrl.Server server) throws IOException {
         if (route.proxy.type() == Proxy.Type.HTTP) {
             write("CONNECT " + server, Map.of("Host", server.toString(), "Proxy-Authorization", route.authorization), "");
-            int status = new WebResponse(socket.getInputStream()).status;
+            // Buffering cannot consume TLS bytes here, because the client speaks first in the handshake.
+            int status = new HttpResponseStream(socket.getInputStream()).status();
             if (status / 100 != 2) {
                 throw new Problems.SafeException("HTTP " + status + (status == 407 ? ": check the login in https_proxy" : ""));
             }
@@ -149,7 +150,7 @@ final class WebConnection implements Closeable {
     }
 
     /** Sends the request and returns the response. {@code body} is null for a request without a body. */
-    WebResponse exchange(String method, Map<String, String> headers, String body) throws IOException {
+    HttpResponseStream exchange(String method, Map<String, String> headers, String body) throws IOException {
         boolean forwarded = isForwarded();
         Map<String, String> all = new LinkedHashMap<>();
         all.put("Host", uri.getRawAuthority().replaceFirst(isSecure() ? ":443$" : ":80$", ""));
@@ -162,7 +163,7 @@ final class WebConnection implements Closeable {
         String path = (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath()) + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
         try {
             write(method + " " + (forwarded ? "http://" + uri.getRawAuthority() : "") + path, all, body == null ? "" : body);
-            return new WebResponse(new BufferedInputStream(channel.getInputStream()));
+            return new HttpResponseStream(channel.getInputStream());
         } catch (IOException e) {
             throw fuse.isBurnt() ? new SocketTimeoutException() : e;
         }

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import sensornet.base.HttpResponseStream;
 
 /** Fuzz target: what a service answers, read as a stream of taps. It ends, or fails as a connection does. */
 public final class ServiceAnswerFuzz {
@@ -15,9 +16,10 @@ public final class ServiceAnswerFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) {
         try {
-            WebResponse response = new WebResponse(new ByteArrayInputStream(input));
-            assertTrue(response.status >= 200 && response.retryAfterMs() >= 0);
-            new NtfyReplies(response.dateMs(), tap -> assertTrue(String.join("", tap.ids()).matches("[0-9a-f-]*"))).read(response);
+            HttpResponseStream response = new HttpResponseStream(new ByteArrayInputStream(input));
+            assertTrue(response.status() >= 200 && ResponseTimes.retryAfterMs(response) >= 0);
+            new NtfyReplies(ResponseTimes.dateMs(response), tap -> assertTrue(String.join("", tap.ids()).matches("[0-9a-f-]*")))
+                    .read(response);
         } catch (IOException e) {
             // Refused.
         }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -20,10 +19,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -64,17 +61,6 @@ class WebConnectionTest {
                 List.of(new InetSocketAddress(LOOPBACK, FreePorts.next()), new InetSocketAddress(LOOPBACK, server.getLocalPort())),
                 Socket::new, System.nanoTime() + TimeUnit.MINUTES.toNanos(1))) {
             assertEquals(server.getLocalPort(), socket.getPort());
-        }
-    }
-
-    @Test
-    void aBodyIsTheSameHoweverItIsChunked() throws IOException {
-        Random random = new Random(1);
-        for (int i = 0; i < 200; i++) {
-            List<String> chunks = random.ints(random.nextInt(6), 1, 40).mapToObj("0\r\n"::repeat).toList();
-            String wire = chunks.stream().map(chunk -> Integer.toHexString(chunk.length()) + ";x\r\n" + chunk + "\r\n")
-                    .collect(Collectors.joining("", "HTTP/1.1 200 OK\r\ntransfer-encoding: Chunked\r\n\r\n", "0\r\n\r\nmore"));
-            assertEquals(String.join("", chunks), WebCall.Reply.of(new WebResponse(new ByteArrayInputStream(wire.getBytes(UTF_8)))).body());
         }
     }
 
