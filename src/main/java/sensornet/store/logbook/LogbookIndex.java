@@ -21,7 +21,7 @@ import sensornet.store.file.FileView;
 
 /**
  * Answers queries about past events from a logbook file. Each {@link Past.Index} is built on its first query, and later queries add the
- * newly appended lines. A repaired or replaced file is detected automatically. Thread-safe.
+ * newly appended lines, instead of parsing years of events again. A repaired or replaced file is detected. Thread-safe.
  */
 final class LogbookIndex implements Past.Indexed {
     /** The maximum number of lines cached per index. Beyond it, each query scans the rest of the file for the kinds that it needs. */
