@@ -296,6 +296,9 @@ step_upgrade() {
     gap=$(tail -n +2 "$work/share/copy/freezer.csv" | cut -d, -f2 | date -f - +%s | sort -n |
         awk 'NR > 1 && $1 - last > most { most = $1 - last } { last = $1 } END { print most }')
     check "it measured nothing for $gap s, well below the 120 s of the host alarm" test "$gap" -le 80
+    check 'the downgrade restarts it' guest "old=\$(systemctl show -P MainPID $unit); apt install -y --allow-downgrades /share/old.deb
+        systemctl is-active $unit; test \$old != \$(systemctl show -P MainPID $unit)"
+    check 'it records after the downgrade' rows_arrive
 }
 
 # All that needs a network.
