@@ -364,7 +364,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
                 "This is a test by " + author + (title.isEmpty() ? "" : " for " + title) + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
-        LogbookChanges.append(logbook, author, List.of(notice.edit())); // The receipts below serve as confirmation.
+        LogbookChanges.append(logbook, author, List.of(notice.edit())); // Wait for delivery receipts, not for replication.
         long deadline = thread.now().steady() + TEST_TIMEOUT_MS;
         List<Receipt> receipts = List.of();
         while ((receipts.isEmpty() || receipts.stream().anyMatch(receipt -> receipt.status() == Receipt.Status.WAITING))
@@ -374,10 +374,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return receipts;
     }
 
-    /**
-     * Notifies this peer's channels that it has to exit. The message bypasses the logbook, because the disk may be full. It is not left to
-     * the other members either, because their disks hold the same history and may be just as full.
-     */
+    /** Notifies the channels that this peer must exit. Bypasses the logbook and the other members, because every disk may be full. */
     void notifyFailure(String reason, ExitMarks marks) {
         String self = logbook.roster().self();
         long now = System.currentTimeMillis();

@@ -172,7 +172,7 @@ final class PeerHealth implements AutoCloseable {
         found.addAll(PeopleDesk.findings(logbook));
         found.addAll(DrillBook.of(logbook, alarms.notifier()).findings(System.currentTimeMillis()));
         found.addAll(LostChannels.findings(logbook, channels.stream().map(ChannelHealth::name).toList()));
-        // Skip this host's own report while it has no address. A report's text can be hours old, and would hide a newer remedy.
+        // Skip this host's own report while the host has no network address. The report can be hours old, and would hide a newer remedy.
         members.stream().filter(MemberFindings::reportsFindings).filter(member -> now.unreachable() == null || !member.equals(now.self()))
                 .forEach(member -> found.addAll(reports.of(member.id())));
         // Drop reported findings that a newer rule, view or retirement has made obsolete.

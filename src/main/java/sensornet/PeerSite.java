@@ -113,7 +113,7 @@ final class PeerSite implements WatchedSite {
     }
 
     /**
-     * Returns a line of current values for each probe of each listed sensor.
+     * Returns a line of current values for each expected probe of each listed sensor.
      *
      * @param first the ids of the sensors to list first
      * @param ageSuffix the word that follows a value's age in a remark: "ago" or "earlier"
@@ -168,7 +168,7 @@ final class PeerSite implements WatchedSite {
         return (meaning.topic() + " " + state.orElseGet(() -> meaning.reading(value, scale))).strip();
     }
 
-    /** Returns the remark for a probe's value, or "" if all is well. A sensor can be past its limit while one of its probes is not. */
+    /** Returns the remark for a value, or "". With several probes, "past its limit" names the sensor, as this probe may be in range. */
     private static String remark(PresentState state, int probes) {
         return switch (state) {
             case ALARM -> "alarm";

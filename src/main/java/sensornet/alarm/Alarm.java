@@ -43,7 +43,7 @@ public record Alarm(String id, Source source, long since, long lastedMs, Evidenc
      *
      * @param rule the rule's text or, for a built-in alarm, a description in the style of a rule
      * @param sensor the sensor's id, not its name
-     * @param channel restricts which channels are notified
+     * @param channel the comma-separated names of the channels to notify, or empty for all channels
      */
     public record Source(Kind kind, String rule, String sensor, String quantity, String host, String channel) {
         static Source builtIn(Kind kind, String rule, String host) {

@@ -51,7 +51,7 @@ public final class AlarmDesk {
         this.names = watcher.lookback.names();
     }
 
-    /** Adds a rule. Rejects a rule that could never raise an alarm, or whose alarms could never be delivered. */
+    /** Adds a rule. Rejects it if, for example, it is malformed or names an unknown host or channel. */
     public Accepted add(String text, Now now) throws RuleException {
         return put(null, text, null, now);
     }
@@ -148,7 +148,10 @@ public final class AlarmDesk {
         return new RuleException("no alarm is open for " + selector + ": " + advice);
     }
 
-    /** Adds the value that the user saw to the acknowledgement's fields. Returns a warning if the value is much worse by now, or "". */
+    /**
+     * Adds the value that the user saw to the fields of a limit alarm's acknowledgement. Returns a warning if the value has since become
+     * much worse, or else an empty string.
+     */
     private String recordSeenValue(Alarm current, double shown, Map<String, String> fields) {
         LogbookEntry<Alarm> open = book.raised.get(current.id());
         LogbookEntry<Rule> rule = book.rules.get(current.source().rule());

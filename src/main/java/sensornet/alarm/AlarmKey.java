@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.Objects;
 
 /**
- * Identifies one rule applied to one sensor or host. Each key has at most one alarm at a time.
+ * Identifies one rule applied to one sensor or host. A key has one alarm at a time, unless both sides of a network partition raised one.
  *
  * @param rule the rule's text; for a built-in alarm, the silent quantity or an empty string
  * @param sensor the sensor's name, so that an alarm continues when the sensor gets a new id

@@ -13,7 +13,7 @@ import sensornet.internal.series.UsualInterval;
 final class Arrivals {
     /** Readings that arrive at most this far apart belong to the same upload. */
     private static final long UPLOAD_MS = 5_000;
-    /** A sensor that sends live readings for this long within one upload is streaming, not batching, even if a backlog came first. */
+    /** A sensor that sends live readings for this long without a pause is streaming, not batching, even if a backlog came first. */
     private static final long STREAM_MS = 30_000;
     /** A first upload with more readings than this is more likely a file than a regular batch. */
     private static final int MAX_FIRST_BATCH = 8;

@@ -23,7 +23,7 @@ final class Assessment {
     /**
      * A new alarm that replaces the open alarms with the same key.
      *
-     * @param steps how much worse it must get to be renewed again ({@link Worsening#steps}); 0 unless it is raised for being worse
+     * @param steps by how many {@link Worsening#steps} the value must worsen for another renewal; 0 unless a worse value caused this one
      * @param unansweredMs how long the replaced alarms went unacknowledged; see {@link Notice#unansweredMs}
      */
     record Renewal(Alarm alarm, long steps, long unansweredMs) {
@@ -60,7 +60,7 @@ final class Assessment {
     final Set<String> owedSnoozes = new HashSet<>();
     /** The defrosts (maintenance windows) that have not expired. */
     final List<Defrost> defrosts;
-    /** Whether a sensor was granted a {@link RestartWait}, which the logbook has to record. */
+    /** Whether a sensor is in a {@link RestartWait} that still has to be counted in the logbook. */
     private boolean hasRestartWait;
     /** The open alarms by key. A key can have several, because each side of a network partition may have raised one. */
     private final Map<AlarmKey, List<LogbookEntry<Alarm>>> open = new HashMap<>();
@@ -363,7 +363,7 @@ final class Assessment {
         return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
     }
 
-    /** Returns the steady time at which the rule's current hours began or its next hours begin. {@link Now#LONG_AGO} means always. */
+    /** Returns the steady time at which the rule's current or next hours begin, or a time long ago if the rule always applies. */
     long inForceFrom(Rule rule) {
         DailyWindow during = rule.during();
         if (during == null) {

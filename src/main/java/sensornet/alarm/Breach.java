@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
 /**
- * A probe that currently breaks a rule.
+ * A probe's ongoing excursion under one rule.
  *
  * @param isDue whether the excursion has lasted long enough to raise an alarm
  */
@@ -10,7 +10,7 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
         return judge.rule;
     }
 
-    /** Returns the most recent value that broke the rule. */
+    /** Returns the excursion's most recent bad value. */
     double value() {
         return excursion.last().value();
     }
@@ -27,7 +27,7 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
                 since, evidence(since), text);
     }
 
-    /** Returns the excursion's evidence. For paired probes, its start may move earlier, since the other may have gone bad first. */
+    /** Returns the excursion's evidence. For a pair, it is backdated to {@code since}, as the other probe may have gone bad first. */
     private Alarm.Evidence evidence(long since) {
         Alarm.Evidence own = excursion.evidence();
         long from = series.owner.sensor().isPair() ? Math.min(own.from(), series.toSensorTime(since)) : own.from();

@@ -50,7 +50,7 @@ public record DailyWindow(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWe
         return at(day, from);
     }
 
-    /** Returns the end of the daily period that began most recently at the given time. */
+    /** Returns the end of the last daily period that began at or before the given time. Ignores the days of the week. */
     long closing(long time) {
         return at(day(time).plusDays(to.isAfter(from) ? 0 : 1), to);
     }

@@ -205,8 +205,8 @@ final class Decisions {
         Alarm current = result.current(open)
                 .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
         addNotice(current, Notice.State.REMINDER, number, false, false, 0, details(current, PartitionRecovery.missingHost(open), ""));
-        // Store the value that users know. They get only some of the later reminders, so a worse value in one still counts as unreported. A
-        // brief return within the limits does not change the stored value.
+        // Store the value that users are sure to have seen. They get only some of the later reminders, so a worse value in such a reminder
+        // still counts as unreported. A brief return within the limits does not change the stored value.
         Alarm before = book.lastReported(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
                 .filter(rule -> rule.excess(current.evidence().value()) < rule.excess(before.evidence().value())).isPresent();

@@ -138,7 +138,7 @@ final class HostPresence {
         return recordingChanged;
     }
 
-    /** Returns when the last break in recording ended. Breaks are restarts, process pauses and long periods without a quorum. */
+    /** Returns when the last restart, process pause or long loss of quorum ended, or the current time if the group is not recording. */
     long recordingWithoutBreakSince(Now now) {
         return isRecording ? lastBreakEnded : now.steady();
     }

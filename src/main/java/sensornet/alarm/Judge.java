@@ -50,7 +50,7 @@ final class Judge {
         private final Sample first;
         private final long from;
         private final long neededMs;
-        /** How long readings must stay good to count as a recovery. It exceeds the good periods seen before detection. */
+        /** How long readings must stay good for a recovery: 1.5 times the longest good period when the excursion was detected. */
         private final long clearingMs;
         private BadRun newestRun;
         private double worst;
@@ -192,8 +192,9 @@ final class Judge {
     }
 
     /**
-     * Carries the last value forward for {@code ms}, at most for the silence limit, and reports the rest as unknown up to the steady time
-     * {@code until}. Bad values at a regular slower pace, as in a logger's backlog, count in full, so a short limit cannot hide a thaw.
+     * Carries the last value forward for {@code ms}, but at most for the silence limit. The rest is reported as unknown, up to the steady
+     * time {@code until}. The limit does not apply to bad values at regular but longer intervals, as in a logger's backlog, because a short
+     * limit would then hide a thaw.
      */
     private void carryForward(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;
@@ -215,7 +216,7 @@ final class Judge {
         }
     }
 
-    /** Whether the run of bad readings has lasted for the rule's {@code for} at that time. */
+    /** Returns whether the run of bad readings has lasted for the rule's delay at the given time, on the judge's own clock. */
     private boolean isLongEnough(long time) {
         return bad.knownBadMs(time) >= rule.forMs();
     }

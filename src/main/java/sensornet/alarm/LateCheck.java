@@ -21,7 +21,7 @@ final class LateCheck {
     private static final int ALARMS_PER_STEP = 100;
     static final long REST_MS = 200;
     private static final int MAX_EXCURSIONS = 10_000;
-    /** If a sensor and rule would get more separate messages than this, they are combined into one. */
+    /** If one sensor and rule would get more messages than this, their excursions are combined into one message. */
     private static final int MAX_SEPARATE = 3;
 
     /**

@@ -30,7 +30,7 @@ final class LimitSearch {
     private static final List<Long> DELAYS_MIN = List.of(30L, 45L, 60L, 90L, 120L);
     /** A usual peak may last only this fraction of the delay, because the next peak may be longer. */
     private static final double PEAK_SHARE = 0.75;
-    /** The longest excursion, in minutes, that counts as a peak, which the longest delay can outlast. */
+    /** The longest excursion, in minutes, that counts as a usual peak. No suggested delay would safely outlast a longer one. */
     private static final long LONGEST_PEAK_MIN = 90;
     /** Minutes added to the minimum delay if the history is short and may lack a defrost. Real defrosts took up to 62 minutes. */
     private static final long UNSEEN_PEAK_MIN = 30;

@@ -26,7 +26,7 @@ final class LogbookTable<T> {
         this.parser = parser;
     }
 
-    /** Refreshes the table. {@code isWitness} is true if this host has been in sync with its view since the last call. */
+    /** Refreshes the table. Pass {@code isWitness} if this host stayed in sync since the last call, to date new events by arrival. */
     void read(Logbook logbook, Now now, boolean isWitness) {
         List<LogbookEvent> events = logbook.all(kind);
         if (events.equals(lastRead)) {

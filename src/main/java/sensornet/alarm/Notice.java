@@ -203,7 +203,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         return digest(alarm + "\n" + state + "\n" + number);
     }
 
-    /** Returns the id under which the other hosts raise that silence alarm while they cannot reach the sensor's host. */
+    /** Returns the id under which other hosts raise the given silence alarm while they cannot reach the sensor's host. */
     @Internal
     public static String idForAbsentHost(String alarm) {
         return digest(alarm + " absent");

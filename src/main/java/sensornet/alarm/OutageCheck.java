@@ -207,7 +207,7 @@ final class OutageCheck {
         if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
             return Optional.empty(); // An absent host, or one with an older release, may have been running all the time.
         }
-        // An observer that kept running does not shorten the outage, because it could not notify anyone.
+        // An observer (a retired host without channels) that kept running does not shorten the outage, because it could notify nobody.
         boolean areAllObservers = members.stream().allMatch(presence::isObserver);
         HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
                 .max(Comparator.comparingLong(HostStart::time)).orElseThrow();

@@ -70,7 +70,7 @@ final class PairChanges {
         }
     }
 
-    /** Returns whether the probe reports again. A lost probe needs all its quantities, as its battery level may never have stopped. */
+    /** Returns whether the probe reports again. A lost probe must report every quantity, since it may have kept sending battery levels. */
     private static boolean hasReturned(WatchedId id) {
         List<WatchedSeries> expected = id.series().stream().filter(series -> series.lastSign() != null).toList();
         long back = expected.stream().filter(series -> !id.hasGivenUp(series)).count();
@@ -109,7 +109,10 @@ final class PairChanges {
         return (measured.isEmpty() ? stopped : measured).stream().mapToLong(this::coveredFrom).max().orElseThrow();
     }
 
-    /** Probes that fail together usually return together, so the stopped one gets three intervals after its partner resumes. */
+    /**
+     * Returns the steady time from which a paired probe covers the stopped series, or {@link Now#NEVER}. Probes that fail together usually
+     * return together, so the stopped probe first gets three intervals after its partner resumes.
+     */
     private long coveredFrom(WatchedSeries stopped) {
         return silence.backupsFor(stopped).stream().filter(other -> other.owner.isPaired())
                 .mapToLong(other -> other.resumed() + stopped.silence().missedMs()).min().orElse(Now.NEVER);
@@ -127,7 +130,7 @@ final class PairChanges {
     /** Adds a probe to the pair. It replaces a stopped probe, if any: preferably one on the same host, or else the last to stop. */
     private void admit(WatchedId newcomer, List<WatchedId> members) {
         if (members.stream().anyMatch(id -> reportsAll(id) && !id.isHeardSinceNaming())) {
-            return; // A member that has not reported since the naming may just have been unplugged.
+            return; // A probe that has not reported since the last name or rule change may just have been unplugged.
         }
         members.stream().filter(id -> !reportsAll(id) && newcomer.canReplace(id))
                 .max(Comparator.comparing((WatchedId id) -> id.role(now) != ProbeRole.GONE)

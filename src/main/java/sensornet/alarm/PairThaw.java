@@ -31,7 +31,7 @@ record PairThaw(SeriesReader record, Rule rule, Now now) {
         return new Excursion(own.first(), own.last(), own.worst(), since, own.end(), own.neededMs(), false);
     }
 
-    /** Looks back only as far as the rule's delay, because a longer excursion would already have raised an alarm. */
+    /** Returns the probe's out-of-range periods, looking back only for the rule's delay. A longer excursion would have raised an alarm. */
     private List<BadSpan> badSpansBefore(long end, WatchedSeries probe) {
         List<Sample> samples = new ArrayList<>();
         record.orElse(() -> record.replay(probe, probe.toSensorTime(end - rule.forMs()), sample -> {

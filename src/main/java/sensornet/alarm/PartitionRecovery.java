@@ -75,7 +75,7 @@ final class PartitionRecovery {
         return !open.value().source().isSilence() || !result.isDue(reconnectedAt(open) + ROW_WAIT_MS);
     }
 
-    /** Returns the steady time at which this member, on either side of the partition, had both the alarm and the missing host. */
+    /** Returns the steady time at which this member learned of the alarm or saw the missing host join, whichever is later. */
     private long reconnectedAt(LogbookEntry<Alarm> open) {
         return Math.max(open.seen(), presence.joinedAt(missingHost(open)));
     }
@@ -103,7 +103,7 @@ final class PartitionRecovery {
         return cutOff.contains(open);
     }
 
-    /** The steady time at which the alarms of the outage end. */
+    /** Returns the steady time at which the alarms caused by the partition end. */
     long endsAt() {
         boolean areAllBack = absences.stream().allMatch(this::isBack);
         return areAllBack ? Now.LONG_AGO : cutOff.stream().mapToLong(this::reconnectedAt).min().orElseThrow() + HOST_WAIT_MS;

@@ -88,7 +88,10 @@ final class RecordingCheck {
         return usualMs;
     }
 
-    /** Adds the alarm. Its id includes the time, to distinguish outages with no reading in between, rounded so that members agree. */
+    /**
+     * Adds the alarm. Its id includes the start time, to distinguish two outages with no reading in between. The time is rounded so that
+     * members agree on the id.
+     */
     private void found(Assessment result, Alarm.Kind kind, long since, String why) {
         result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""),
                 lastSequence + " " + result.now.toWall(since) / MIN_OUTAGE_MS, since,

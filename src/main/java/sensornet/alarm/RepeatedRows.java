@@ -14,7 +14,6 @@ final class RepeatedRows {
     private List<CommittedReading.Value> values = List.of();
     private boolean isRepeat;
 
-    /** Processes the probe's next reading. */
     void take(CommittedReading reading, long millis) {
         if (millis != time || millis == CommittedReading.NO_TIME) {
             time = millis;
@@ -35,7 +34,7 @@ final class RepeatedRows {
         }
     }
 
-    /** Returns whether the last reading contained nothing new, apart from housekeeping values such as signal strength or uptime. */
+    /** Returns whether the last reading repeated an earlier timestamp and values. Its battery, signal or uptime may have changed. */
     boolean isRepeating() {
         return isRepeat;
     }

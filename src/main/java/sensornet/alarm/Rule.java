@@ -59,7 +59,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return condition instanceof Condition.Limits limits ? limits.worse(earlier, later) : later;
     }
 
-    /** Returns how far the value is beyond the limits, or 0 if the rule has no limits. */
+    /** Returns how far the value is beyond the limits (negative if it is within them), or 0 if the rule has no limits. */
     double excess(double value) {
         return condition instanceof Condition.Limits limits ? limits.excess(value) : 0;
     }
@@ -158,8 +158,9 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     }
 
     /**
-     * Returns whether a limit that names this column can select it from a device's fields. Aliases such as {@code temperature} cannot,
-     * because they never mean an extra column. Nor can the main humidity and pressure columns, which every ordinary limit on them names.
+     * Returns whether naming this column in a limit counts as choosing one of a device's fields. It does not for an alias such as
+     * {@code temperature}, which never means an extra column. Nor does it for the main humidity and pressure columns, because every
+     * ordinary humidity or pressure limit names them.
      */
     @Internal
     public static boolean canChoose(String column) {

@@ -145,7 +145,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
     }
 
     /**
-     * Returns a warning about hours of the week that no limit like the changed rule covers, or an empty string.
+     * Returns a warning if the changed rule's sensors lack a limit of the same quantity and direction during some hours, or else "".
      *
      * @param all the group's rules after the change
      */

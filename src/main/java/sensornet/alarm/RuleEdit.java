@@ -50,7 +50,7 @@ final class RuleEdit {
         return edits;
     }
 
-    /** Returns whether the alarm carries over to the edited rule. Changed channels need a new alarm, as they were not notified. */
+    /** Returns whether the alarm carries over to the edited rule. If the channels changed, a new alarm is needed to notify them. */
     private static boolean stillBreaks(Rule rule, Alarm.Source old, WatchList watched, Assessment result) {
         Alarm.Source source = rule.source(old.sensor(), old.host());
         if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {

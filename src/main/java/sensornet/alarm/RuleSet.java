@@ -37,7 +37,6 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
                 rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min().orElse(0));
     }
 
-    /** Groups one sensor's rules into one set per quantity. */
     static List<RuleSet> byQuantity(Stream<Rule> rules) {
         return rules.collect(Collectors.groupingBy(Rule::quantity, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .map(RuleSet::of).toList();

@@ -31,11 +31,7 @@ record RuleSubjects(Lookback lookback) {
         return WatchedColumns.of(rule.quantity(), lookback.columns(id, Lookback.depth(probeCount), now));
     }
 
-    /**
-     * Returns the ids of the probes that the rule selects.
-     *
-     * @throws RuleException if no probe matches, or none has the rule's quantity; the message suggests the nearest name
-     */
+    /** Returns the ids of the probes that the rule selects, or throws if none of them has the rule's quantity. */
     List<String> of(Rule rule, Now now) throws RuleException {
         List<String> all = lookback.sensors();
         List<String> ids = selected(rule.subject(), all);

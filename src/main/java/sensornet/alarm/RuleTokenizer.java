@@ -77,7 +77,6 @@ final class RuleTokenizer {
         return words.size() - next;
     }
 
-    /** Appends text to the word that was consumed last. */
     void extendLast(String ending) {
         Word word = words.get(next - 1);
         words.set(next - 1, new Word(word.text() + ending, word.text() + ending, false));

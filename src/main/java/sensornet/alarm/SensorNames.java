@@ -63,7 +63,7 @@ public interface SensorNames {
         return reading.values().stream().map(CommittedReading.Value::quantity).toList();
     }
 
-    /** Returns the columns that qualified equally for the quantity, but came after the chosen column. Rules monitor them too. */
+    /** Returns the probe's other columns that fit the quantity as well as the chosen column does. Rules monitor them too. */
     default List<String> rivals(String id, String quantity) {
         return List.of();
     }
@@ -78,7 +78,7 @@ public interface SensorNames {
         return 0;
     }
 
-    /** Returns whether the selector matches this id's sensor by its name, any of its ids, or a former name that is not in use. */
+    /** Returns whether the probe is not retired, and the selector matches its sensor by name, any id, or an unused former name. */
     default boolean selects(Selector selector, String id) {
         return !isRetired(id) && selectsEvenIfRetired(selector, id);
     }

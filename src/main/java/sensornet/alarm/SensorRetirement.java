@@ -66,7 +66,7 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         return new AlarmDesk.Accepted(edits, "No longer retired: " + name + lines("Added", toRestore));
     }
 
-    /** Returns the sensor's hidden ids, without the probes of an earlier freezer that was retired under the same name. */
+    /** Returns the sensor's hidden ids, without the probes of an earlier sensor that was retired under the same name. */
     private List<String> hiddenLast() {
         List<LogbookEvent> hidings = names.ids(id).stream().flatMap(each -> watcher.logbook.get(HIDE, each).stream()).toList();
         long last = hidings.stream().max(LogbookEvent.ORDER).map(LogbookEvent::timeMs).orElse(0L);

@@ -63,8 +63,8 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     }
 
     /**
-     * Returns a finding for each lost probe. It is only advice, because the user already knows. It suggests removing the probe's name,
-     * because retiring or hiding the id would affect the whole sensor.
+     * Returns a finding for each lost probe, as advice only, because the user already knows. The suggested command removes the probe's
+     * name, because retiring or hiding the id would affect the whole sensor.
      */
     List<Finding> lostProbes() {
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)

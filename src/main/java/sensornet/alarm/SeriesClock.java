@@ -10,7 +10,7 @@ final class SeriesClock {
     /** A larger jump between two timestamps of one upload is taken to mean that the sensor's clock was set. */
     private static final long MAX_STEP_MS = 6 * Spans.HOUR;
 
-    /** How far the arrival times of the current burst have run ahead of its timestamps. Summing cancels whole-second rounding. */
+    /** How far the current burst's arrivals are ahead of its timestamps. A running total cancels out timestamp rounding. */
     private long lagMs;
 
     /**

@@ -71,7 +71,8 @@ final class SeriesJudges {
         long next = Now.NEVER;
         for (Judge judge : judges) {
             Excursion ended = judge.take(sample, validForMs);
-            if (ended != null) { // It may be unreported: it fell between steps, its alarm was held back, or the watcher just failed.
+            // Recheck the excursion, which may be unreported if it was brief or held back, or if the watcher has just failed.
+            if (ended != null) {
                 spans.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
                         sample.isLive() ? 0 : Sample.SETTLE_MS);
             }

@@ -24,7 +24,7 @@ final class SeriesReader {
     private static final int MAX_WIDENINGS = 5;
     private static final int WIDENING_FACTOR = 8;
     private static final int MAX_REPLAYED_ROWS = 500_000;
-    /** Row budgets for learning silence limits: per step, for all probes together, and the minimum per series. */
+    /** This constant and the next two set how many rows are read to learn silence limits. The minimum is per series. */
     private static final long LEARN_ROWS_PER_STEP = IntervalEstimator.MAX_ROWS;
     private static final long LEARN_ROWS_TOTAL = 2_000_000;
     private static final long MIN_LEARN_ROWS = 1_000;
@@ -32,7 +32,7 @@ final class SeriesReader {
     final Lookback lookback;
     /** The series that wait for {@link #learn} to read a week of history, each with the mean time between its rows in ms. */
     private final Map<WatchedSeries, Long> unlearned = new LinkedHashMap<>();
-    /** The failed read to retry, by probe id. Startup skips old rows, so the alarm engine is often first to find them damaged. */
+    /** The failed read to retry, by probe id. Startup skips old rows, so these reads are often the first to find damage. */
     private final Map<String, Supplier<?>> failed = new LinkedHashMap<>();
     private long retryAt = Now.NEVER;
     private String warning;
@@ -137,7 +137,6 @@ final class SeriesReader {
         }
     }
 
-    /** Returns whether any series is still waiting for {@link #learn}. */
     boolean isLearning() {
         return !unlearned.isEmpty();
     }

@@ -48,7 +48,7 @@ final class SilenceBatching {
                 .mapToLong(SilenceBatching::batchWaitMs).max().orElse(0);
     }
 
-    /** Returns a wait that covers one reporting interval: half of the silence, which had lasted two or three intervals. */
+    /** Returns a wait of at least one reporting interval, up to a maximum. A silence alarm is raised after two or three intervals. */
     private static long batchWaitMs(Alarm raised) {
         return Math.min(MAX_WAIT_MS, raised.lastedMs() / 2);
     }

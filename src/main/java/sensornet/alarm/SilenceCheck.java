@@ -18,7 +18,7 @@ import sensornet.internal.quantity.ColumnMeaning;
  * missing host are normally reported in that host's alarm instead.
  */
 final class SilenceCheck {
-    /** How far ahead a sensor's exact silence limit is computed. This avoids a step per reading for sensors that report every minute. */
+    /** How early the exact silence limit is computed. Without this lead, a sensor reporting every minute costs a step per reading. */
     private static final long LOOKAHEAD_MS = 15_000;
 
     /** The time allowed to switch off a host that was retired while running. Sensors that report later are still in service. */
@@ -144,7 +144,7 @@ final class SilenceCheck {
         return id.heard() <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
     }
 
-    /** Returns whether the probe was marked as lost while its host was missing, and the host is back. The probe may then still work. */
+    /** For a lost probe, returns whether it was marked as lost while its host was missing, and that host is back. It may still work. */
     boolean isBackWithItsHost(WatchedId id) {
         LogbookEntry<Long> gone = result.book.gone.get(id.host());
         return gone != null && presence.isMember(id.host()) && result.book.metadata.get(id.id).event().clock() > gone.event().clock();
@@ -210,7 +210,7 @@ final class SilenceCheck {
                 .then(PairMessageText.coverageNote(series, backupsFor(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
-        // Use a distinct id: if the absent host also finds its sensor silent, a network outage does not explain that alarm.
+        // The absent host may raise its own alarm for this sensor. Keep the ids distinct, since a network outage explains only ours.
         if (!presence.isMember(series.owner.host())) {
             alarm = alarm.withId(result.unusedId(Notice.idForAbsentHost(alarm.id())));
         }

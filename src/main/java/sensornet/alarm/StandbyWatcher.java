@@ -85,7 +85,8 @@ final class StandbyWatcher {
     long noteOwed(List<Edit> edits, Assessment result) {
         List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::affectsMessages)
                 .map(edit -> edit.kind() + " " + edit.key()).toList());
-        if (!owed.isEmpty()) { // Also time the wait for any new decision, since each of many short alarms may end before its timeout.
+        // A run of short alarms could each end before its timeout, so also time how long no alarm has been raised or cleared.
+        if (!owed.isEmpty()) {
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
         }

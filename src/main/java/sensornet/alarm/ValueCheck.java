@@ -53,7 +53,8 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
-            return Optional.empty(); // This backlog predates the rule. Newer backlogs count: a member that was away catches up with one.
+            // Ignore a backlog that predates the rule. A newer backlog counts, because a returning member catches up that way.
+            return Optional.empty();
         }
         current = isOpen ? current : new PairThaw(watched.record, rule, now).of(series, current);
         long reached = Math.max(current.since(), result.inForceFrom(rule)) + current.neededMs();

@@ -31,7 +31,6 @@ final class WatchList {
     /** The arrival statistics by probe id. Unmonitored probes are included, in case a rule is added for them later. */
     private final Map<String, Arrivals> arrivals = new HashMap<>();
     private final Set<String> unmonitored = new HashSet<>();
-    /** The index of each rule in {@link #rules}. */
     private final Map<Rule, Integer> ruleIndexes = new IdentityHashMap<>();
     /** The rule sets that sensors with the same rules share, keyed by the indexes of those rules. */
     private final Map<BitSet, List<RuleSet>> sharedSets = new HashMap<>();
@@ -40,7 +39,7 @@ final class WatchList {
     private Map<String, WatchedId> byId = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
-    /** The steady time of startup. Rows from files use it as their arrival time, so they wait for newer rows only just after startup. */
+    /** The steady time of startup. It is the arrival time of rows loaded from files, since only at startup may newer rows be pending. */
     private long started = Now.LONG_AGO;
 
     WatchList(Lookback lookback, AlarmBook book) {
@@ -190,7 +189,7 @@ final class WatchList {
         return edits;
     }
 
-    /** Returns whether a discarded probe is still silent. If so, its metadata must stay, because that hides it from the dashboard. */
+    /** Returns whether a discarded probe is still silent. Its metadata must then stay, to keep the probe off the dashboard. */
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
         return book.isDiscarded(id, names) && record.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
@@ -225,7 +224,7 @@ final class WatchList {
         return sensors().stream().flatMap(sensor -> sensor.series().stream()).toList();
     }
 
-    /** Returns the silence limit learned from these rows, or a {@code silent} rule's if longer. Also works for unmonitored probes. */
+    /** Returns the silence limit learned from these rows, or a {@code silent} rule's delay if longer. The probe may be unmonitored. */
     long allowedSilenceMs(String id, List<CommittedReading> rows) {
         IntervalEstimator estimator = new IntervalEstimator();
         rows.forEach(row -> estimator.take(row.millis()));

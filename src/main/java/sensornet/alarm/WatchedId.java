@@ -143,7 +143,7 @@ final class WatchedId {
             updateSeries(lookback.names().quantities(reading));
         }
         sequence = Math.max(sequence, reading.sequence());
-        long next = turns == turnsBefore ? Now.NEVER : now.steady(); // Step at once if the probe may be about to join a pair.
+        long next = turns == turnsBefore ? Now.NEVER : now.steady(); // The probe may now qualify for a pair, so check at once.
         for (WatchedSeries own : series) {
             Sample sample = new Sample(reading.sequence(), time, value(reading, own), measured, now.steady(),
                     arrival.kind() == Arrival.Kind.LIVE);
@@ -266,7 +266,7 @@ final class WatchedId {
         return remembered().columns().contains(column) || (!hasMeasurements && !ColumnMeaning.of(column).isHousekeeping());
     }
 
-    /** Returns whether any column is more than device status. A voltage beside a battery column is status, as Zigbee devices send it. */
+    /** Returns whether any column is more than device status. With a battery column, a voltage is the battery's, as in Zigbee. */
     static boolean hasMeasurements(Collection<String> columns) {
         boolean hasBattery = columns.stream().anyMatch(column -> ColumnMeaning.of(column).isBattery());
         return columns.stream().map(ColumnMeaning::of)

@@ -46,7 +46,7 @@ final class WatchedSeries {
     private boolean isAwaited;
     /** Whether the recent history had only imported values for this series. */
     private boolean isImportedOnly;
-    /** The steady time until which an upload may continue. An upload's last rows look live, and only their lag reveals it. */
+    /** The steady time until which an upload may continue. Its last rows count as live, so they are recognized by their lag. */
     private long uploadEnds = Now.LONG_AGO;
 
     WatchedSeries(WatchedId owner, String column, String recordedIn, SeriesJudges judges) {
@@ -168,7 +168,7 @@ final class WatchedSeries {
         return Math.min(next, judges.take(sample, rules, validForMs, spans, now));
     }
 
-    /** Updates the interval estimate and the newest sample. Samples without a value only count until the first value arrives. */
+    /** Updates the interval estimate and the newest sample. After the first value, samples without a value are ignored. */
     private void note(Sample sample) {
         if (!sample.hasValue()) {
             if (newest == null) {
@@ -241,7 +241,7 @@ final class WatchedSeries {
         return lastSign() != null || isImportedOnly;
     }
 
-    /** Returns whether the value is a carried-over state or a gateway's repeat, for which release 0.4.0 detects silence differently. */
+    /** Returns whether this is a change-only contact, or a gateway is repeating rows. Release 0.4.0 times such silences differently. */
     boolean isHeldOrRepeated() {
         return state.isHeld() || owner.isRepeating();
     }
@@ -288,7 +288,7 @@ final class WatchedSeries {
         return isExpected() && now.steady() - lastSign().heard() > quietMs(now);
     }
 
-    /** Returns whether the series has no usual interval: it is a contact that reports only changes, or that device's status. */
+    /** Returns whether the series has no usual interval: a contact that reports only changes, or the battery or status of one. */
     private boolean hasNoPace() {
         return state.isHeld() || ((column.isEmpty() || ColumnMeaning.of(column).isHousekeeping())
                 && owner.series().stream().anyMatch(other -> other.state.isHeld()));

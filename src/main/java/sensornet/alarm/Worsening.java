@@ -14,7 +14,7 @@ import sensornet.internal.quantity.TemperatureScale;
 final class Worsening {
     /** The logbook field for the value at the time of an acknowledgement, which may be better than the value that the person saw. */
     static final String VALUE_AT_ACK = "present";
-    /** The logbook stores {@link #steps(LogbookEntry)} multiplied by this factor, because release 0.4.0 reads the field as °C. */
+    /** The factor by which the number of steps is multiplied in the logbook, because release 0.4.0 reads that field as °C. */
     static final long STEP = 5;
     private static final long MAX_STEPS = 1_024;
 

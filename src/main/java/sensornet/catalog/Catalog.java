@@ -205,7 +205,7 @@ public final class Catalog {
                 titles(ids(id)), List.of());
     }
 
-    /** Returns the input fields that fill a differently named main column of these ids, keyed by the field's own name. */
+    /** Returns the input fields of these ids that are stored in a main column with a different name, keyed by field name. */
     public Map<String, ChosenTitle> titles(List<String> ids) {
         return ids.stream().flatMap(id -> titles(id).stream()).filter(each -> !each.name().equals(each.column()))
                 .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));

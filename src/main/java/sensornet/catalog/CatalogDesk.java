@@ -159,7 +159,7 @@ public final class CatalogDesk {
         return isStopped(keys) ? "hidden, but its readings are recorded again" : "hidden";
     }
 
-    /** Returns the rules that retiring the sensor removed, or "". Only its hiding stores them, so other commands must keep them. */
+    /** Returns the rules removed by retiring the sensor, or "". Only the hide entry stores them, so no other command may drop it. */
     private String retiredRules(String key) {
         return catalog.retirement(key).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
     }

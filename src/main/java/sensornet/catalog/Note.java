@@ -20,7 +20,7 @@ public record Note(String sensor, long from, long to, String text, boolean exclu
 
     static final String KIND = "note";
 
-    /** Parses a note from the logbook. Returns empty if the event is damaged or uses a newer release's format. */
+    /** Parses a note from the logbook. Returns empty if its times are unreadable, due to damage or a newer release's format. */
     public static Optional<Note> of(LogbookEvent event) {
         try {
             return Optional.of(new Note(event.field("sensor"), Long.parseLong(event.field("from")), Long.parseLong(event.field("to")),

@@ -34,7 +34,7 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
 
     Set<String> all() {
         if (!logbook.roster().withoutCoverage().isEmpty()) {
-            return Set.of(); // A member with an older release would keep raising the alarms that this host ends.
+            return Set.of(); // Ignore retirements: an older release would keep raising the alarms that this host ends.
         }
         Map<String, Long> since = retiredAndNotRenamed();
         Set<String> retired = new HashSet<>(since.keySet());

@@ -38,11 +38,7 @@ public final class SensorProbes {
                 .forEach(last -> byId.put(last.id(), last));
     }
 
-    /**
-     * Returns the sensor's current probes, in the order in which they got its name.
-     *
-     * @param listed the sensor's probe that reported last
-     */
+    /** Returns a sensor's current probes, in the order in which they were named. {@code listed} is its probe that reported last. */
     public List<Last> of(Last listed) {
         return withSameName(listed).filter(probe -> pairing(probe).isMember() || !isOutlived(probe)).toList();
     }

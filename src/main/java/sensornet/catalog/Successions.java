@@ -17,7 +17,7 @@ public final class Successions {
     private static final long MAX_GAP_MS = 30 * 24 * 3_600_000L;
     /** The longest overlap of the old and the new id, which allows for clock skew between two receivers. */
     private static final long MAX_OVERLAP_MS = 60_000;
-    /** With more candidates, nothing is suggested. Each costs a file read, and passing cars can produce thousands of ids. */
+    /** Nothing is suggested if a model has more unnamed ids than this. Each costs a file read, and passing cars add thousands. */
     private static final int MAX_CANDIDATES = 8;
 
     /** A suggestion that {@code id} is the new id of the sensor {@code name}, whose previous id is {@code before}. */

@@ -8,7 +8,7 @@ public final class CommandWord {
     private CommandWord() {
     }
 
-    /** Adapts the help text to the way the program was started. The {@code peer} script sets the system property. */
+    /** Applies {@link #asPeer} if the program was started by the {@code peer} script, which sets the system property. */
     public static String asTyped(String help) {
         return Boolean.getBoolean("sensornet.script") ? asPeer(help) : help;
     }

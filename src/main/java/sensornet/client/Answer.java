@@ -56,7 +56,6 @@ public record Answer(Map<?, ?> members) {
         return Objects.toString(members.get(name), "");
     }
 
-    /** Returns the member's value, or null if it is missing or not a number. */
     Number number(String name) {
         return members.get(name) instanceof Number number ? number : null;
     }

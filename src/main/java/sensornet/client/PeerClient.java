@@ -93,7 +93,7 @@ public record PeerClient(HttpText http, List<String> addresses, int timeoutMs) {
                 answer -> answer.each("sensors", SensorStatus::read));
     }
 
-    /** Returns up to {@code limit} sensors, keyed by name. Peers on older releases may omit the states and probes. */
+    /** Returns the first {@code limit} sensors, keyed by name. Peers on older releases may omit the states and probes. */
     public Map<String, SensorStatus> sensorsByName(int limit) throws IOException {
         return get("/sensors?limit=" + limit, answer -> answer.each("sensors", SensorStatus::read).stream()
                 .collect(Collectors.toMap(SensorStatus::name, sensor -> sensor, (first, second) -> first)));

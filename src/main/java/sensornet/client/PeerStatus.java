@@ -18,7 +18,7 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
     /**
      * The state of the answering peer itself.
      *
-     * @param notReady why the peer is not recording, or empty if it is ready
+     * @param notReady why the peer is not ready, such as a missing quorum, or empty if it is ready
      * @param fetching the progress of a long download of the replicated log, or empty if there is none
      */
     public record Self(String id, String group, String address, String http, String version, String phase, String notReady,
@@ -75,7 +75,10 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         return new SilentSensor(sensor.text("id"), sensor.text("source"), sensor.text("reason").isEmpty() ? null : sensor.text("reason"));
     }
 
-    /** A member that joined after the election reports its own join instead. Releases before 0.11.0 do not mark that case. */
+    /**
+     * Returns the last election, or an empty one if the peer reports its own later join instead. Releases before 0.11.0 do not mark a join
+     * as such.
+     */
     private static Election election(Answer election, boolean isLeader) {
         boolean isJoin = !isLeader && Boolean.FALSE.equals(election.members().get("election"));
         return isJoin ? new Election("", "") : new Election(election.text("at"), election.text("text"));

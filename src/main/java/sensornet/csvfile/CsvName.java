@@ -11,7 +11,6 @@ public final class CsvName {
         return sensor + SUFFIX;
     }
 
-    /** Returns whether a file with this name is treated as a sensor's CSV file. */
     public static boolean matches(String file) {
         return file.endsWith(SUFFIX);
     }

@@ -177,7 +177,7 @@ public final class PageSums {
         return true;
     }
 
-    /** Returns the file's pages that overlap {@code bytes} bytes from position {@code at}, or null if none of those bytes exist. */
+    /** Returns the pages that overlap the range {@code [at, at + bytes)}, or null if the file ends at or before {@code at}. */
     synchronized Pages around(long at, int bytes) {
         if (at >= length) {
             return null;

@@ -76,7 +76,6 @@ public final class WrittenFiles {
         BY_DIRECTORY.remove(directory, this);
     }
 
-    /** Returns the checksums of the named file, or null if the file is unknown. */
     public PageSums find(String name) {
         return files.get(name);
     }

@@ -52,7 +52,6 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
         values = List.copyOf(values);
     }
 
-    /** Creates a reading from the fields that {@code payload} has just parsed. */
     static CommittedReading of(long sequence, Payload payload, String origin, long counter) {
         List<Value> values = new ArrayList<>(USUAL.size() + payload.further());
         for (int i = 0; i < USUAL.size(); i++) {
@@ -100,7 +99,6 @@ public record CommittedReading(long sequence, String sensor, String timestamp, L
         return origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
 
-    /** Returns a copy with the given values instead. */
     public CommittedReading with(List<Value> others) {
         return new CommittedReading(sequence, sensor, timestamp, others, origin, counter);
     }

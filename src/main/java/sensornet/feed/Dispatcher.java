@@ -25,7 +25,7 @@ import sensornet.journal.Positions;
 final class Dispatcher {
     /** How many of each sensor's newest readings are delivered when the feed skips ahead. */
     static final int RECENT_READINGS = 16;
-    /** The most readings per sensor to redeliver after an undo because they were mistaken for imported rows. The last ones are kept. */
+    /** The limit per sensor on redelivering readings that were mistaken for rows of an undone import. The last ones are kept. */
     private static final int MAX_REDELIVERED = 10_000;
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(Dispatcher.class));
 
@@ -73,7 +73,10 @@ final class Dispatcher {
         imported = rows;
     }
 
-    /** Sets the source of undone imports. Call this before startup. Existing undos need no {@link #revise}: file reads omit their rows. */
+    /**
+     * Sets the source of undone imports. Call this before {@link #start()}, which reads the files without undone rows, so that existing
+     * undos need no {@link #revise}.
+     */
     void undone(UndoneImports.Source source) {
         undos = source;
         undone = source.now();
@@ -240,7 +243,10 @@ final class Dispatcher {
         }
     }
 
-    /** Rewinds after a merge. Keeps the sensor clocks: the removed readings will come again, and their newest stays the current value. */
+    /**
+     * Rewinds after a merge. The sensor clocks are kept, because the removed readings will arrive again. Until then, the newest of those
+     * readings remains the current value.
+     */
     void rewoundTo(long sequence) {
         tracks.values().forEach(track -> track.sequence = Math.min(track.sequence, sequence));
         skippedAfter.replaceAll((sensor, after) -> Math.min(after, sequence));

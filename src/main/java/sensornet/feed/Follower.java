@@ -28,7 +28,7 @@ public interface Follower {
     default void undone(String sensor, boolean withValue) {
     }
 
-    /** Called after each pass, when the feed has processed the readings committed so far. The first call marks the end of startup. */
+    /** Called whenever the feed has delivered the readings committed up to a moment ago. The first call marks the end of startup. */
     default void caughtUp() {
     }
 }

@@ -24,7 +24,7 @@ import sensornet.journal.Positions;
  */
 public final class RecordFeed implements AutoCloseable {
     static final int MAX_PER_SECOND = 25_000;
-    /** How many readings, plus two per sensor, may arrive in a burst after a quiet period before the feed starts to skip. */
+    /** The burst of readings that the feed accepts after a quiet period without skipping. Each sensor adds two to this limit. */
     static final int BURST = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RecordFeed.class);
     private static final int BATCH = 1_024;
@@ -100,7 +100,7 @@ public final class RecordFeed implements AutoCloseable {
         dispatcher.undone(source);
     }
 
-    /** Returns the undone imports that have been applied to the followers. {@link #changes} increases when this instance is replaced. */
+    /** Returns the undone imports that have been applied to the followers. {@link #changes} increases when the result changes. */
     public UndoneImports undone() {
         return dispatcher.undone();
     }

@@ -10,7 +10,7 @@ import sensornet.feed.Arrival.Kind;
  * back, or after one reading dated next year. So the newest timestamp wins, with these exceptions:
  * <ul>
  * <li>A timestamp in the future does not make readings dated now or later count as old.
- * <li>Timestamps that advance as fast as this host's clock are live, however wrong they are. An import or backlog covers hours in a second.
+ * <li>Timestamps that advance as fast as this host's clock are live, even if wrong. In an import or backlog, they advance much faster.
  * <li>Readings that keep arriving while their timestamps barely advance are also live, because the sensor's clock has stopped.
  * </ul>
  */
@@ -23,7 +23,10 @@ public final class SensorClock {
     private static final long JITTER_MS = 1_000;
     /** An offset of this size suggests a wrong clock: a wrong time zone is an hour off, but delivery rarely takes that long. */
     private static final long LARGE_OFFSET_MS = 50 * 60_000;
-    /** This many consecutive slow steps mean that the sensor's clock has stopped. A single one could be a pause in reading an old file. */
+    /**
+     * The sensor's clock counts as stopped once it has advanced at half speed or less this many times in a row. A single slow step could be
+     * a pause in reading an old file.
+     */
     private static final int SLOW_STEPS = 2;
     private static final long NONE = Long.MIN_VALUE;
 

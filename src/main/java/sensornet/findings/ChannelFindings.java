@@ -38,8 +38,8 @@ public final class ChannelFindings {
     }
 
     /**
-     * Returns whether this is a working SMS channel on a single host that needs no warning. That is the case if another channel, on several
-     * hosts and without a delay, would report that host's failure.
+     * Returns whether this is a working SMS channel that only one host has, and that needs no second host. It needs none if another
+     * channel, on several hosts and without a delay, would report that host's failure.
      */
     public static boolean isSpareModem(ChannelHealth channel, List<ChannelHealth> all) {
         boolean works = !isDown(channel) && channel.problem().isEmpty();
@@ -62,8 +62,8 @@ public final class ChannelFindings {
     }
 
     /**
-     * Returns mere advice while the hosts are still checking a channel. An Internet outage is detected one host and channel at a time, so
-     * reporting each step as trouble would produce several headlines for one cause.
+     * Returns advice, not a trouble finding, while the hosts are still checking a channel. An Internet outage is detected one host and
+     * channel at a time, so reporting each step as trouble would produce several headlines for one cause.
      */
     private static Finding beingChecked(ChannelHealth channel) {
         return Finding.advice("channel_checking", channel.name(), server(channel) + " has just failed to answer",

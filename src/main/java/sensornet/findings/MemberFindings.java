@@ -65,7 +65,7 @@ public final class MemberFindings {
         return member.identity().reads(WireVersion.FINDINGS);
     }
 
-    /** Returns the findings that other members may not know: this host's unreachability, its valueless sensors, and missing hosts. */
+    /** Returns findings that other members may not know: this host is unreachable, a sensor never had a value, or a host is missing. */
     public static List<Finding> ofSelf(String self, StatusSource.Troubles state, Catalog names) {
         List<Finding> found = new ArrayList<>();
         if (state.unreachable() != null) {
@@ -117,7 +117,6 @@ public final class MemberFindings {
                 "upgrade it, since that release reports no findings to the group");
     }
 
-    /** Returns the finding for a host that cannot evaluate all of its rules. */
     public static Finding cannotEvaluate(String host, String why, String remedy) {
         return Finding.trouble("cannot_judge", host, why, remedy).meaning(host + " may miss an alarm");
     }

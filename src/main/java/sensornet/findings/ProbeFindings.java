@@ -58,7 +58,7 @@ public final class ProbeFindings {
             String older = silentClaims.stream().filter(old -> old.host().equals(claim.host()) && old.since() < claim.since())
                     .map(old -> '"' + names.name(old.id()) + '"').distinct().collect(Collectors.joining(" or "));
             if (!older.isEmpty() && reporting.contains(claim.id()) && !isMonitored.test(claim.id())) {
-                // The text includes the id so that the user can find the probe's tile, since the dashboard shows a different remedy.
+                // The dashboard replaces the remedy with its own, so the text must include the id that leads the user to the probe's tile.
                 found.add(Finding.trouble("probe_unwatched", names.name(claim.id()), older + " may be unmonitored. No rule monitors the new"
                         + " probe " + claim.id() + " on " + claim.host() + ", which may have replaced the old probe",
                         "if so, run peer name " + claim.id() + ' ' + older + "; otherwise give it a rule, or hide it"));

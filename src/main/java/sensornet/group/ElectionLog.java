@@ -8,7 +8,7 @@ import sensornet.model.Member;
 import sensornet.wire.Message;
 
 /**
- * Logs and explains each election and view change message, and why a peer is considered failed. It logs at DEBUG level, which
+ * Logs each election and view change message with its meaning, and also why a peer is considered failed. It logs at DEBUG level, which
  * {@code --show-election} enables. Listeners receive the election steps at any log level.
  */
 public final class ElectionLog {

@@ -22,7 +22,7 @@ public final class AlarmRoutes {
 
     private final AlarmService alarms;
     private final Supplier<Catalog> catalog;
-    /** Limits concurrent history queries, rule trials and suggestions. They read whole files, and need only read access to request. */
+    /** Limits concurrent history queries, rule trials and suggestions. They read whole files, and any viewer may request them. */
     private final Semaphore readers = new Semaphore(2);
 
     private AlarmRoutes(AlarmService alarms, Supplier<Catalog> catalog) {

@@ -61,7 +61,7 @@ final class CalibrationRoutes {
         CalibrationChange change = change(request);
         LogbookChanges.awaitCatchUp(logbook);
         String id = resolveProbe(UserText.line(request.text("sensor")));
-        // The id says which probe is calibrated if the sensor has several.
+        // If the sensor has several probes, add the id to show which one is calibrated.
         String sensor = catalog.name(id) + (catalog.get().ids(id).size() > 1 ? " (" + id + ")" : "");
         Calibration before = logbook.get(Calibration.KIND, id).map(Calibration::of).orElse(Calibration.none(id));
         Calibration after = change.appliedTo(before, scale());
@@ -129,8 +129,8 @@ final class CalibrationRoutes {
     }
 
     /**
-     * Returns the column that an offset corrects, which is the column that a temperature rule would monitor. Refuses a probe with none or
-     * several, because a certificate must not appear beside an offset that has no effect.
+     * Returns the column that an offset corrects: the one that a temperature rule would monitor. Refuses a probe whose readings have no
+     * such column, or several, because a certificate must not appear beside an offset that has no effect.
      */
     private String columnToCorrect(Calibration before, String sensor) throws ChangeRefused, IOException {
         List<String> recorded = recordedColumns(before.id());

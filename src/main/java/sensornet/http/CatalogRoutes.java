@@ -148,7 +148,7 @@ public final class CatalogRoutes {
         Answers.json(exchange, json.endObject().toString());
     }
 
-    /** Returns the time of the id's first reading, or 0 on an error or timeout. A file that is slow to read is too long for a new id. */
+    /** Returns the time of the id's first reading, or 0 on an error or timeout. A timeout implies a long file, so the id is not new. */
     private long firstHeard(String id, long deadline) {
         try {
             return history.earliest(id, 0, deadline);

@@ -29,7 +29,7 @@ import sensornet.status.DiskSpace;
 public final class ExportRoutes {
     public static final String EXPORT = "/export";
     public static final String REPORT = "/report";
-    /** Each running export or report uses one CPU core, and up to a quarter of the minimum heap size. */
+    /** Limits concurrent exports and reports, because each uses one CPU core and up to a quarter of the minimum heap size. */
     private static final int MAX_CONCURRENT = 2;
     private static final long WAIT_MS = 10_000;
     private static final byte[] NOTHING = {};

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 
-/** Serves the dashboard's static files. They contain no user data, so a browser may cache them, and revalidates at each visit. */
+/** Serves the dashboard's static files. They contain no user data, so a browser may cache them if it revalidates at each visit. */
 final class PageFiles {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8", "svg", "image/svg+xml", "png", "image/png");

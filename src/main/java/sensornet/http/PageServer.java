@@ -82,8 +82,8 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * Rebinds the server after the peer's address changes. If the server's own address is unchanged, it keeps running, because its port is
-     * in use and may be fixed.
+     * Rebinds the server after the peer's address changes. If the HTTP address stays the same, the server keeps running, because a new
+     * server could not bind a fixed port that the old one still holds.
      */
     public void move(BindAddress next) throws IOException {
         if (http != null && !http.host().equals(host(next))) {

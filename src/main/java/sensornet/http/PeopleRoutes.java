@@ -19,7 +19,10 @@ import sensornet.notify.Receipt;
 import sensornet.notify.delivery.Person;
 import sensornet.summary.DrillBook;
 
-/** Serves {@code /people} and its subpaths. Even {@code show} needs the change token: knowing a topic allows acknowledging alarms. */
+/**
+ * Serves {@code /people} and its subpaths. Even {@code /people/show} needs the change token, because anyone who knows a person's ntfy topic
+ * can acknowledge alarms.
+ */
 final class PeopleRoutes {
     private final PeopleDesk desk;
     private final Logbook logbook;
@@ -113,7 +116,7 @@ final class PeopleRoutes {
         return json.endObject().toString();
     }
 
-    /** Sends a person a test message. A server with accounts may accept the owner's topic but refuse this person's topic or buttons. */
+    /** Sends a person a test message. An ntfy server with accounts may accept the owner's topic but refuse this topic or its buttons. */
     private String test(ChangeRequest request) throws IOException {
         // This call refuses an unknown person. Otherwise the test would go to other people's phones.
         String name = desk.show(request.text("name")).name();

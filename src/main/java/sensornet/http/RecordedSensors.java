@@ -17,8 +17,8 @@ final class RecordedSensors {
     }
 
     /**
-     * Maps each id to the time of its current value, or else of its last row, in epoch milliseconds. An id without a current value is
-     * omitted if its last row belongs to an undone import.
+     * Maps each id to the time of its current value, or else of its last row, in epoch milliseconds ({@code Long.MIN_VALUE} if that row is
+     * unreadable). An id without a current value is omitted if its last row belongs to an undone import.
      */
     static Map<String, Long> lastHeard(SensorTable table, SensorHistory history) throws IOException {
         Map<String, Long> heard = new HashMap<>();

@@ -16,7 +16,7 @@ final class WrongTokens {
     /** The number of wrong tokens that cause no delay, since a browser with an outdated token requests several files at once. */
     static final int FREE_ATTEMPTS = 8;
     private static final int MAX_ADDRESSES = 1_024;
-    /** Each waiting request holds an HTTP thread. */
+    /** Few requests may wait, because each one blocks an HTTP thread. */
     private static final int MAX_WAITING = 2;
 
     private final LongSupplier nanos;

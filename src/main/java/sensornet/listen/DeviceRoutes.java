@@ -167,7 +167,7 @@ final class DeviceRoutes {
         if (token != null) {
             return token.isInHeader(head.header("authorization")) || token.isAmong(query);
         }
-        // Any web site can make a browser send a request here, so reject those. A URL that the user typed has Sec-Fetch-Site "none".
+        // Reject requests from web pages, because any site can make a browser send one. A typed URL has Sec-Fetch-Site "none".
         if (!head.header("origin").isEmpty() || !List.of("", "none").contains(head.header("sec-fetch-site"))) {
             throw new Rejection(403, "a web page may add readings only with a token: set one with --sensor-option token-file=FILE");
         }

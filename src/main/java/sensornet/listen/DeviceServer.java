@@ -134,7 +134,7 @@ final class DeviceServer implements AutoCloseable {
             try (client) {
                 client.getOutputStream().write(routes.rejected(null, full, client.getInetAddress().getHostAddress()).bytes(true, false));
                 client.shutdownOutput();
-                // Closing with unread input would send a TCP reset.
+                // Closing with unread input would send a TCP reset, and the client could lose the response.
                 client.getInputStream().skipNBytes(client.getInputStream().available());
             } catch (IOException e) {
                 LOG.trace("refusing a device: {}", e.toString());

@@ -12,7 +12,7 @@ import java.util.Set;
 final class DeviceToken {
     /** The parameters that can carry a token, in lower case: Sensornet's, Wunderground's and Ecowitt's. */
     private static final Set<String> PARAMETERS = Set.of("token", "password", "passkey");
-    /** A token's prefix is masked from this length on, because a message may quote a line that was truncated inside the token. */
+    /** The shortest token prefix that is masked. Prefixes matter because a message may quote a line that was cut off mid-token. */
     private static final int MIN_MASKED_PREFIX = 6;
 
     private final List<String> secrets;
@@ -29,10 +29,7 @@ final class DeviceToken {
         return secrets.stream().anyMatch(secret -> secret.length() < 16);
     }
 
-    /**
-     * Checks an Authorization header: {@code Bearer X}, {@code Token X}, InfluxDB 1.8's {@code Token USER:X}, or {@code Basic} with any
-     * user name.
-     */
+    /** Accepts {@code Bearer X}, {@code Token X}, InfluxDB 1.8's {@code Token USER:X}, or {@code Basic} with any user name. */
     boolean isInHeader(String authorization) {
         String given = authorization.substring(authorization.indexOf(' ') + 1).strip();
         if (authorization.regionMatches(true, 0, "Basic ", 0, "Basic ".length())) {

@@ -9,7 +9,7 @@ interface RecordTail {
     /**
      * Passes the rows that were recorded since the last call to the sink.
      *
-     * @param own a lower bound on how many of these rows the caller submitted. If there are no other rows, they may all be skipped
+     * @param own a lower bound on how many of these rows the caller submitted. If it submitted all of them, the sink may get none
      * @return false if rows may be missing: on the first call, after a merge, or if there are more than {@code maxRows}
      */
     boolean readNew(int maxRows, long own, Consumer<CommittedReading> sink) throws IOException;

@@ -26,8 +26,7 @@ record ThingsUplink(String sensor, String json, String normalized) {
     /**
      * Parses a webhook message, or returns null if the text is not one.
      *
-     * @param pathId the id in the URL path, or null. It only prefixes the device id, since one webhook serves all of an application's
-     *     devices
+     * @param pathId the id in the URL path, or null. It only prefixes the device id, since one webhook serves many devices
      */
     static ThingsUplink parse(String pathId, String text) {
         if (text.length() > MAX_LENGTH || !text.contains("\"end_device_ids\"")) {

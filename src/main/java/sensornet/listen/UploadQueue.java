@@ -41,7 +41,7 @@ final class UploadQueue implements AutoCloseable {
     private static final int OVERHEAD = 512;
     /** A batch is submitted at this size, which bounds the memory for validating and comparing its readings. */
     private static final int BATCH_BYTES = 512 * 1024;
-    /** A round waits much longer than its requests do, so that the uploads that are kept survive a long stall of the group. */
+    /** The timeout for recording. It far exceeds a request's timeout, so that queued uploads survive a long stall of the group. */
     private static final Duration ROUND_TIMEOUT = Duration.ofHours(1);
     private static final long IDLE_SECONDS = 2;
 
@@ -185,7 +185,7 @@ final class UploadQueue implements AutoCloseable {
             while (true) {
                 Ticket first = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
                 if (first == null) {
-                    times.forget(); // Close the journal while idle, because an expired segment keeps its disk space as long as it is open.
+                    times.forget(); // Close the journal reader while idle: an open segment keeps its disk space after it expires.
                     first = waiting.take();
                 }
                 List<Ticket> round = new ArrayList<>(List.of(first));

@@ -89,7 +89,7 @@ final class Exchange {
         return complete;
     }
 
-    /** Returns whether pending events in either direction have stalled. The cause may be either end, or a peer that it relays for. */
+    /** Returns whether replication has stalled in either direction. The cause may be either end, or a peer behind the hub. */
     boolean isStuck() {
         return (!complete && group.now() - progressAt >= STALL_TIMEOUT_MS)
                 || (acknowledged < log.end() && group.now() - answeredAt >= STALL_TIMEOUT_MS);

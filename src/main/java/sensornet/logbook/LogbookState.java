@@ -134,7 +134,7 @@ public final class LogbookState {
         return (edit.action() == Edit.Action.PUT ? bytesOf(edit) : 0) - replaced;
     }
 
-    /** Returns whether the event's share is below the limit, or the event is a duplicate or frees more memory than it uses. */
+    /** Returns whether the event's share is below the limit, or the event is a duplicate or is certain to shrink the share. */
     boolean fits(LogbookEvent event, long limit) {
         if (bytes(LogbookShare.of(event.kind())) < limit || ids.contains(event.id())) {
             return true;

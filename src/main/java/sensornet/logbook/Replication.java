@@ -74,7 +74,7 @@ public final class Replication implements ViewListener {
         return roster;
     }
 
-    /** Returns the ids of partners whose exchange is stuck, plus this peer's id if it has partners but has caught up with none. */
+    /** Returns the ids of partners whose exchange is stuck, plus this peer's id if it has partners but the full logbook of none. */
     public List<String> lagging() {
         boolean isBehind = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
         return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),
@@ -122,7 +122,7 @@ public final class Replication implements ViewListener {
 
     private LogbookEvent next(long timeMs, String author, Edit edit) {
         EventId id = new EventId(origin, ++counter);
-        while (log.state().ids().contains(id)) { // The id is only taken if a faulty peer has used this peer's origin.
+        while (log.state().ids().contains(id)) { // Only a faulty peer can have used this id already.
             id = new EventId(origin, ++counter);
         }
         long time = Math.max(0, Math.min(timeMs, EventText.MAX_NUMBER));
@@ -208,7 +208,7 @@ public final class Replication implements ViewListener {
                 add(put, EventText.encode(put));
             }
         }
-        // No partner can resend a lost event that replaced a put, so the old put would take effect again after a restart.
+        // A put whose replacement was lost would take effect again after a restart. With no partner to restore that event, remove the put.
         if (exchanges.isEmpty()) {
             Set<LogbookEvent> stay = Set.copyOf(inForce);
             surviving.state().puts().stream().filter(put -> !stay.contains(put)).forEach(put -> removeAgain(put, timeMs));
@@ -324,7 +324,7 @@ public final class Replication implements ViewListener {
             lowest = Math.min(lowest, exchange.acknowledged());
         }
         for (Exchange exchange : exchanges.values()) {
-            // The progress reported to a partner excludes that partner's own, or the two peers would wait for each other.
+            // Leave each partner out of the progress that is reported to it, or the two peers would wait for each other.
             exchange.serve(behind == (exchange.isCaughtUp() ? 0 : 1));
             exchange.report(exchange.acknowledged() == lowest ? secondLowest : lowest);
         }

@@ -197,7 +197,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
         if (changed != null) {
             rank = changed;
             scheduler.onView(rank, now());
-            // The rival belongs to this group after all: it ran an earlier release, or had no key yet.
+            // A rival that has joined the view was not a real conflict: it ran an earlier release, or had no key yet.
             if (members.contains(wanted.rival())) {
                 wanted = KeptName.plain(wanted.group());
                 claim.probe(wanted.number(), now());

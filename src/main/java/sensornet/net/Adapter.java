@@ -13,7 +13,7 @@ import sensornet.base.Internal;
 @Internal
 public record Adapter(String name, String address, Kind kind) {
     private static final Pattern VIRTUAL = Pattern.compile("docker|br-|virbr|veth|tun|tap|wg|tailscale|zt");
-    /** Matches USB and modem interfaces. They rank low, because a modem or phone is named like USB Ethernet but reaches no peer. */
+    /** Matches USB and modem interfaces. They rank low: a modem or phone reaches no peer, and has the same name as USB Ethernet. */
     private static final Pattern USB_OR_MODEM = Pattern.compile("enx|en\\w*u\\d|usb|ww|ppp");
 
     /** The types of interface, ordered from most to least likely to reach the other hosts. */

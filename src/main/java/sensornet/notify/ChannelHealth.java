@@ -91,7 +91,8 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
             return Optional.of(Finding.trouble("channel_failing", name, what + " " + howItFails() + ": " + problem, remedy())
                     .withCommand(person.isEmpty() ? Finding.TEST_COMMAND : ""));
         }
-        boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty(); // For a person, the owner's channel already gets this advice.
+        // A person's channel derives from the owner's, which already gets this advice.
+        boolean needsNoAdvice = hosts.size() > 1 || !person.isEmpty();
         return needsNoAdvice ? Optional.empty() : Optional.of(Finding.advice(Finding.CHANNEL_ON_ONE_HOST, name,
                 "only " + hosts.get(0) + " has " + what, "add its --" + option() + " option to a second host"));
     }

@@ -76,7 +76,7 @@ final class ChannelRequest implements Errand.Context {
                 return sender.tell(Stream.concat(send.notices().stream(), send.stillOpen().stream()).toList(), this);
             }
             SendResult result = sender.send(send.notices(), link());
-            // If the reminder of a still open alarm fails, both messages are retried, so that a siren does not stay switched off.
+            // The reminder switches a siren back on after a past alarm's all-clear. If the reminder fails, both messages are retried.
             return result.isSent() && !send.stillOpen().isEmpty() ? sender.send(send.stillOpen().subList(0, 1), link()) : result;
         } catch (RuntimeException e) {
             // The exception's message may contain the secret URL.

@@ -156,7 +156,7 @@ public final class Notifier implements AutoCloseable {
     /** Returns the group's channel names that a rule may use after {@code to}; empty if there are no channels. */
     public Set<String> channelNames() {
         Set<String> names = state.channelNames();
-        // A new person may be tested before the next step updates the state.
+        // Read the people from the logbook, because a test message for a new person may come before the state is updated.
         Person.all(logbook).forEach(person -> names.add(person.name()));
         return names;
     }

@@ -165,7 +165,7 @@ public final class PeopleDesk {
         }
     }
 
-    /** Refuses changes while a member runs a release before 0.8.0, which would delete the turns of a person's channel as stale. */
+    /** Refuses changes while a member runs a release before 0.8.0, which would delete the choice of a person's sending host. */
     private void checkReleases() {
         List<String> older = logbook.roster().withoutPeople();
         if (!older.isEmpty()) {

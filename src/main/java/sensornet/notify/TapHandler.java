@@ -31,7 +31,7 @@ import sensornet.notify.delivery.PhoneAnswer;
  */
 final class TapHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TapHandler.class);
-    /** Answers to taps share the alarms' quota, so they are limited: a minimum gap, a burst of 12, and then one per half hour. */
+    /** The minimum time between answers. Answers share the alarms' quota, so they are also limited to 12, and then two an hour. */
     private static final long ANSWER_GAP_MS = 10_000;
     private static final long ANSWER_COST_MS = 1_800_000;
     private static final int ANSWER_BURST = 12;
@@ -107,8 +107,8 @@ final class TapHandler {
     }
 
     /**
-     * Acknowledges the tapped alarms at the values that the button carries, or else at the value in each alarm's first message. A replayed
-     * tap is ignored, so that it cannot restore an acknowledgement that a snooze has lifted.
+     * Acknowledges the tapped alarms. The acknowledged reading is the one that the button carries, or else that of the alarm's first
+     * message. A replayed tap is ignored, so that it cannot restore an acknowledgement that a snooze has lifted.
      */
     private boolean acknowledge(ButtonTap tap, String by) {
         Map<String, Double> shown = new HashMap<>();

@@ -16,10 +16,10 @@ import sensornet.query.SensorTable.Last;
  */
 final class CurrentValue {
     private static final int FIRST_QUANTITY = 3;
-    /** A value is carried forward for this many sensor intervals, or for {@link #OWN_INTERVALS} of its quantity if that is longer. */
+    /** A value is carried forward for five of the sensor's intervals, or three of its own quantity's intervals if that is longer. */
     private static final int SENSOR_INTERVALS = 5;
     private static final int OWN_INTERVALS = 3;
-    /** An interval based on a single pause may really be an outage, so it is capped at these two lengths. */
+    /** The caps on a sensor's and a quantity's interval when it is based on a single pause, which may really have been an outage. */
     private static final long MAX_SINGLE_INTERVAL_MS = 60_000;
     private static final int MAX_OWN_INTERVAL_MS = 20 * 60_000;
 
@@ -85,7 +85,7 @@ final class CurrentValue {
         last = null;
     }
 
-    /** Updates the current value. An imported row counts only if the sensor has nothing but imported rows. */
+    /** Updates the current value. An imported row never replaces a value that was measured live. */
     void take(CommittedReading reading, Arrival arrival) {
         highestSequence = Math.max(highestSequence, reading.sequence());
         boolean isImported = arrival.kind() == Arrival.Kind.IMPORTED;

@@ -56,7 +56,7 @@ final class AllowedRange {
     /** The term found last, cached because the next lookup nearly always needs the same term. */
     private Term last;
 
-    /** @param service the spans in which the sensor was in service; it has no readings outside them, so no term begins there */
+    /** @param service the spans in which the sensor was in service; it has no readings outside them, so its limits do not change there */
     AllowedRange(List<PastRules.Limit> rules, List<Span> service, ReportPeriod period) {
         List<Limit> limits = rules.stream()
                 .flatMap(each -> Bound.of(each.rule()).map(bound -> new Limit(each.rule(), bound, each.validity(), each.column())))
@@ -118,7 +118,6 @@ final class AllowedRange {
         return List.copyOf(terms.values());
     }
 
-    /** Returns the terms that overlap the given part of the period. */
     List<Term> terms(long from, long to) {
         return List.copyOf(terms.subMap(at(from).from, to).values());
     }

@@ -14,7 +14,7 @@ import sensornet.internal.series.HeldState;
 import sensornet.internal.series.SeriesJudge;
 import sensornet.internal.series.SilenceLimit;
 
-/** Finds when one quantity broke a rule in a period, using the alarm engine, so that a briefly opened door does not count. */
+/** Finds when one quantity broke a rule in a period. It uses the alarm engine, so an excursion too brief for an alarm does not count. */
 final class Breaches {
     /** A rule with a time span: either when the rule applied or when it was broken. {@code to} is exclusive. */
     record InForce(Rule rule, long from, long to) {

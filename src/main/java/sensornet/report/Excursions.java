@@ -14,7 +14,7 @@ final class Excursions {
     /** Why an excursion is over, as far as the report can tell. */
     enum Ending { IN_RANGE, NO_DATA, EXCLUDED, LIMIT_CHANGED, PERIOD_OVER }
 
-    /** A period beyond a limit, which the peak passed by {@code excess}. Times are epoch milliseconds; the end is exclusive. */
+    /** A period beyond a limit. {@code excess} is the peak's distance from the limit. Times are epoch ms; the end is exclusive. */
     record Excursion(long start, long end, double peak, long peakTime, double excess, Ending ending) {
         long length() {
             return end - start;

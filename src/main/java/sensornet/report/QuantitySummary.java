@@ -276,7 +276,6 @@ final class QuantitySummary {
         return total;
     }
 
-    /** Returns the statistics for each day of the period. */
     List<Figures> days() {
         return days;
     }

@@ -39,7 +39,7 @@ record QuantityText(QuantitySummary summary, TemperatureScale scale) {
         return size < TINY ? recordedDecimals() : Math.min(recordedDecimals(), summary.meaning().decimals(size, scale));
     }
 
-    /** Returns the readings' decimal places. In °F the last of several is dropped, since it only shows rounding from storage in °C. */
+    /** Returns the readings' decimal places. In °F it is one fewer (at least 1), as the last digit only reflects rounding to °C. */
     private int recordedDecimals() {
         return scale == TemperatureScale.F && summary.meaning().isCelsius() ? Math.max(1, summary.decimals() - 1) : summary.decimals();
     }

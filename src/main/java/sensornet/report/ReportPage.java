@@ -105,8 +105,8 @@ final class ReportPage {
     }
 
     /**
-     * Returns whether the quantity gets its own page. Battery and signal levels do only if they were requested by name, as in a report on a
-     * ship's battery.
+     * Returns whether the quantity gets its own page. A battery or signal level gets one only if it was requested by name, as in a report
+     * on a ship's battery.
      */
     private boolean hasSheet(QuantityText text) {
         return !text.summary().meaning().isHousekeeping() || request.choice().quantities().contains(text.summary().quantity());

@@ -82,7 +82,7 @@ public final class SensorReport {
                         .allMatch(column -> rules.monitoredUntil(column, Long.MAX_VALUE) == Long.MIN_VALUE);
     }
 
-    /** Returns whether the sensor's first reading ever lies within the period. */
+    /** Returns whether the sensor's very first reading lies within the period. Returns false if expiry makes that uncertain. */
     private boolean isNew(NamedSensor sensor, List<QuantitySummary> summaries) {
         if (sensor.earliest() <= period.from() || sensor.earliest() >= period.to() || expiredBefore > period.from()) {
             return false;
@@ -189,7 +189,7 @@ public final class SensorReport {
     public Map<String, Map<String, Figures>> totals() throws IOException {
         Map<String, Map<String, Figures>> totals = new LinkedHashMap<>();
         for (NamedSensor sensor : sensors) {
-            // Allow for rows that a logger has not uploaded yet. The summary message reports currently silent sensors as findings.
+            // Allow for rows that a logger has not uploaded yet. A sensor that is really silent still appears in the summary's findings.
             for (QuantitySummary summary : summarize(sensor, 0, true, UnaryOperator.identity())) {
                 totals.computeIfAbsent(sensor.name(), name -> new LinkedHashMap<>()).put(summary.quantity(), summary.total());
             }

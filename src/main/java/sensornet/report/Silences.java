@@ -14,7 +14,7 @@ final class Silences {
     private final List<Span> service;
     private final long monitoredUntil;
     private boolean hasBegun;
-    /** The time of the last reading. The next two fields say until when its value holds, and which silence limit follows it. */
+    /** The last reading's time, the time until which its value holds, and the silence limit that applies after it. */
     private long lastReadingAt;
     private long knownUntil;
     private long limitMs = SilenceLimit.MIN_MS;

@@ -24,8 +24,8 @@ record SnoozedTime(NamedSensor sensor, List<Snooze> snoozes, long end, long leng
     /** The tolerance for timestamps in whole seconds, which can make a reading appear older than a snooze that preceded it. */
     private static final long ROUNDING_MS = 1_000;
     /**
-     * A snooze that ends this soon after an excursion begins is ignored. For example, a too-cold excursion that ends a defrost overlaps
-     * that defrost briefly, but is not explained by it.
+     * A snooze that covers less than this much at the start of a longer incident is ignored. For example, a too-cold excursion that ends a
+     * defrost overlaps that defrost briefly, but is not explained by it.
      */
     private static final long MIN_OVERLAP_MS = 5_000;
     private static final int MAX_NAMED = 3;

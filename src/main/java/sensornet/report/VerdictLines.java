@@ -177,7 +177,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
                 + ", which the snooze did not cover.");
     }
 
-    /** Describes the alarms' first acknowledgement. The sensor's own section lists all acknowledgements, with their comments. */
+    /** Describes the alarms' first acknowledgement. Each sensor's section lists all acknowledgements of its own alarms. */
     private String handling(List<PastAlarm> raised) {
         if (raised.isEmpty()) {
             return "There was no alarm.";

@@ -8,8 +8,8 @@ import sensornet.base.Internal;
 
 /**
  * Deduplicates readings that a device posts to several hosts. As in {@link HeldCopies}, hosts wait according to their rank, and one
- * committed row cancels one equal copy. The waits are shorter, because the device is waiting for a response. It may also post to the next
- * host only after that response, so copies are matched against a row's commit time rather than its arrival time. Thread-safe.
+ * committed row cancels one equal copy. The waits are shorter, because the device is waiting for a response. The device might not post to
+ * the next host until it has that response, so the time window for a copy is measured from the row's commit. Thread-safe.
  */
 @Internal
 public final class PostedCopies {

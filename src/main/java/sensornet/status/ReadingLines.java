@@ -106,7 +106,7 @@ public final class ReadingLines implements AutoCloseable {
         return end;
     }
 
-    /** Formats a row identically on every peer. Display names and units are ignored, as changes reach peers at different times. */
+    /** Formats a row identically on every peer. It ignores configured names and units, which reach peers at different times. */
     static String line(CommittedReading reading) {
         String values = reading.values().stream().map(ReadingLines::withUnit).collect(Collectors.joining(", "));
         return ("#" + reading.sequence() + " " + reading.sensor() + " " + values).strip();

@@ -14,7 +14,7 @@ final class RowPace {
     private long dueAt;
     private boolean waiting;
 
-    /** @param batchSize the number of rows that are written without waiting for more */
+    /** @param batchSize the number of ready rows that triggers a write even while batching */
     RowPace(int batchSize, long now) {
         this.batchSize = batchSize;
         this.dueAt = now;

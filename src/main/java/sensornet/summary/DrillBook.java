@@ -85,7 +85,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return new Decision(summary + ".", List.of(Edit.remove(KIND, KEY, Map.of(Edit.SUMMARY, summary)), Drill.cancel()));
     }
 
-    /** Returns the phones that still need the last due drill. Omits phones added since it was attempted, as they were just tested. */
+    /** Returns the phones that still need the last due drill. A phone added after that drill began is exempt: it was just tested. */
     private List<Phone> outstanding(Plan plan, long now) {
         long dueAt = plan.schedule().last(now);
         if (dueAt <= plan.since()) {
@@ -127,7 +127,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return Notice.digest("drill " + plan.schedule().text() + "\n" + day);
     }
 
-    /** Returns why drills are paused, if they are. An older release pauses them, as it would not understand their button taps. */
+    /** Returns why drills are paused, or empty. Releases before 0.9.0 pause drills, as they cannot handle a drill's button taps. */
     private Optional<String> pauseReason() {
         List<String> older = logbook.roster().withoutDrills();
         if (!older.isEmpty()) {

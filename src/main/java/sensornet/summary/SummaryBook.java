@@ -128,7 +128,7 @@ public record SummaryBook(Logbook logbook) {
                         .collect(Collectors.toMap(Map.Entry::getKey, tap -> tap.getValue().toString()))));
     }
 
-    /** Returns a summary's deduplication key. All hosts compute the same key, so a channel gets one copy even if two write it. */
+    /** Returns a summary's deduplication key. It is the same on all hosts, so a summary that two hosts write is delivered once. */
     static String key(SummarySchedule schedule, LocalDate day) {
         return Notice.digest(schedule.text() + "\n" + day);
     }

@@ -17,7 +17,7 @@ record SummaryFacts(long from, long to, List<Monitored> monitored, List<String> 
 
     /** The statistics of one monitored quantity of a sensor. */
     record Monitored(String sensor, ColumnMeaning quantity, Figures figures) {
-        /** Returns whether a gap exceeded the sensor's silence limit. Radio sensors have shorter gaps on most days. */
+        /** Returns whether a gap exceeded the sensor's silence limit. Shorter gaps are ignored, as radio sensors have them most days. */
         boolean hasGaps() {
             return figures.hasLongGap();
         }

@@ -151,7 +151,7 @@ final class SummaryTimer {
         Map<String, NotedClock> usable = new LinkedHashMap<>(clocks);
         usable.values().removeIf(clock -> clock.wall() < EARLIEST || now.steady() - clock.seenAt() > RENEW_MS + 2 * POLL_MS);
         int rank = List.copyOf(usable.keySet()).indexOf(logbook.roster().self());
-        // With an even number of clocks, take the later median, since a clock without a battery falls behind.
+        // With an even number of clocks, take the later of the middle two, since a clock without a battery falls behind.
         long median = usable.values().stream().map(NotedClock::wall).sorted().skip(usable.size() / 2).findFirst().orElse(0L);
         long wait = POLL_MS;
         for (Duty each : duties) {
@@ -206,7 +206,7 @@ final class SummaryTimer {
                 && daysAhead.stream().noneMatch(days -> days >= 0 && days <= OUTDATED_DAYS)));
     }
 
-    /** Writes the summary to the logbook, then marks it as sent. A crash in between only rewrites it under the same key. */
+    /** Writes the summary to the logbook, then marks it as sent. After a crash in between, it is rewritten under the same key. */
     private void write(Scheduled each, OwnPeriod period) {
         SummarySchedule schedule = each.schedule();
         LocalDate day = period.day();

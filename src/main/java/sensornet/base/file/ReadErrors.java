@@ -9,7 +9,7 @@ public final class ReadErrors {
     private ReadErrors() {
     }
 
-    /** Returns whether this looks like a disk error (EIO). Java uses subclasses for closed channels, interrupts and path errors. */
+    /** Returns whether this is a plain IOException, as for a disk error (EIO). Closing, interrupts and bad paths throw subclasses. */
     public static boolean isDamage(IOException e) {
         return e.getClass() == IOException.class;
     }

@@ -156,7 +156,7 @@ public final class WindowsFiles {
         });
     }
 
-    /** Runs the operation, and retries sharing violations and denied access for up to {@link #retryForMs}. */
+    /** Runs the operation, and retries after a sharing violation or denied access until the retry time is used up. */
     public <T> T patiently(Attempt<T> attempt) throws IOException {
         for (int waited = 0; ; waited += PAUSE_MS) {
             try {

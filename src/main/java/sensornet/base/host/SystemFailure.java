@@ -21,7 +21,7 @@ import sensornet.base.Internal;
  */
 @Internal
 public enum SystemFailure {
-    /** Nothing listens on the port. Java throws the same exception type for a timeout, which does not prove that. */
+    /** Nothing listens on the port. Java throws the same exception type for a timeout, which says nothing about the port. */
     REFUSED("Connection refused"),
     /** The port is already bound. Java throws the same exception type for a privileged port or another host's address. */
     PORT_IN_USE("in use"),

@@ -35,7 +35,7 @@ public final class MomentText {
                 name + " must be a time such as 2026-03-01T09:30:00Z, or a date, but is '" + text + "'"));
     }
 
-    /** Returns {@code now} minus the duration, in whole seconds, or empty unless the text is a duration with a unit, up to 100 years. */
+    /** Parses a duration such as "2h" as that long ago, in whole seconds. Returns empty if invalid, unitless or over 100 years. */
     public static Optional<Instant> ago(String text, Instant now) {
         return DurationText.withUnit(text).filter(length -> length.compareTo(MAX_AGO) <= 0)
                 .map(length -> now.minus(length).truncatedTo(ChronoUnit.SECONDS));

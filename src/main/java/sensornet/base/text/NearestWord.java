@@ -26,14 +26,14 @@ public final class NearestWord {
         }).thenComparing(Comparator.naturalOrder()));
     }
 
-    /** Returns "; did you mean X?" for an error message if the closest word is within two edits, and "" otherwise. */
+    /** Returns "; did you mean X?" if the text has at least three characters and the closest word is within two edits, or else "". */
     public static String hint(String typed, Collection<String> words) {
         return of(typed, words).filter(w -> typed.length() > FEW_ERRORS
                         && edits(typed.toLowerCase(Locale.ROOT), w.toLowerCase(Locale.ROOT)) <= FEW_ERRORS)
                 .map(w -> "; did you mean " + w + "?").orElse("");
     }
 
-    /** Returns the closest word that is within two edits of the text, or that starts with a text of three or more characters. */
+    /** Returns the closest word that is within two edits of the text or has it as a prefix. A prefix needs three characters. */
     public static Optional<String> completing(String typed, Collection<String> words) {
         return words.stream().filter(w -> (typed.length() > FEW_ERRORS && w.startsWith(typed)) || edits(typed, w) <= FEW_ERRORS)
                 .min(Comparator.comparingInt(w -> edits(typed, w)));

@@ -77,7 +77,7 @@ public final class ZoneNames {
         return named.isEmpty() && UTC.matcher(text).find() ? List.of(ZoneOffset.UTC) : named;
     }
 
-    /** The zones that a match of {@link #WORD} stands for. Small letters count only at the end of a name such as {@code time_cet}. */
+    /** Returns the zones for a match of {@link #WORD}. A lower-case abbreviation counts only as a suffix, as in {@code time_cet}. */
     private static List<ZoneId> abbreviated(Matcher word, String text) {
         String capitals = word.group(1);
         if (capitals == null) {

@@ -4,7 +4,7 @@ package sensornet.bridge.mqtt;
  * The user's options for the MQTT bridge.
  *
  * @param discovery whether to publish discovery messages for Home Assistant
- * @param once whether to exit at the end of the history, or at the first failure
+ * @param once whether to exit at the end of the history; the first failure then also ends the run
  * @param rate the maximum messages per second, or 0 for no limit
  * @param fromEnd whether the first run skips the readings that are already recorded
  */

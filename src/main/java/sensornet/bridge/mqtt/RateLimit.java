@@ -4,7 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Spaces messages evenly. Allows no burst after idle time, since bursts overflow a broker's queue. Not thread-safe. */
 final class RateLimit {
-    /** The longest lag that later messages make up for, since a sleeping thread wakes up late. */
+    /** How far sending may fall behind schedule and still catch up, since a sleeping thread wakes up late. */
     private static final long SLACK_NANOS = 10_000_000;
 
     private final long spacingNanos;

@@ -83,11 +83,7 @@ final class StateTopics {
         }
     }
 
-    /**
-     * Publishes the changes that are due.
-     *
-     * @param all whether to include sensors whose import may still be running
-     */
+    /** Publishes the changes that are due. If {@code all} is set, this includes sensors whose import may still be running. */
     void publish(boolean all, Outlet outlet) throws TargetFailure {
         if (caughtUp && discovery != null && discovery.refresh()) {
             for (SensorState state : sensors.values()) {

@@ -184,7 +184,7 @@ public final class AlarmCommand implements Subcommand {
         }
     }
 
-    /** Prints the explanations to stderr and returns only the rules, so that a script can read them from stdout. */
+    /** Prints the explanations to stderr and returns the rules. Only the rules reach stdout, so a script can add them. */
     private static String suggested(List<RuleSuggestion> all, PrintStream err) {
         all.forEach(one -> err.println(Table.printable(one.text())));
         return all.stream().filter(one -> one.rule() != null).map(one -> Table.printable(one.rule()) + "\n").collect(Collectors.joining());

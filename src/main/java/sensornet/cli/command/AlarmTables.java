@@ -129,7 +129,7 @@ final class AlarmTables {
         return text.toString();
     }
 
-    /** Returns an explanation in the summary's wording, since the released prefix "watched and quiet" sounds like good news. */
+    /** Returns a suffix that explains the "watched and quiet" line. That released wording must stay, but sounds like good news. */
     private static String explainQuiet(List<Map<?, ?>> quiet) {
         long covered = quiet.stream().filter(sensor -> Boolean.TRUE.equals(sensor.get("has_other_probe"))).count();
         if (covered == quiet.size()) {

@@ -12,7 +12,7 @@ import sensornet.client.Answer;
 import sensornet.json.JsonWriter;
 import sensornet.summary.DrillSchedule;
 
-/** The {@code drill} command, which schedules regular tests that each recipient hears their phone. */
+/** The {@code drill} command, which schedules regular test messages to confirm that each recipient hears their phone. */
 final class DrillCommand implements Subcommand {
     @Override
     public CommandSpec spec() {

@@ -33,7 +33,6 @@ final class GroupQuestion {
         }
     }
 
-    /** Posts a change, and returns the response as parsed by {@code reader}. */
     static <T> T post(ParseResult line, String path, String json, Function<Answer, T> reader) throws UsageException, IOException {
         ChangeTarget target = ChangeOptions.target(line);
         return Answer.read(new HttpText.Said(target.page(), target.post(path, json), null), reader);

@@ -152,7 +152,7 @@ public final class ImportCommand implements Subcommand {
         ImportPrompt prompt = new ImportPrompt(answers.or(() -> Optional.ofNullable(System.console()).map(Console::reader)
                 .map(BufferedReader::new)), err);
         try (ImportRun run = new ImportRun(line.matchedPositionalValue(0, List.of()), clock, out, err)) {
-            // Planning needs a peer only to resolve --sensor. Otherwise connect later, so that a bad file fails immediately.
+            // Connect before planning only to resolve --sensor, so that a bad file otherwise fails without a search for a peer.
             Connection early = line.hasMatchedOption(ImportOptions.SENSOR) ? tryConnect(line) : null;
             run.plan(options(line, early == null ? ImportNames.NONE : early.names()), prompt);
             Connection peer = early == null ? tryConnect(line) : early;

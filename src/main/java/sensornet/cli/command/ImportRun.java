@@ -46,7 +46,7 @@ final class ImportRun implements Closeable {
         readProgress = new ProgressBar(err);
     }
 
-    /** Converts the files, prompting the user where needed. An answer applies to all files, so each one restarts the conversion. */
+    /** Converts the files, prompting the user where needed. Each answer applies to all files, so it restarts the conversion. */
     void plan(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
         for (String name : names) {
             files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), readProgress::show));

@@ -20,7 +20,6 @@ final class LogbookText {
     /** Selects the events to show. A filter sees every event in order, and may keep state. */
     @FunctionalInterface
     interface Filter {
-        /** Returns whether the event is to be shown. */
         boolean accept(Map<?, ?> event, Map<?, ?> fields);
     }
 

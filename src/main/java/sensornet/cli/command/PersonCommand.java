@@ -79,7 +79,7 @@ final class PersonCommand implements Subcommand {
             throw new IOException("the test has failed: see peer doctor");
         }
         if (word.equals("add") || line.hasMatchedOption(NEW_CODE)) {
-            post(line, "test", out); // The person is already saved, so a failed test is only a warning.
+            post(line, "test", out); // The person is already saved, so a refusal by the ntfy server is only a warning.
             out.println("Once the phone has subscribed, test it with: peer person test " + Table.printable(answer.text("name")));
             out.println("Tap 'I hear it' in that message to confirm the phone.");
         }

@@ -51,7 +51,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
                 || peers.stream().anyMatch(peer -> !MemberFindings.ofStatus(peer).isEmpty());
     }
 
-    /** @param board the lines about alarms, silent sensors and snoozes, or ""; they replace the less detailed findings */
+    /** @param board detailed lines that replace the findings about alarms, silent sensors and snoozes; "" if there are none */
     String lines(FindingList findings, String board) {
         StringBuilder text = new StringBuilder(findings.verdict()).append('\n').append(board);
         List<String> missing = missing();

@@ -73,7 +73,7 @@ final class ConfigFiles {
         try {
             view.setGroup(next.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(SystemService.USER));
         } catch (IOException e) {
-            return; // Without the package or root rights, the peer will run as the file's owner.
+            return; // The package is not installed or the user is not root, so the peer will run as the file's owner.
         }
         view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
     }

@@ -49,8 +49,8 @@ final class DeviceTokens {
     }
 
     /**
-     * Gives the group's token to each network-reachable listener that has no {@code token-file} option, which the peer needs to start. A
-     * newly added listener also defaults to {@code shared=true}, so that its devices can send to two hosts.
+     * Gives the group's token to each network-reachable listener without a {@code token-file} option, or the peer would not start. A newly
+     * added listener also defaults to {@code shared=true}, so that its devices can send to two hosts.
      */
     void guardListeners() {
         for (SensorSpec spec : listeners()) {

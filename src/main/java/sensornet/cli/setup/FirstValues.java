@@ -29,7 +29,7 @@ final class FirstValues {
     /** The ids that the peer gives to the new sources that setup waits for. */
     private final List<String> awaited = new ArrayList<>();
 
-    /** Must be called before the peer starts, because all sources count as new if the peer has no data directory yet. */
+    /** Must be called before the peer starts and creates its journal, because all sources count as new if there is no journal. */
     FirstValues(HostOptions before, ServicePeer peer) {
         this.peer = peer;
         List<SensorSpec> old = PeerDirectories.isOfPeer(before.peerDir()) ? sourcesOf(before) : List.of();
@@ -78,10 +78,7 @@ final class FirstValues {
         return !sources.isEmpty(); // The list is empty at first, because the peer answers requests before it starts its sources.
     }
 
-    /**
-     * Returns the source's newest recorded values as text, or empty if there are none. A row from before the source's first reading is
-     * ignored, because an earlier source with the same id wrote it.
-     */
+    /** Returns the source's newest recorded values as text, if any. Ignores rows left by an earlier source with the same id. */
     private Optional<String> recorded(SourceProgress source) throws IOException {
         if (source.first().isEmpty()) {
             return Optional.empty();

@@ -29,7 +29,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
     /** Returns the join line variables that describe the listeners, their options and their tokens. Release 0.5.0 ignores them. */
     Map<String, String> forJoinLine() throws IOException {
         List<String> carried = new ArrayList<>();
-        // Omit token file paths, which are local to this host, and units and time limits, which are for wired sensors and programs.
+        // Omit token file paths, which are local. Also omit units and time limits, which are for wired sensors and programs.
         List<String> all = options.all(Opt.SENSOR_OPTION).stream()
                 .filter(option -> !option.matches("([^=]*:)?(token-file=(?!none$)|\\w+-unit=|time-limit=).*")).toList();
         for (SensorSpec listener : tokens.listeners()) {

@@ -7,7 +7,7 @@ import sensornet.cli.Opt;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.NotifySettings.Destination;
 
-/** Helpers for {@code --notify} values, which find a value's destinations and read or add its URL parameters. */
+/** Finds the destinations of a {@code --notify} value, and checks or adds its URL parameters. */
 final class HostChannels {
     private HostChannels() {
     }

@@ -83,7 +83,7 @@ final class HostFindings {
             return file.permissions().contains(needed) ? Optional.empty() : Optional.of("the service cannot read " + secret
                     + ": sudo chgrp " + SystemService.USER + " " + secret + " && sudo chmod 640 " + secret);
         } catch (IOException e) {
-            return Optional.empty(); // Parsing the options reports an inaccessible file.
+            return Optional.empty(); // An inaccessible file is reported when the options are parsed.
         }
     }
 

@@ -97,7 +97,6 @@ final class HostOptions {
         return PathText.of(CONFIG_DIR + " " + text, text).toAbsolutePath().normalize();
     }
 
-    /** The values of a peer's option on the command line. */
     static List<String> given(ParseResult line, Opt opt) {
         return line.hasMatchedOption(opt.flag) ? line.matchedOption(opt.flag).stringValues() : List.of();
     }
@@ -128,7 +127,6 @@ final class HostOptions {
         return variables;
     }
 
-    /** Returns {@code HOST.env} if that file defines the variable, and otherwise {@code peer.env}. */
     Path pathOf(String variable) {
         return hostEnv.values().containsKey(variable) ? hostEnvPath() : path();
     }
@@ -205,7 +203,7 @@ final class HostOptions {
         }
         KnownProbes probes = KnownProbes.in(peerDir());
         List<SensorSpec> known = sensors(all, probes);
-        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // Pin the ids, or a default id may clash with another.
+        if (!known.equals(SensorSpec.parseAll(all, peerId()))) { // Pin the ids, or a position-based id may clash with an explicit one.
             IntStream.range(0, all.size()).forEach(i -> all.set(i, withId(known.get(i).id(), all.get(i))));
         }
         for (int i = 0; i < Math.min(replaceable, known.size()); i++) {
@@ -313,7 +311,6 @@ final class HostOptions {
         return directory.resolve("group.key");
     }
 
-    /** Returns the unsaved new keys, or else the keys in the key file, or an empty list if there is no key yet. */
     List<GroupKey> keys() throws IOException {
         return !newKeys.isEmpty() || !Files.exists(keyFile()) ? newKeys : GroupKey.read(keyFile());
     }
@@ -394,7 +391,7 @@ final class HostOptions {
         }
     }
 
-    /** Returns the old contents of the files that {@link #save} replaced. New files are omitted, as no old option uses them. */
+    /** Returns the old contents of the files that {@link #save} replaced. Files that it newly created need no restoring. */
     Map<Path, byte[]> previousContents() {
         return previousContents;
     }

@@ -37,7 +37,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
         return true;
     }
 
-    /** Returns whether this host reaches all its channels. Sends no message, since the first host's setup has tested the phones. */
+    /** Returns false if a channel is found unreachable. Sends no message, since the first host's setup has tested the phones. */
     boolean checkChannels() {
         if (!SetupGroup.proxy(peer.options().variables()).isEmpty()) {
             return true; // Only the service uses the proxy, so skip the check. Doctor shows the service's result.
@@ -54,7 +54,7 @@ record NewHost(ServicePeer peer, Prompter prompter) {
 
     void warnAboutMissing() throws IOException {
         String host = peer.options().peerId();
-        // With a long history this wait times out, but the logbook still lists the monitored sensors.
+        // With a long history this wait may time out, but the logbook still lists the monitored sensors.
         ServicePeer.await(CATCH_UP, this::hasCaughtUp);
         SavedLogbook logbook = new SavedLogbook(peer.options().peerDir());
         List<String> sensors = missingSensors(host, logbook);

@@ -28,7 +28,7 @@ import sensornet.notify.delivery.LostChannels;
 import sensornet.notify.delivery.Person;
 import sensornet.store.logbook.LogbookScan;
 
-/** Reads the group's settings from the logbook on disk, so that setup needs no running peer. A fresh installation has none. */
+/** Reads the group's settings from the logbook on disk, if there is one, so that setup needs no running peer. */
 final class SavedLogbook {
     private static final String NAME = "name";
     private static final String RULE = "rule";

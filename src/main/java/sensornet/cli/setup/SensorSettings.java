@@ -50,7 +50,7 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
         return new SensorSettings(id, name, askLimits(prompter, celsius), false, false).checked(prompter, celsius);
     }
 
-    /** Has the user confirm or retype limits that are unlikely to raise an alarm, such as a freezer limit with no minus sign. */
+    /** Asks the user to confirm or retype limits that are unlikely to raise an alarm, such as a freezer limit with no minus. */
     SensorSettings checked(Prompter prompter, Number celsius) throws IOException {
         if (isChecked || celsius == null) {
             return this;

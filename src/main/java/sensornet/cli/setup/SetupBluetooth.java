@@ -17,10 +17,7 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
         return spec.map(each -> each.source() + (each.argument().isEmpty() ? "" : ":" + each.argument())).orElse("");
     }
 
-    /**
-     * Returns whether the join line, which may be null, has a Bluetooth source. Any other source in that variable is ignored, because it
-     * could run a command.
-     */
+    /** Returns whether the (nullable) join line has a Bluetooth source. Other sources are ignored, as they could run a command. */
     static boolean isInJoinLine(JoinLine line) {
         return line != null && line.options().getOrDefault(JOIN_VARIABLE, "").matches("bluetooth(:.*)?");
     }
@@ -39,8 +36,8 @@ record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio rad
     }
 
     /**
-     * Warns about problems with this host's Bluetooth source. Then adopts the source from the join line, which may be null, if this host
-     * already uses Bluetooth or is able to.
+     * Warns about problems with this host's Bluetooth source. Then adopts the join line's source, if this host already uses Bluetooth or is
+     * able to. {@code pasted} is null without a join line.
      */
     void configure(JoinLine pasted) throws IOException {
         boolean hasSource = !source(options).isEmpty();

@@ -96,8 +96,8 @@ final class SetupGroup {
         List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
         SavedLogbook logbook = new SavedLogbook(options.peerDir());
         for (String url : urls(kept)) {
-            // By default, keep only a channel that the other host never had, since otherwise it was removed there on purpose. After a key
-            // rotation, the default is to drop that too, because it may belong to someone who has left.
+            // Drop a channel by default if the other host once had it, because it was removed there on purpose. After a key rotation, drop
+            // any channel that the join line lacks by default, because it may belong to someone who has left.
             boolean isOwn = !isRenewed
                     && HostChannels.destinations(url).stream().map(HostChannels::target)
                             .allMatch(target -> logbook.hasNeverHad(line.host(), target));

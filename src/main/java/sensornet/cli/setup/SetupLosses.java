@@ -83,7 +83,7 @@ final class SetupLosses {
         return found.losses;
     }
 
-    /** Returns the other hosts in the current view. If the peer cannot be queried, assumes that this host has the only history. */
+    /** Returns the other hosts in the current view. To be cautious, assumes that there are none if the peer cannot be queried. */
     private List<String> otherHosts() {
         try {
             Optional<PeerClient> peer = RunningPeer.in(before.peerDir(), next.isNamedByCertificate() ? next.tls() : null);
@@ -113,7 +113,7 @@ final class SetupLosses {
                     + firstToGo(rows, limit)
                     + (next.archive() == null ? "." : ". Only the archive keeps them."));
         } else if (logbook.hasImportBefore(limit.toEpochMilli())) {
-            // Imported rows follow newer rows in the files, so rowsBefore() can miss them.
+            // Imported rows come after newer rows in the files, so rowsBefore() can miss them.
             losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
                     + limit.truncatedTo(ChronoUnit.SECONDS) + " expire too.");
         }
@@ -216,8 +216,8 @@ final class SetupLosses {
     }
 
     /**
-     * Returns whether a rule may cover one of the source's sensors. Any rule counts if the sensor ids are unknown, as for a stream or for a
-     * program that has never reported under the source's id.
+     * Returns whether a rule may cover one of the source's sensors. The sensor ids are unknown for a stream, and for a program that has
+     * never reported under the source's id. For those sources, returns whether any rule exists.
      */
     private boolean mayBeMonitored(SensorSpec spec) {
         boolean hasOtherIds = SetupQuestions.STREAMS.contains(spec.source())

@@ -26,7 +26,7 @@ record SetupPhone(ServicePeer peer, Prompter prompter, PrintStream out, String g
         return hasLink;
     }
 
-    /** After {@code person add} has shown a QR code, tests that person's phone (at a terminal) and shows the dashboard link. */
+    /** Tests the new person's phone (only at a terminal) and shows the dashboard link. Call it after {@code person add}. */
     boolean welcome(SetupQuestions.Answers answers) throws IOException {
         boolean isTestOk = true;
         if (prompter.isOnTerminal()) {

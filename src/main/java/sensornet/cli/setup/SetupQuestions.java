@@ -230,7 +230,7 @@ final class SetupQuestions {
         }
     }
 
-    /** Gives the new probe its own id, so that the old calibration does not apply, and the old name, so that the rules do. */
+    /** Gives the new probe its own id, so that it does not inherit the calibration, and the old name, so that the rules apply. */
     private void replaceProbe() throws IOException {
         Catalog names = new SavedLogbook(options.peerDir()).names();
         List<SensorSpec> sensors = listSensors(names);
@@ -362,8 +362,8 @@ final class SetupQuestions {
     }
 
     /**
-     * Asks for the user's name and names the channel after it, so that reports do not say "acknowledged by ntfy-5844f3". A channel that may
-     * already be in use is left unchanged, because its name is its id.
+     * Asks for the user's name and uses it as the channel's name, so that reports do not say "acknowledged by ntfy-5844f3". A channel that
+     * may already be in use is left unchanged, because renaming it would change its id.
      */
     private String named(String channel) throws IOException {
         boolean mayBeInUse = hadChannels || !new SavedLogbook(options.peerDir()).hosts().isEmpty();

@@ -133,8 +133,8 @@ public final class SetupStart {
     }
 
     /**
-     * Cancels the scheduled outage message ({@code dark=}) on each topic removed from this host, which a peer cannot do without the URL.
-     * The message stays scheduled if another running host still has that channel.
+     * Cancels the scheduled outage message ({@code dark=}) on each topic removed from this host. The peer cannot cancel it, because it no
+     * longer has the URL. The message stays scheduled if another running host still has that channel.
      */
     void unschedule() {
         SavedLogbook logbook = new SavedLogbook(before.peerDir());
@@ -179,7 +179,7 @@ public final class SetupStart {
         List<String> added = options.all(Opt.NOTIFY).stream()
                 .filter(channel -> !before.all(Opt.NOTIFY).contains(channel) && !pasted.contains(channel)).toList();
         List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
-        if (fresh.size() < added.size()) { // Such channels are not tested, because a host that still has the old URL might send the test.
+        if (fresh.size() < added.size()) { // A host that still has the channel's old URL might send the test, so skip it.
             prompter.say("No test is sent to a channel that other hosts already have. Once all hosts have the change, run:"
                     + " sudo peer alarm test");
         }

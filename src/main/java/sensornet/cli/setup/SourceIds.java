@@ -25,8 +25,8 @@ final class SourceIds {
     static final String HOSTS_WITH_SEVERAL = "HOSTS_WITH_SEVERAL";
     private static final String UNNAMED = "(?s)(?:exec|follow|serial):.*";
     /**
-     * Limits the hosts listed in the join line, because terminals truncate long input. Shorter names are kept first, since longer ones tend
-     * to come from radio sensors, whose ids can also end in a number.
+     * The maximum number of hosts in the join line, because terminals truncate long input. The shortest names are kept, because a long one
+     * is more likely a radio sensor's id that was mistaken for HOST-N.
      */
     private static final int MAX_HOSTS = 30;
 

@@ -37,7 +37,6 @@ record SystemService(String peerId) {
         return ToolOutput.of("systemctl", "is-enabled", unit()).succeeded();
     }
 
-    /** Enables the unit to start at boot, and restarts it. */
     void restart() throws IOException {
         control("enable");
         control("restart");

@@ -13,7 +13,7 @@ import sensornet.internal.series.Totals;
 
 /** Formats numbers, times and user-supplied text for the cells of a table. */
 public final class CellText {
-    /** The significant digits to which a mean is rounded. Any more would be floating-point noise. */
+    /** The limit on a mean's significant digits, beyond which decimals would be floating-point noise. */
     private static final int MAX_SIGNIFICANT = 9;
     private static final int MIN_MEAN_DECIMALS = 2;
     /** A number with more decimals or trailing zeros than this is written with an exponent. */
@@ -38,12 +38,15 @@ public final class CellText {
         return (withMillis ? MILLIS : SECONDS).format(time.atZone(zone));
     }
 
-    /** Returns the shortest text that represents the value, or "" if the value is NaN or infinite. */
+    /** Formats the value without trailing zeros after the point, or returns "" if it is NaN or infinite. */
     public static String number(double value) {
         return Double.isFinite(value) ? plain(BigDecimal.valueOf(value)) : "";
     }
 
-    /** Rounds a mean to one decimal more than the readings have, and to at least two. Returns "" if the mean is not finite. */
+    /**
+     * Rounds a mean to one decimal more than the readings have, within {@link #MAX_SIGNIFICANT} digits, but to at least two decimals.
+     * Returns "" if the mean is not finite.
+     */
     public static String mean(double mean, int decimalsOfReadings) {
         if (!Double.isFinite(mean)) {
             return "";

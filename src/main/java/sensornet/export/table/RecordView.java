@@ -32,7 +32,7 @@ import sensornet.query.TimeOrderedRows;
 public record RecordView(SensorHistory history, long lastSequence, Catalog catalog, Heartbeat heartbeat) {
     /** The memory budget for rows that are buffered to be returned in time order, shared by all sensors. */
     private static final int BUFFER_BYTES = 6 << 20;
-    /** How far beyond a period to read: NEAR_MS for very fast sensors, up to FAR_MS for others, and STATE_MS for an unchanged state. */
+    /** How far to read before a period: NEAR_MS for very fast sensors, up to FAR_MS for others, and STATE_MS for an unchanged state. */
     private static final long NEAR_MS = 12 * 3_600_000L;
     private static final long FAR_MS = 10 * Intervals.DAY;
     private static final long STATE_MS = 400 * Intervals.DAY;
@@ -80,7 +80,7 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
         return inPeriod;
     }
 
-    /** Returns the selected sensors in order. Each maps to true if selected by exact name or id, or false if only a pattern matches. */
+    /** Returns the selected sensors in order. Each maps to whether it was selected by exact name or id, and not just by a pattern. */
     private Map<SensorLife, Boolean> chosen(SensorChoice choice, long from, long to, SensorTimeline timeline) throws IOException {
         List<SensorLife> all = timeline.sensors().stream().sorted(Comparator.comparing(SensorLife::name, NaturalOrder::compare)).toList();
         Map<SensorLife, Boolean> chosen = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import sensornet.internal.series.Totals;
 
 /** Computes a sensor's interval statistics from the sums in its time index, so that an export by whole days need not read every row. */
 final class SummedIntervals {
-    /** The limit on totals in memory across all sensors. There is one per interval and quantity, of about 70 bytes. */
+    /** The maximum number of totals in memory, for all sensors together. Each interval and quantity needs one, of about 70 bytes. */
     private static final int MAX_TOTALS = 120_000;
     /** The sums are used only if some interval has this many readings. With fewer, most index blocks straddle two intervals. */
     private static final int MIN_READINGS = 100;

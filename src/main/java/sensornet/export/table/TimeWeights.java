@@ -57,7 +57,7 @@ final class TimeWeights {
         return all;
     }
 
-    /** Adds the values in effect during the interval to {@code figures}, with their durations. Returns their highest decimal count. */
+    /** Adds the values in effect during the interval to {@code figures}, with their durations. Returns the most decimals that any has. */
     int addTo(Figures figures, long start, long end) throws IOException {
         int decimals = 0;
         for (HeldSpan next = peek(); next != null && next.from < end; next = peek()) {

@@ -7,9 +7,9 @@ import java.time.Year;
 /**
  * A timestamp as written in a cell: a date, a time of day or both. The date may be ambiguous: 01/02/25 is in January or February.
  *
- * @param first with {@code second} and {@code third}, the date's numbers: year, month, day if the form is certain, else as written
+ * @param first the first of the date's three numbers, which are in the cell's order, or year, month, day for {@link Form#CERTAIN}
  * @param mark the separator between the date's numbers
- * @param nanoOfDay the time of day, or {@link #NO_CLOCK} if there is none; 24:00 is the length of a whole day
+ * @param nanoOfDay the time of day, or {@link #NO_CLOCK} if there is none; 24:00 is stored as 24 hours
  * @param zone the time zone or UTC offset that the cell names, or an empty string
  */
 public record Stamp(Form form, int first, int second, int third, char mark, long nanoOfDay, String zone) {

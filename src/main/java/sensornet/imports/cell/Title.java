@@ -34,7 +34,6 @@ public record Title(String text, List<String> words) {
         return TitleWords.withoutSerials(text);
     }
 
-    /** Returns whether any word of the title matches the pattern. */
     public boolean has(Pattern word) {
         return words.stream().anyMatch(each -> word.matcher(each).matches());
     }

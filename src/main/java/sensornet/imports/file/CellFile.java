@@ -43,7 +43,7 @@ final class CellFile implements RecordSource {
         add(TextRecord.of(line, cells));
     }
 
-    /** The names of the values that were added. */
+    /** Returns the column titles, which are the names of the values added so far. */
     List<String> titles() {
         return List.copyOf(columns.keySet());
     }

@@ -21,14 +21,14 @@ final class FalseHeaders {
     private FalseHeaders() {
     }
 
-    /** Returns whether the line looks like a data row: it has a number or a missing value wherever {@code row} has a measurement. */
+    /** Returns whether the line has at least one number, and a number or missing value wherever {@code row} has a measurement. */
     static boolean isLikeRow(TextRecord line, TextRecord row) {
         // Align space-separated lines from the right, since text in place of the time may have been split into more cells.
         int shift = line.cells() instanceof PlacedCells ? line.width() - row.width() : 0;
         List<String> cells = IntStream.range(0, row.width()).filter(i -> CellKinds.isNumber(row.cell(i)) && !CellKinds.isTime(row.cell(i)))
                 .mapToObj(i -> line.cell(i + shift)).toList();
         return cells.stream().allMatch(cell -> CellKinds.isNumber(cell) || cell.matches("(?i)-*|nan|null|n/?a|err(?:or)?"))
-                // "0.1 °C" is a unit.
+                // A cell such as "0.1 °C" states a unit, not a measurement.
                 && line.cells().stream().anyMatch(cell -> CellKinds.isNumber(cell) && !cell.matches("0[.,]0*1 ?\\D+"));
     }
 
@@ -84,8 +84,8 @@ final class FalseHeaders {
     }
 
     /**
-     * Returns whether the cells between the line's first cell and its first value look like titles: one has a unit, or two name quantities.
-     * That value is then a title too, whereas a setting's value directly follows its key.
+     * Returns whether the line starts with titles: between its first cell and its first value, one cell has a unit or two name quantities.
+     * The value is then a title too, such as a probe's number. In a setting, the value directly follows the key.
      */
     private static boolean beginsAsHeader(TextRecord line) {
         List<String> between = line.cells().stream().takeWhile(cell -> !CellKinds.isValue(cell)).skip(1).toList();

@@ -5,7 +5,6 @@ import java.io.IOException;
 /** Records that can be read any number of times. */
 @FunctionalInterface
 public interface RecordSource {
-    /** Takes records one by one. */
     @FunctionalInterface
     interface Sink {
         void accept(TextRecord record) throws IOException;

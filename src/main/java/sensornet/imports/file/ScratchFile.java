@@ -67,9 +67,7 @@ public final class ScratchFile implements Closeable {
         channel.close();
     }
 
-    /**
-     * Appends to the file. Like {@link Reader}, it has its own buffer, because the JDK's buffered streams lock for each byte of a number.
-     */
+    /** Has its own buffer, like {@link Reader}, because the JDK's buffered streams take a lock for each byte of a number. */
     private final class Appender extends OutputStream {
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
 

@@ -150,7 +150,7 @@ final class TableFinder {
         return current == null ? line <= MAX_START_LINE : !isHeaderGiven;
     }
 
-    /** Returns whether {@code next} starts a new table, or false if the lines since the last row only interrupt the current table. */
+    /** Returns true if {@code next} starts a new table, or false if the lines since the last row only interrupt the current table. */
     private boolean endsCurrentTable(Start next, boolean continues) {
         List<String> titles = next.titles();
         if (continues && isConfirmedTable && !isNewHeader(titles)) {
@@ -250,7 +250,7 @@ final class TableFinder {
         return -1;
     }
 
-    /** Returns the index of the row's first value, or -1 if that is not column 0 and at most half of the filled cells are values. */
+    /** Returns the index of the row's first value, or -1 if the row neither starts with a value nor consists mostly of values. */
     private static int numberColumn(TextRecord row) {
         int first = 0;
         while (!CellKinds.isValue(row.cell(first))) {

@@ -200,7 +200,7 @@ final class XlsxFile {
         return isDateOnly ? time.toLocalDate().toString() : time.toString();
     }
 
-    /** Converts a day number to a time. Formulas accumulate small errors, so a time within 5 ms of a whole second is rounded. */
+    /** Converts a day number to a time. Formulas accumulate errors, so other programs' times snap to a whole second within 5 ms. */
     private LocalDateTime time(double days) {
         LocalDateTime exact = NumericTime.ofSerial(days, 1);
         boolean isNearSecond = exact.getNano() <= 5_000_000 || exact.getNano() >= 995_000_000;

@@ -69,7 +69,7 @@ final class ColumnRoles {
         return table.columns().stream().filter(column -> rule(column).filter(rule -> rule.name().equals(name)).isPresent()).toList();
     }
 
-    /** Returns the non-empty columns without a role or a rule. Returns none for Sensornet's own files, where these are all values. */
+    /** Returns the non-empty columns without a role or a rule. Sensornet's own files have none: all their other columns are values. */
     List<ColumnSurvey> unassigned() {
         return table.columns().stream().filter(column -> !isOwnFile && !has(column) && rule(column).isEmpty() && column.filled() > 0)
                 .toList();

@@ -37,7 +37,10 @@ final class ColumnSurvey {
     private final int index;
     private final Title title;
     private final int maxDistinct;
-    /** The field name for parsing states such as "open". Null unless the sample has only states, so "off" among numbers is not 0. */
+    /**
+     * The field name with which states such as "open" are parsed, or null if this is not a column of states. The sample must contain only
+     * states, so that an "off" among numbers is not read as 0.
+     */
     private final String stateName;
     private final DateEvidence evidence = new DateEvidence();
     private final Map<String, ValueSurvey> values = new LinkedHashMap<>();
@@ -112,7 +115,7 @@ final class ColumnSurvey {
             texts++;
             return;
         }
-        Stamp date = dates > numbers ? times.parse(cell) : null; // Try the column's more common type first.
+        Stamp date = dates > numbers ? times.parse(cell) : null; // Try the column's more common type first: date or number.
         NumberText number = date == null ? number(cell) : null;
         Stamp stamp = date == null && number == null ? times.parse(cell) : date;
         if (number != null) {

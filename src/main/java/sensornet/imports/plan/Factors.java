@@ -30,7 +30,8 @@ final class Factors {
             } else if (legend.isPresent()) {
                 applyOrAsk(column, legend.get().text(), "as said above the table", findings);
             } else if (column.measure().quantity() != null || column.rule().isPresent()) {
-                applyOrAsk(column, column.title(), "as the title says", findings); // Other columns keep the factor in their name.
+                // An unmapped extra field is not scaled, because its name keeps the factor.
+                applyOrAsk(column, column.title(), "as the title says", findings);
             }
         }
         for (String line : table.head().remarks()) {

@@ -184,7 +184,7 @@ public final class FilePlanner {
         return others;
     }
 
-    /** Returns the {@code --map} and {@code --factor} rules that have not matched a column in any file so far. */
+    /** Returns the {@code --map} and {@code --factor} rules that have matched no column in any file so far, except {@code --map *}. */
     public List<ColumnRule> unusedRules() {
         Stream<ColumnRule> factors = options.factors().stream().filter(rule -> !usedFactors.contains(rule))
                 .map(rule -> new ColumnRule(rule.title(), "", ""));

@@ -25,7 +25,7 @@ final class LabelColumns {
     private final int valueColumn;
     private final int labelColumn;
     private final int systemColumn;
-    /** The index of Home Assistant's entity id column, or -1. Its history has no units; only the id's suffix names the quantity. */
+    /** The index of the entity id column in a Home Assistant export, or -1. Without units, only the id's suffix names the quantity. */
     private final int entityColumn;
     private final Map<String, String> entityLabels = BoundedMap.of(MAX_ENTITIES);
 

@@ -16,8 +16,8 @@ final class LocalClock {
 
     private final boolean descending;
     /**
-     * For each row of the latest repeated hour, by hash, whether the clock had already stepped back. An overlapping export later in the
-     * file may begin at one of these rows.
+     * Maps the hash of each row in the latest repeated hour to whether the clock had already stepped back. An overlapping export later in
+     * the file may begin at one of these rows.
      */
     private final Map<Integer, Boolean> seen = new HashMap<>();
     private ZoneOffsetTransition seenIn;

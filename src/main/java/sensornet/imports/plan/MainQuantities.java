@@ -176,7 +176,7 @@ final class MainQuantities {
         return !measure.hasOnlyQualifiers(Vocabulary.SECONDARY) || isBesideAmbient;
     }
 
-    /** Whether a title such as "Fridge upper" may be a probe and not a limit. False for weather data, where it is a high or low. */
+    /** Whether a title such as "Fridge upper" may name a probe, not a limit. In weather data, such a title names a high or low. */
     private boolean mayBeProbe(ValueColumn column, Quantity quantity) {
         Stream<TitleMeaning> all = columns.stream().map(each -> TitleMeaning.of(each.title(), ""));
         return quantity == Quantity.TEMPERATURE && !isWeather && TitleMeaning.of(column.title(), "").mayBeProbe(all);

@@ -19,7 +19,7 @@ import sensornet.sensor.text.UnitConversion;
 final class MainUnits {
     /** Matches the text before the scale letter in {@code temp_f}, {@code Temp 1 F}, {@code Temperature in F} and {@code degF}. */
     private static final String BEFORE_A_SCALE = "(?:temp\\p{L}*?[\\W_]*(?:\\d+[\\W_]+)?(?:in[ _])?|deg[ _]?)";
-    /** Values without a unit are assumed to be Celsius if their mean is below this, since even a refrigerator is at least 32 °F. */
+    /** If values without a unit have at least this mean, the user is asked for the scale, since a refrigerator is 32 °F or warmer. */
     private static final double SURELY_CELSIUS = 32;
     private static final double HOTTEST_DAY_CELSIUS = 50;
     private static final double HOTTEST_DAY_FAHRENHEIT = 130;

@@ -135,7 +135,7 @@ final class SensorNaming {
         };
     }
 
-    /** Whether the column has a name only in the first row of each logger or export, which applies to the empty cells below it. */
+    /** Whether the column has a name only in the first row of each logger or export. That name applies to the empty cells below it. */
     private boolean hasHeadings(ColumnSurvey column) {
         List<TextRecord> rows = table.sample();
         if (rows.size() < 2 || rows.get(0).cell(column.index()).isEmpty() || !rows.get(1).cell(column.index()).isEmpty()) {
@@ -225,7 +225,10 @@ final class SensorNaming {
                         new OpenQuestion.Choice("all rows belong to one sensor", ImportOptions.MAP, number + ":-")));
     }
 
-    /** Returns a column that cycles through sensor numbers (1, 2, 1, 2) at repeated times, unless labels explain those times. */
+    /**
+     * Returns a column that cycles through sensor numbers (1, 2, 1, 2) while the time repeats. Returns none if the table has a column of
+     * quantity labels, which already explains the repeated times.
+     */
     private List<ColumnSurvey> byNumbers(List<ColumnSurvey> few) {
         boolean hasLabels = !table.naming().label(table.sample().get(0)).isEmpty();
         return hasLabels ? List.of() : few.stream().filter(this::numbersSensors).limit(1).toList();
@@ -282,7 +285,7 @@ final class SensorNaming {
                         && Vocabulary.STATUS_VALUE.matcher(step.before().cell(column.index())).matches());
     }
 
-    /** Whether the time repeats or goes back in at least half of the sampled rows where the column changes. */
+    /** Whether the time repeats or goes back in at least half of the column's first few changes. */
     private boolean timeStalls(ColumnSurvey column) {
         long still = column.steps().stream().filter(this::timeStalls).count();
         return still > 0 && 2 * still >= column.steps().size();
@@ -295,8 +298,8 @@ final class SensorNaming {
     }
 
     /**
-     * Whether the column splits the rows into separate time series. Either the time does not advance where the column changes, or it has an
-     * id-like title and repeating whole numbers while another column holds a measurement.
+     * Whether the column splits the rows into separate time series. That is the case if the time does not advance where the column changes.
+     * It is also the case for repeating whole numbers under an id-like title, if another column holds a measurement.
      */
     private boolean splitsSeries(ColumnSurvey column) {
         if (timeStalls(column)) {
@@ -332,7 +335,7 @@ final class SensorNaming {
         return ids.computeIfAbsent(key, this::idOfCell);
     }
 
-    /** Converts a name to an id. A channel such as 1 or A is prefixed with the file's sensor id, as other loggers also have one. */
+    /** Converts a name to an id. A channel such as "1" gets the file's sensor id as a prefix, since other loggers have a "1" too. */
     private String idOfCell(String name) {
         boolean isChannel = name.matches("\\d{1,3}|.") && !IdTitle.of(columns.get(0)).isSure();
         return id(isChannel ? fallback + '-' + name : name);
@@ -346,7 +349,7 @@ final class SensorNaming {
         return channel.isEmpty() ? sensor : channelIds.computeIfAbsent(sensor + '-' + channel, SensorNaming::ofFile);
     }
 
-    /** Derives an id as live sources do, so that both use the same sensor. An invalid name is sanitized and gets a checksum. */
+    /** Derives an id as live sources do, so an import extends their history. An invalid name is sanitized and gets a checksum. */
     private static String id(String written) {
         String name = Normalizer.normalize(written, Normalizer.Form.NFC);
         String safe = SensorIds.safe(name);

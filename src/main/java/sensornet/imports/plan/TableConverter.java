@@ -22,7 +22,10 @@ import sensornet.sensor.source.Quantity;
 
 /** Plans one table from its survey, and then converts its rows. Not thread-safe. */
 final class TableConverter {
-    /** How far a row may be in the future, in nanoseconds, as clocks run fast. Later rows would hide live readings (ImportedSpans). */
+    /**
+     * How many nanoseconds a row may be in the future, to allow for a fast clock. Later rows are skipped because they would hide live
+     * readings; see {@code ImportedSpans}.
+     */
     private static final long MAX_CLOCK_AHEAD = 60 * Stamp.SECOND;
     /** A time that is between this and {@link #MAX_ZONE_ERROR} nanoseconds in the future indicates a wrong time zone. */
     private static final long MIN_ZONE_ERROR = 25 * 60 * Stamp.SECOND;
@@ -195,7 +198,7 @@ final class TableConverter {
         return isUnsetIn2000 && isInJanuary(nanos, YEAR_2000) ? Skip.RESET_CLOCK : null;
     }
 
-    /** Whether the time is in January of the year that begins at {@code year}, or up to 26 hours earlier to allow for any zone. */
+    /** Whether the time is in the January that begins at {@code year}, or up to 26 hours earlier to allow for any zone. */
     private static boolean isInJanuary(long nanos, long year) {
         return nanos > year - MAX_ZONE_ERROR && nanos < year + JANUARY;
     }

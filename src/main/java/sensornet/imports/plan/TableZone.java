@@ -47,7 +47,7 @@ final class TableZone {
         this.findings = findings;
     }
 
-    /** @param elsewhere text from the footer and zone columns; it may refer to other times, so it can only prompt a question */
+    /** @param elsewhere text from the footer and zone columns, which never decides the zone because it may refer to other times */
     Chosen choose(String titles, List<String> lines, List<String> elsewhere) {
         if (options.forcedZone().isPresent()) {
             return new Chosen(options.forcedZone().get(), "by " + ImportOptions.FORCED_ZONE);
@@ -136,7 +136,10 @@ final class TableZone {
                 "give the correct time zone with " + ImportOptions.FORCED_ZONE, both));
     }
 
-    /** Whether the remark fits the zone. A stated zone or UTC must fit all sample times. Others may be seasonal, so one suffices. */
+    /**
+     * Whether the remark fits the zone. A remark that states a zone or names UTC must fit at all sample times. Any other remark may give
+     * the offset of one season, so one matching time is enough.
+     */
     private boolean agrees(ZoneRemark remark, ZoneId zone) {
         return remark.weight() == Weight.STATED || remark.meanings().contains(ZoneOffset.UTC)
                 ? times.stream().allMatch(time -> remark.agrees(zone, time)) : times.stream().anyMatch(time -> remark.agrees(zone, time));

@@ -122,7 +122,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return (isMapped || mayCountDays(column)) && mostly(sample, NumericTime::serial) ? NumericTime::serial : null;
     }
 
-    /** Whether a column without a time title may be Unix time: it is the first and changes like a clock, or is titled "t" or "dt". */
+    /** Whether a column without a time title may be Unix time: a first column that changes like a clock, or one titled "t" or "dt". */
     private static boolean mayBeUnixTime(ColumnSurvey column) {
         boolean movesLikeClock = 2 * column.changes() >= column.filled() - 1 && !column.countsByOne();
         return (column.index() == 0 && movesLikeClock) || isTitled(column, "dt") || isTitled(column, "t");
@@ -141,7 +141,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         return 2 * sample.stream().map(reader).filter(Objects::nonNull).count() > sample.size();
     }
 
-    /** Adds the time-of-day columns if the date needs them, and any following column with AM/PM, milliseconds or a zone. */
+    /** Adds the time-of-day columns if the date needs them, and then the next column if it holds AM/PM, milliseconds or a zone. */
     private static TimeColumns withClock(TimeColumns date, List<ColumnSurvey> columns, List<ColumnSurvey> mapped, TableSurvey table) {
         TimeColumns way = date.hasTimeOfDay(table) ? date : date.findClock(columns, mapped).map(date::at).orElse(date);
         int last = way.lastColumn().index();
@@ -174,8 +174,8 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     /**
-     * Whether the column may hold this date's time of day. Titles of other times, such as "Sunrise", are excluded, except for a pair like
-     * "Start date, Start time", and for "min", which may be the minute.
+     * Whether the column may hold this date's time of day. A column titled as another time, such as "Sunrise", is ruled out. The exceptions
+     * are a pair like "Start date, Start time", and the title "min", which may mean the minute.
      */
     private boolean mayHaveClock(ColumnSurvey column) {
         if (columns.contains(column)) {

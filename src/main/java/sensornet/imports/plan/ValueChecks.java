@@ -35,7 +35,7 @@ final class ValueChecks {
         }
     }
 
-    /** Returns the column's main quantity, or else the quantity in its title if no column was chosen for that, or else null. */
+    /** Returns the main quantity to check the column as, or null. Falls back to the title's quantity if no column was chosen for it. */
     private static Quantity checkedAs(ValueColumn column, List<ValueColumn> columns) {
         if (column.main() != null) {
             return column.main();

@@ -21,7 +21,7 @@ final class ValueColumn {
     private static final double[] MAX_VALID = {2000, 105, 2000};
     private static final int MAX_SHOWN = 3;
     private static final int MAX_CACHED = 2_000;
-    /** In a scaled column, smaller "no value" codes are ignored: in tenths of a degree, 85 and -127 are ordinary temperatures. */
+    /** In a scaled column, a detected "no value" code needs this magnitude. In tenths of a degree, 85 and -127 are real readings. */
     private static final double MIN_SCALED_CODE = 900;
 
     private final ColumnSurvey column;

@@ -42,7 +42,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     private static final Pattern NUMBER = Pattern.compile("([-+]?\\d{1,5}(?:\\.\\d+)?) ?(?:h|hours?|min\\w*|s|sec\\w*)?");
     private static final Pattern WINDOWS = Pattern.compile("\\((?:UTC|GMT)[^)]*\\) *[A-Z][^/]*$|Standard Time");
     /**
-     * Matches a single timestamp with its zone. A zone in parentheses may apply to the whole file, so it is included only after a word such
+     * Matches a single timestamp with its zone. A zone in parentheses may apply to the whole file, so it is matched only after a word such
      * as "exported".
      */
     private static final Pattern MOMENT = Pattern.compile("(?<![-+\\d:])(?:\\d\\d?:\\d\\d|\\d{4}-\\d\\d-\\d\\d)[\\d:.T ]*(?:[AP]M )?"

@@ -5,12 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.payload.Ids;
 
-/**
- * A time range in which a sensor has imported rows.
- *
- * @param from the inclusive start, in epoch milliseconds
- * @param to the inclusive end, in epoch milliseconds
- */
+/** A time range in which a sensor has imported rows. Both ends are inclusive, and in epoch milliseconds. */
 public record ImportSpan(String sensor, long from, long to) {
     private static final Pattern FORM = Pattern.compile("([^,]+),(-?\\d{1,15}),(-?\\d{1,15})");
 

@@ -34,12 +34,7 @@ public final class RowSpool implements Closeable {
         return bySensor != 0 ? bySensor : Long.compare(one.nanos, other.nanos);
     };
 
-    /**
-     * One reading.
-     *
-     * @param nanos the time in epoch nanoseconds
-     * @param values the part of the payload after the time
-     */
+    /** One reading. Its time is in epoch nanoseconds, and {@code values} is the part of the payload after the time. */
     public record Entry(String sensor, long nanos, String values) {
         public long millis() {
             return Math.floorDiv(nanos, 1_000_000);

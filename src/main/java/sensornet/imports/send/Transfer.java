@@ -30,11 +30,7 @@ public final class Transfer {
         String post(String path, byte[] body) throws IOException;
     }
 
-    /**
-     * The result of {@link #send}.
-     *
-     * @param reason why the first refused row was refused, or empty if none was
-     */
+    /** The result of {@link #send}. The {@code reason} is that of the first refused row, or empty if no row was refused. */
     public record Sent(long recorded, long refused, String reason) {
     }
 

@@ -11,7 +11,7 @@ import sensornet.logbook.LogbookEvent;
  * The range of reading counters that a peer assigned while it accepted the rows of one import, and of no other import.
  *
  * @param origin the peer process that assigned the counters
- * @param upTo the inclusive end, or {@link #OPEN} until the range is closed. A crash may leave it open, but also ends the origin
+ * @param upTo the inclusive end, or {@link #OPEN}. A range that a crash leaves open cannot grow, because a restart creates a new origin
  * @param position the end of the replicated log before the first row
  */
 @Internal

@@ -46,7 +46,7 @@ final class ImportUpkeep implements Logbook.Listener {
         }
     }
 
-    /** Folds old imports if due. Call it before declaring an import, so that release 0.4.0 still sees that import as the last. */
+    /** Compacts old imports if due. Call it before declaring an import, so that hosts on 0.4.0 still see the new import as the last. */
     synchronized void fold() {
         append(() -> old.fold(wallClock.getAsLong()));
     }
@@ -55,9 +55,9 @@ final class ImportUpkeep implements Logbook.Listener {
         if (!isScheduled.getAndSet(true)) {
             executor.execute(() -> {
                 isScheduled.set(false);
-                append(old::restoreUndone); // Every host does this, since the watcher may run an earlier release.
+                append(old::restoreUndone); // Every host does this, because the watcher host may run an earlier release.
                 if (logbook.roster().isWatcher()) {
-                    fold(); // An earlier release may have accumulated unfolded imports.
+                    fold(); // An earlier release may have left many imports uncompacted.
                 }
             });
         }

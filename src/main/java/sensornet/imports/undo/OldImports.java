@@ -33,7 +33,7 @@ import sensornet.logbook.LogbookEvent;
 public final class OldImports {
     /** The id of the declaration that stands for all folded imports. */
     static final String FOLDED = "earlier";
-    /** The number of recent declarations that a fold keeps. An import has about one per 50 sensors, and usually one counter range. */
+    /** How many recent declarations a fold keeps. An import has about one declaration per 50 sensors, and usually one counter range. */
     private static final int RECENT = 200;
     private static final int FOLD_AT_EVENTS = 4 * RECENT;
     private static final int OPEN_GAPS = 1_000;
@@ -140,7 +140,7 @@ public final class OldImports {
             PastImport.all(logbook).stream().filter(past -> !past.ranges().isEmpty()).forEach(past -> lost.remove(past.id()));
         }
         List<LogbookEvent> events = lost.isEmpty() ? List.of() : read(lost::contains);
-        // Do nothing if a damaged file yields only events that are already in force, or each restore would trigger another.
+        // A damaged file may yield only events that are already in force. Restoring those would trigger another restore, endlessly.
         return events.stream().allMatch(event -> logbook.get(event.kind(), event.key()).isPresent()) ? List.of()
                 : events.stream().map(OldImports::restoreEdit).toList();
     }

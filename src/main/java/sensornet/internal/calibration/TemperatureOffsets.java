@@ -32,7 +32,6 @@ public final class TemperatureOffsets {
                     isFahrenheit ? celsius.multiply(Calibration.FAHRENHEIT_PER_DEGREE).stripTrailingZeros() : celsius));
         }
 
-        /** Returns the amount if this offset applies to the given column, or null otherwise. */
         public BigDecimal of(String wanted) {
             return column.equals(wanted) ? amount : null;
         }

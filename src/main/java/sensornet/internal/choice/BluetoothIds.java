@@ -13,12 +13,12 @@ public final class BluetoothIds {
     private BluetoothIds() {
     }
 
-    /** Whether this is a Bluetooth thermometer's id. A sensor's name defaults to its id, so passing a name detects an unnamed one. */
+    /** Whether this is a Bluetooth thermometer's id. A name defaults to the id, so pass a name to test for an unnamed thermometer. */
     public static boolean isThermometer(String id) {
         return id.startsWith("ble-") && id.matches("ble-[0-9a-f]{12}");
     }
 
-    /** Returns the count that findings and reports show instead of listing thermometers that may be forgotten or a neighbour's. */
+    /** Formats a count of unnamed thermometers. Findings and reports do not list them, since they may be forgotten or a neighbour's. */
     public static String countUnnamed(long count) {
         return count + (count == 1 ? " Bluetooth thermometer" : " Bluetooth thermometers") + " with no name or alarm rule";
     }

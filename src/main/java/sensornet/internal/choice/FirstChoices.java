@@ -125,7 +125,7 @@ public final class FirstChoices {
         return List.copyOf(doubts.values());
     }
 
-    /** Whether the key's category is full. Models count separately, so passing Bluetooth thermometers cannot crowd out sensor ids. */
+    /** Whether the key's category is full. Bluetooth models have their own limit, so passing devices cannot crowd out sensor ids. */
     private boolean isFullFor(String key) {
         long alike = logbook.all(KIND).stream()
                 .filter(event -> isTitle(event.key()) == isTitle(key) && isModel(event.key()) == isModel(key))
@@ -147,7 +147,7 @@ public final class FirstChoices {
 
     private void warnFull(String sensor, String key) {
         String what = isTitle(key) || isFields(key) ? "columns" : "ids";
-        if (!isModel(key) && warnedFull.add(what)) { // Models are already logged, and map= cannot set one.
+        if (!isModel(key) && warnedFull.add(what)) { // A Bluetooth model needs no warning: it is already logged, and map= cannot set it.
             // The logger is not a constant, because this class is loaded with the options, before logging is configured.
             LoggerFactory.getLogger(FirstChoices.class)
                     .warn("The logbook takes no more choices of {}, from that for {} on: give new sensors map=", what, sensor);

@@ -11,7 +11,7 @@ import sensornet.payload.Ids;
  * A host's claim that a probe has a given sensor id. Claims may conflict, and {@link ProbeIds} decides between them.
  *
  * @param host the host on which the probe was last seen
- * @param isSure false if the host assigned the id by position while alone, since it may not have connected to its group yet
+ * @param isSure false if a lone host derived the id from the order of its options, since it may not have reached its group yet
  * @param generation higher than that of every claim to this id or probe that the host knew of
  * @param since when the claim was first made, in epoch milliseconds
  * @param inherited the event id of a calibration left over from the id's previous probe, or empty

@@ -24,7 +24,7 @@ public final class SeenFields {
     public static final String SET_POINTS = "set_points";
     /** The list of main columns whose substitute field is so new that it may still turn out to be a set point. */
     public static final String IN_DOUBT = "in_doubt";
-    /** The list of fields that have arrived in the same message as another field that is mapped to their name. */
+    /** The list of displaced fields. A field is displaced if another field in the same message is mapped to its name. */
     public static final String DISPLACED = "displaced";
     static final String SUBJECT = "fields";
 

@@ -75,7 +75,7 @@ public record Finding(String kind, Severity severity, String subject, String tex
         return new Finding(kind, Severity.ADVICE, subject, text, remedy);
     }
 
-    /** Shared by the membership check and the alarm engine, so that their findings are identical and are listed only once. */
+    /** The membership check and the alarm engine both use this finding. Identical wording ensures that the host is listed only once. */
     public static Finding hostMissing(String host) {
         return trouble(HOST_MISSING, host, "host " + host + " is missing", "start it, or run peer retire " + host);
     }
@@ -102,7 +102,6 @@ public record Finding(String kind, Severity severity, String subject, String tex
         return new Finding(kind, severity, subject, text, remedy, maintenance, candidates, named);
     }
 
-    /** Returns the text and the remedy as one line. */
     public String line() {
         return remedy.isEmpty() ? text : text + ": " + remedy;
     }

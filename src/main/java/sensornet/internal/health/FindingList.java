@@ -15,9 +15,7 @@ public record FindingList(List<Finding> all) {
     public static final String PATH = "/findings";
     /** Twice the maximum number of open alarms, so that alarms cannot push other problems off the list. */
     private static final int MAX_LISTED = 4_000;
-    /**
-     * Finding kinds that are listed once per subject regardless of wording. Every host reports them, but releases word them differently.
-     */
+    /** Finding kinds that are listed once per subject, because hosts on different releases report them in different words. */
     private static final Set<String> ONCE_PER_SUBJECT = Set.of(Finding.BUTTONS_REFUSED, "buttons_local", Finding.DARK_LOCAL,
             "dark_stretched", "low_priority", "name_taken");
 
@@ -52,7 +50,7 @@ public record FindingList(List<Finding> all) {
         return new FindingList(all.stream().filter(finding -> finding.maintenance().isEmpty()).toList());
     }
 
-    /** Returns this list plus those findings whose combination of severity, kind and subject it does not contain yet. */
+    /** Returns this list plus the new findings. One with a listed severity, kind and subject is skipped, even if its text differs. */
     public FindingList plus(List<Finding> more) {
         Set<String> known = all.stream().map(FindingList::key).collect(Collectors.toSet());
         return new FindingList(Stream.concat(all.stream(), more.stream().filter(finding -> !known.contains(key(finding)))).toList());

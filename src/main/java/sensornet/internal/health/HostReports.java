@@ -72,7 +72,8 @@ public final class HostReports {
             refilledAt = replaces && retracts ? nextRefilledAt : refilledAt;
             rewordAt = now + REWORDING_MS;
         }
-        if (roster.isWatcher()) { // Remove departed hosts' reports. Hosts without a fixed id never return, and others report again.
+        // Remove the reports of hosts that have left, since a host without a fixed id never returns. A returning host reports again.
+        if (roster.isWatcher()) {
             logbook.all(KIND).stream().filter(report -> !roster.members().contains(report.key()))
                     .forEach(report -> logbook.append("", Edit.remove(KIND, report.key())));
         }

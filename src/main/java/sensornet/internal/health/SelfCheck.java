@@ -28,7 +28,7 @@ public final class SelfCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
     /** Consecutive failed checks that count as a stall. It is low enough to detect a hung feed before sensors appear silent. */
     private static final int STALLED_CHECKS = 3;
-    /** How long a past stall or takeover stays in the logbook: one day's checks, so that a daily summary includes it. */
+    /** The checks until a takeover, or a departed host's stall, expires. They span a day, so that a daily summary includes it. */
     private static final int KEPT_CHECKS = (int) (86_400_000 / INTERVAL_MS);
 
     private final Logbook logbook;
@@ -97,7 +97,7 @@ public final class SelfCheck {
         lapses.removeIf(lapse -> lapse.kind().equals(DegradedHosts.STALLED) && roster.keepers().contains(lapse.key()));
         List<EventId> old = lasting(lapseChecks, lapses.stream().map(LogbookEvent::id).toList(), KEPT_CHECKS);
         for (LogbookEvent lapse : lapses) {
-            // Either host's recovery clears the entry, since the host that took over may just have missed that the work was done.
+            // Either host's recovery clears the entry, because the host that took over may have failed to see that the work was done.
             if (old.contains(lapse.id()) || (justRecovered && List.of(lapse.key(), lapse.host()).contains(roster.self()))) {
                 logbook.append("", Edit.remove(lapse.kind(), lapse.key()));
             }

@@ -56,7 +56,6 @@ public sealed interface Errand {
 
     /** The data and callbacks that a sender can use while it runs an errand or sends a message. */
     interface Context {
-        /** The name of the group. */
         String group();
 
         /** The title of the group, or empty. */

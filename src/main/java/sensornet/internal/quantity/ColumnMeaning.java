@@ -67,7 +67,7 @@ public record ColumnMeaning(String column, String label, UnitOfMeasure unit, Val
 
     private static boolean isProbe(String stem, UnitOfMeasure unit) {
         TitleMeaning title = TitleMeaning.of(stem, unit.symbol());
-        // A temperature without a unit suffix is assumed to be in °C. That is wrong for names like tempf, so they are excluded.
+        // A temperature without a unit suffix is assumed to be in °C. That would be wrong for tempf, so such a name does not count.
         boolean isScaleKnown = unit != UnitOfMeasure.NONE || (title.unit().matches("c?") && !stem.matches(".*_(?:tf|id)"));
         return title.quantity() == Dimension.TEMPERATURE && title.isMeasured() && isScaleKnown && !DIFFERENCE.matcher(stem).find();
     }

@@ -19,7 +19,6 @@ public record Conversion(BigDecimal added, BigDecimal factor, BigDecimal divisor
         this(new BigDecimal(added), new BigDecimal(factor), new BigDecimal(divisor));
     }
 
-    /** Whether this conversion leaves values unchanged. */
     public boolean isIdentity() {
         return added.signum() == 0 && factor.equals(divisor);
     }

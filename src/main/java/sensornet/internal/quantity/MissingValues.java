@@ -124,8 +124,8 @@ public final class MissingValues {
     }
 
     /**
-     * Whether a number in a file is a code, given the other values in its column. A known code such as -127 counts as real if other values
-     * come close to it. A merely suspect number counts as real unless it is far from all of them.
+     * Whether a number in a file is a code, given the other values in its column. A small known code such as -127 counts as real if other
+     * values come close to it, but -9999 never does. A merely suspect number counts as real unless it is far from all other values.
      *
      * @param scale the temperature scale, such as "c" or "f", or empty for other quantities
      * @param factor the multiplier that corrects {@code others}, such as 1000 if "1,013" was parsed as 1.013 but means 1013

@@ -130,7 +130,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return new TitleMeaning(quantity, unit, qualifiers, isMeasured, part.isNamed, isMeasured && part.isWhole(title, stem, withUnit));
     }
 
-    /** Returns the qualifiers outside place names such as "High tunnel". Other words become dashes, to keep qualifiers apart. */
+    /** Returns the qualifiers, except those in a place name like "High tunnel". Other words become dashes, to keep qualifiers apart. */
     private static Stream<String> withoutPlaces(String title, Pattern stem, List<String> qualifiers) {
         Stream<String> parts = TitleWords.of(title).stream().flatMap(word -> around(stem, word).stream());
         String phrase = parts.map(part -> qualifiers.contains(part) ? part : "-").collect(Collectors.joining(" "));
@@ -179,7 +179,7 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
         return qualifiers.stream().allMatch(word -> inFront.contains(word) || mayFollowQuantity(word));
     }
 
-    /** Returns whether the unit settles the quantity. Unless a word names it, "K" may be potassium and "(C)" may be a channel. */
+    /** Whether the unit settles the quantity. In a title that names no quantity, "K" may be potassium and "(C)" may be a channel. */
     private boolean unitLeavesNoDoubt(String withUnit) {
         if (quantity == Dimension.PERCENTAGE) {
             return UnitsInText.isRelativeHumidity(withUnit);
@@ -220,8 +220,8 @@ public record TitleMeaning(Dimension quantity, String unit, List<String> qualifi
     }
 
     /**
-     * Returns whether the other column shows that this one is not a probe. Next to "Fridge", "Fridge upper" is a limit. Next to "Fridge
-     * low", "Fridge high" is a maximum.
+     * Whether the other column shows that this one is not a probe. "Fridge upper" is a limit if there is a column "Fridge", and "Fridge
+     * high" is a maximum if there is a column "Fridge low".
      */
     private boolean isExplainedBy(TitleMeaning other, List<String> place) {
         boolean isOfPlace = other.quantity == quantity && other.qualifiers.containsAll(place) && !other.qualifiers.equals(qualifiers);

@@ -49,10 +49,7 @@ public final class TitleWords {
     /** Fluids and equipment. Their temperature counts as an ordinary temperature, but their pressure is not atmospheric pressure. */
     static final Pattern MEDIUM = Pattern.compile("water|wasser|agua|eau|oil|fuel|gas|steam|coolant|tank|pump|pipe|boiler|kessel|engine"
             + "|motor|exhaust|inlet|outlet|intake|supply|return|flow|vorlauf|rucklauf|t[iy]re|blood|filter|duct|manifold|wort|beer");
-    /**
-     * Words that say where or how a value is measured. They may follow the quantity's name without changing its meaning, unlike "step" in
-     * {@code temp_step}.
-     */
+    /** Words that say where or how a value is measured, and so may follow the quantity: {@code temp_room}, but not {@code temp_step}. */
     static final Pattern PLACE = Pattern.compile("\\d+|[a-z]|(?:in|out)(?:doors?|side)?|(?:in|ex)t(?:ern[aeo]?l?|erior|erieure?)?"
             + "|innen|aussen|au\u00dfen|binnen|buiten|inne|ute|room|raum|amb|ambiente?|env|local|remote|main|probe|fuhler|sonde|ch|channel"
             + "|zone|top|bottom|left|right|front|back|fridge|freezer|refrigerator|cooler|kuhlschrank|cellar|keller|attic|garage|kitchen"

@@ -52,7 +52,7 @@ public final class UnitsInText {
         };
     }
 
-    /** Returns the column suffix of the first pressure unit in the text, such as {@code hpa}, or an empty string if there is none. */
+    /** Returns the column suffix of the text's first pressure unit, or "" if there is none. Both hPa and mbar give {@code hpa}. */
     public static String pressure(String text) {
         Matcher found = PRESSURE.matcher(text);
         if (!found.find()) {

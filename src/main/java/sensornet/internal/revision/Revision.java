@@ -13,8 +13,8 @@ import sensornet.payload.Numbers;
 import sensornet.payload.QuantityNames;
 
 /**
- * Notifies a bridge that imported rows of a sensor were undone within a time range, and gives the sensor's current reading without them.
- * The same revision may be sent any number of times.
+ * Notifies a bridge that a sensor's imported rows in a time range were undone, and gives the sensor's current reading without them. The
+ * same revision may be sent any number of times.
  *
  * @param from the start of the range, in milliseconds since 1970
  * @param to the end of the range, inclusive

@@ -1,10 +1,5 @@
 package sensornet.internal.rules;
 
-/**
- * A suggested alarm rule for a sensor.
- *
- * @param rule the rule's text, or null if no rule can be suggested
- * @param text the explanation shown to the user
- */
+/** A suggested alarm rule for a sensor. {@code rule} is null if none can be suggested, and {@code text} explains the result. */
 public record RuleSuggestion(String sensor, String name, String rule, String text) {
 }

@@ -63,8 +63,8 @@ public final class Gaps {
     }
 
     /**
-     * Returns whether the pause interrupts frequent readings that have slower ones, such as an imported logger's, on one side only. The
-     * reporting interval has then changed, so the slow readings do not make this pause normal.
+     * Returns whether the pause lies among frequent readings, with a run of slow readings (such as an imported logger's) on one side only.
+     * The reporting interval has then changed, so the slow readings do not make this pause normal.
      */
     static boolean isBesideSlowerPace(IntToLongFunction pauses, int before, int after) {
         if (Math.min(before, after) < UsualInterval.MISSED) {
@@ -124,7 +124,8 @@ public final class Gaps {
         int[] at = IntStream.rangeClosed(-1, counts.length).filter(i -> i < 0 || i == counts.length || counts[i] > 0).toArray();
         int filled = at.length - 2;
         long holes = IntStream.range(1, filled).filter(i -> at[i + 1] - at[i] > 1).count();
-        // In a dense line, one empty bucket spans over three intervals. With more holes, a bucket's readings may be a single burst.
+        // In a dense line, even one empty bucket is a gap, because it is longer than three intervals. A line with many holes is not dense,
+        // because each bucket's readings may be a single burst.
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)

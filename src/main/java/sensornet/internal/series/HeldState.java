@@ -50,7 +50,7 @@ public final class HeldState {
         return value;
     }
 
-    /** Returns whether the column reports only changes, so that any device reading shows it is alive, even before its first value. */
+    /** Whether the contact reports only changes. Any reading of its device is then a sign of life, even before the first value. */
     public boolean isHeld() {
         return canBeState && isState && repeats < POLLED_REPEATS;
     }

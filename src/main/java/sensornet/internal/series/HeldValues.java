@@ -14,7 +14,7 @@ import sensornet.internal.series.LatestProbeValues.Standing;
 public final class HeldValues {
     /** The default cap on how long a value stays in effect. It covers a daily reading on a 25-hour day, with some slack. */
     private static final long MAX_HOLD_MS = 26 * 3_600_000L;
-    /** How long a state stays in effect. A door may stay shut over the holidays, but a failed contact must show in a monthly report. */
+    /** The longest that an on/off value lasts. A door may stay shut for days, but a failed contact must show in a monthly report. */
     private static final long MAX_STATE_MS = 7 * 24 * 3_600_000L;
     /** The ring buffer's size: a power of two with room for {@link Gaps#NEIGHBOURS} readings on each side of a pause. */
     private static final int RING_SIZE = 256;
@@ -150,7 +150,7 @@ public final class HeldValues {
      * Passes all remaining readings to the sink. Nothing can be added afterwards.
      *
      * @param now the current time, which ends the pause after the last reading
-     * @param mayUpload whether a logger may still upload newer rows; if so, the final pause is not a gap within the silence limit
+     * @param mayUpload whether a logger may still upload newer rows; if so, the final pause must exceed the silence limit to be a gap
      */
     public void finish(long now, boolean mayUpload) {
         awaitsUpload = mayUpload;

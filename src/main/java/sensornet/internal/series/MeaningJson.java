@@ -19,7 +19,6 @@ public final class MeaningJson {
         return json.endObject();
     }
 
-    /** Writes the JSON object that describes one column. */
     public static void one(JsonWriter json, ColumnMeaning meaning, ValueKind kind) {
         json.beginObject().member("label", meaning.heading()).member("unit", meaning.unit().symbol()).member("kind", kind.word());
         if (kind == ValueKind.STATE) {

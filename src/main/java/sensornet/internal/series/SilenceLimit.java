@@ -1,8 +1,8 @@
 package sensornet.internal.series;
 
 /**
- * How long a sensor may go without reporting. Alarms and rule trials use {@link #millis}. The displayed sensor state, and the gaps in
- * charts, summaries and reports, use {@link #quietMs}. Times are in milliseconds.
+ * How long a sensor may go without reporting. Alarms and rule trials use {@link #millis}. The displayed sensor state uses {@link #quietMs},
+ * and the gaps in charts, summaries and reports are based on the same criteria. Times are in milliseconds.
  *
  * @param usualMs the usual time between two reports, or 0 or less while it is unknown
  * @param missedMs the time after which the sensor has missed three readings

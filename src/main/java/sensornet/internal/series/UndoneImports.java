@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/**
- * A snapshot from the logbook that identifies the rows of all undone imports.
- *
- * @param bySensor the undone rows by sensor id; sensors without any are omitted
- */
+/** A snapshot from the logbook that identifies the rows of all undone imports. Sensors without such rows are omitted. */
 public record UndoneImports(Map<String, List<Rows>> bySensor) {
     public static final UndoneImports NONE = new UndoneImports(Map.of());
 

@@ -20,8 +20,8 @@ public final class UsualInterval {
     /** Pauses whose lengths differ by at most this factor count as similar. */
     private static final int ALIKE = 3;
     /**
-     * Each usual pause extends the time that the usual interval is remembered by this many intervals. {@link #MEMORY} caps the total, in
-     * intervals or in hours, whichever is shorter.
+     * Each usual pause extends the time for which the usual interval is remembered by this many intervals. The total is capped at
+     * {@link #MEMORY} intervals or hours, whichever is shorter, but the cap is at least {@link #ALIKE} intervals.
      */
     private static final int CREDIT = 4;
     private static final int MEMORY = 24;

@@ -103,7 +103,10 @@ final class NamingHistory {
         return staying.isEmpty();
     }
 
-    /** Returns when an added probe's readings start to count: after its predecessors' last reading, or at its naming if both report. */
+    /**
+     * Returns when an added probe's readings start to count. That is normally just after the previous probe's last reading, or at the
+     * naming if both probes are reporting.
+     */
     private long start(Naming naming, SensorLife old, SensorLife target) throws IOException {
         List<Stint> others = target.stints().stream().filter(stint -> !stint.id().equals(naming.id)).toList();
         if (others.stream().allMatch(stint -> stint.to() < naming.time - HANDOVER_MS) || naming.name.equals(naming.id)

@@ -137,7 +137,7 @@ public final class PastRules {
                 quantity -> columns(quantity, before).containsKey(column))).toList();
     }
 
-    /** Returns every threshold rule that has applied to a column. Only readings earlier than {@code before} map rules to columns. */
+    /** Returns every threshold rule that has applied to a column. Readings from {@code before} on do not affect which rules match. */
     public List<Limit> limits(String column, long before) {
         Map<String, List<Span>> spans = new HashMap<>();
         List<Part> fitting = parts.stream().filter(part -> part.whole.rule().condition() instanceof Condition.Limits
@@ -168,7 +168,7 @@ public final class PastRules {
         return time -> terms.floorEntry(Math.max(first, time)).getValue().apply(time);
     }
 
-    /** Returns whether the rule was a mistake, replaced within minutes. It must not be the first rule, which applies retroactively. */
+    /** Whether the rule was replaced within minutes. Such a mistake must not count as the first rule, which applies retroactively. */
     private boolean wasCorrected(Part part, List<Part> rivals) {
         ValidityPeriod own = part.whole.validity();
         return own.to() < own.from() + SensorTimeline.AT_ONCE_MS

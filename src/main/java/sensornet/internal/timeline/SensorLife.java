@@ -139,7 +139,6 @@ public final class SensorLife {
         return began;
     }
 
-    /** Returns the history of the rules that applied to this sensor. */
     public PastRules rules() throws IOException {
         if (rules == null) {
             rules = new PastRules(timeline, this);

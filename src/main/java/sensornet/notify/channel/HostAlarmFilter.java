@@ -11,7 +11,6 @@ final class HostAlarmFilter {
     private HostAlarmFilter() {
     }
 
-    /** @param notices the notices that are about to be sent together in one message */
     static List<Notice> withoutRedundant(List<Notice> notices) {
         Set<String> unreported = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
                 .collect(Collectors.toSet());

@@ -15,9 +15,9 @@ import sensornet.notify.delivery.SendResult;
 /** Sends email to one recipient. The mail library is hidden behind {@link SmtpCall}, so it is not loaded until it is needed. */
 final class MailSender extends ReadableSender {
     private static final int MAX_BYTES = 100_000;
-    /** The attempts to send an attachment while the server defers the email. With the retry delays, they outlast greylisting. */
+    /** How many times an attachment is tried while the server defers the email. This is enough to outlast greylisting. */
     private static final int TRIES_IF_DEFERRED = 30;
-    /** The attempts to send an attachment after other failures. Some servers simply disconnect if an email is too large. */
+    /** How many times an attachment is tried after other failures. Some servers simply disconnect if an email is too large. */
     private static final int TRIES = 3;
 
     final MailAccount account;

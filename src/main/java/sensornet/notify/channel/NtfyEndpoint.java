@@ -50,7 +50,7 @@ final class NtfyEndpoint {
         authorization = other.authorization;
     }
 
-    /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name cannot be guessed without knowing this topic. */
+    /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name derives from this topic's, so it is secret too. */
     URI sibling(String suffix) {
         String name = topic + suffix;
         String unique = Notice.digest(topic) + suffix;

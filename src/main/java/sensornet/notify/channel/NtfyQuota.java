@@ -34,7 +34,7 @@ final class NtfyQuota {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Converts the reply to a publish request into a result, and updates the message count and the server's clock. */
+    /** Converts the reply to a publish request into a result. Also counts a sent message, and notes the server's time. */
     synchronized SendResult published(WebCall.Reply reply) {
         SendResult result = topic.resultOf(reply);
         offsetMs = reply.dateMs() - steadyMs();

@@ -161,7 +161,8 @@ final class NtfySender extends ReadableSender {
                 .header("X-Tags", tags.isEmpty() ? icon(message) : tags)
                 .header("X-Click", click(shown, link))
                 .header("X-Actions", buttons(message, shown, link, anyUnacked))
-                // With this id, a duplicate replaces the original on the phone. The alarm's id would let the all-clear erase the alarm.
+                // A resent message replaces its original on the phone. The alarm's id is not used, or the all-clear would replace the
+                // alarm.
                 .header("X-Sequence-ID", message.key());
     }
 
@@ -171,9 +172,8 @@ final class NtfySender extends ReadableSender {
     }
 
     /**
-     * Returns the URL that tapping the notification opens. By default, a message that needs an answer has none, so a tap opens the ntfy
-     * app, which also shows the buttons. With a link, Android would dismiss the buttons, and open a dashboard that is unreachable from
-     * home.
+     * Returns the URL that a tap on the notification opens. By default, a message that needs an answer has none, so a tap opens the ntfy
+     * app with the buttons. With a link, Android would dismiss the buttons and open the dashboard, which is unreachable from home.
      */
     private String click(ReadableMessage.Excerpt shown, String link) {
         if (!click.isEmpty()) {
@@ -214,9 +214,8 @@ final class NtfySender extends ReadableSender {
     }
 
     /**
-     * Returns the buttons as JSON, or "" for none. They contain no login, because every subscriber could read it. iOS shows the latest
-     * buttons on all notifications. So while an alarm is unacknowledged, a message without alarms gets no buttons, to keep Acknowledge
-     * visible.
+     * Returns the buttons as JSON, or "" for none. They contain no login, which every subscriber could read. While an alarm is
+     * unacknowledged, a message without alarms gets no buttons, because on iOS they would replace that alarm's Acknowledge button.
      */
     private String buttons(ReadableMessage message, ReadableMessage.Excerpt shown, String link, boolean anyUnacked) {
         List<String> alarms = shown.alarms();

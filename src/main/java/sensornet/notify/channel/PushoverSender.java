@@ -184,7 +184,7 @@ final class PushoverSender extends ReadableSender {
         return uri.resolve("receipts/" + URLEncoder.encode(emergency.receipt(), UTF_8) + rest);
     }
 
-    /** Handles an emergency message's status. An acknowledgement names the device, since {@code acknowledged_by} is a secret key. */
+    /** Handles an emergency's status. An acknowledgement is credited to the device, as {@code acknowledged_by} is a secret key. */
     private SendResult onReceipt(ServiceAnswer.Emergency emergency, Map<?, ?> json, Errand.Context context) {
         if (YES.equals(json.get("acknowledged"))) {
             String device = Notice.line(Problems.quote(json.get("acknowledged_by_device"), token, user), MAX_DEVICE);
@@ -201,7 +201,7 @@ final class PushoverSender extends ReadableSender {
                 ? SendResult.failed(result.problem(), Math.max(PAUSE_MS, result.retryAfterMs())) : result;
     }
 
-    /** Converts the reply to a result. Any 4xx, even 429, is forbidden, because Pushover blocks clients that repeat such a request. */
+    /** Converts the reply to a result. Any 4xx, even 429, gives FORBIDDEN, since Pushover blocks clients that repeat such a request. */
     private SendResult resultOf(WebCall.Reply reply, Function<Map<?, ?>, SendResult> accepted) {
         Map<?, ?> json = reply.json();
         Object status = json.get("status");

@@ -47,7 +47,7 @@ final class ReadableMessage {
         TEST("Test", "test"),
         UNRESOLVED("Alarm ended, not resolved", "ended, not resolved"),
         CLEARED("All clear", "cleared"),
-        /** A network outage. The line only explains the other lines, so the title does not count it. */
+        /** A network outage. If the message has other lines, this line only explains them, so the title does not count it. */
         OUTAGE("Network outage", ""),
         MEMO("", ""),
         SUMMARY("", "");
@@ -137,7 +137,7 @@ final class ReadableMessage {
         return memo.isSummary() ? News.SUMMARY : News.MEMO;
     }
 
-    /** Returns the lines for one subject's alarms. Every excursion gets a line, but all-clears are omitted while an alarm is open. */
+    /** Returns the lines for one subject's alarms. While one of them is open, the all-clears of the others are omitted. */
     private static List<Line> linesOf(Collection<List<Notice>> alarms, SensorLabel label) {
         List<Line> lines = new ArrayList<>();
         List<List<Notice>> open = alarms.stream().filter(alarm -> last(alarm).state() != State.CLEARED && !alarm.get(0).late()).toList();

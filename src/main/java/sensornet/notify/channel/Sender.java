@@ -27,7 +27,7 @@ public interface Sender {
     /**
      * Sends the notices in one request, and blocks for a bounded time.
      *
-     * @param notices oldest first; several only for channels that people read, and none for a ping
+     * @param notices oldest first; several only for channels that people read, and none for a routine ping
      * @param link the dashboard's URL, or empty
      */
     SendResult send(List<Notice> notices, String link);

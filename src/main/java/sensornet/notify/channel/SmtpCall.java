@@ -205,7 +205,7 @@ final class SmtpCall {
     private static final class BoundedSocket extends Socket {
         private int received;
 
-        /** Ignores the library's call on an already connected socket. The library itself would try only the server's first address. */
+        /** Does nothing if already connected. The caller connects first, since the mail library would try only one server address. */
         @Override
         public void connect(SocketAddress address, int timeoutMs) throws IOException {
             if (!isConnected()) {

@@ -14,13 +14,13 @@ import sensornet.alarm.Notice.State;
  *
  * @param replaces the messages of the alarm that ended only because this worse alarm began; empty if there is none
  * @param isForgotten whether the alarm ended so long ago that only reminders are left, written by a host that was partitioned at the time
- * @param withCopies this alarm's messages. If it is open and has a missing host or a twin, also those of the other open alarms on its
- *     subject
+ * @param withCopies this alarm's messages. For an open alarm that has a twin or is caused by a missing host, the list also has the messages
+ *     of the other open alarms on the same subject, which are duplicates raised by other hosts
  * @param twin the alarm that the other side of a network partition raised for the same silent sensor, or null
  */
 record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, boolean isForgotten, List<Seen<Notice>> withCopies,
         AlarmMessages twin) {
-    /** An alarm replaces another if it begins within this time of the other's end. The two events are written together. */
+    /** The maximum time between an alarm's unresolved end and the start of its replacement. Both events are written together. */
     private static final long REPLACE_WINDOW_MS = 5_000;
     private static final Comparator<Seen<Notice>> ORDER = Comparator.<Seen<Notice>, State>comparing(m -> m.value().state())
             .thenComparingLong(m -> m.value().number());

@@ -28,8 +28,8 @@ public record ChannelOffer(Map<String, Entry> channels, boolean checksConnection
     public static final String KIND = "channels";
 
     /**
-     * @param firstClock the logical clock at which the group first had the channel. Alarms that cleared earlier are not sent to it. When
-     *     writing an offer, 0 stands for the offer's own clock
+     * @param firstClock the logical clock at which the group first had the channel. The channel gets no alarm that cleared earlier. In a
+     *     new offer, 0 stands for the offer's own clock
      * @param traits the service and its options. The target is empty if the host runs release 0.3.0
      */
     public record Entry(ChannelSpec spec, long firstClock, ChannelTraits traits) {

@@ -74,9 +74,8 @@ final class ChannelState {
     }
 
     /**
-     * Returns the fault of each running host that cannot send on this channel, by host. Hosts normally report their own faults. The failure
-     * recorded in the turn is used for hosts that do not: older releases, and hosts that cannot try because the service demanded a long
-     * pause.
+     * Returns the fault of each running host that cannot send on this channel, by host. The last failure in the {@link Turn} is used for
+     * hosts that report no fault themselves, because they run an older release or must wait out a long pause that the service demanded.
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
@@ -167,7 +166,7 @@ final class ChannelState {
                 && wasNotifiedWhileOpen(alarm.twin())) {
             return false;
         }
-        // People get only one message about a late alarm. And a channel that got a later message does not need the RAISED one.
+        // People get only one message about an alarm that was over when it was found. No channel gets RAISED after a later message.
         boolean needless = (alarm.first().value().late() && traits.isReadByPeople()) || message.value().state() == State.RAISED;
         return !(needless && wasNotified(alarm));
     }
@@ -231,7 +230,8 @@ final class ChannelState {
         boolean isDown = isRunning() && faults.size() == hosts.size();
         String problem = taskFailure == null ? "" : taskFailure.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || (taskFailure != null && taskFailure.holdMs() >= Turn.BROKEN_HOLD_MS);
-        // While a message waits, show a failed attempt at once, because a host may hang. Only the turn records a long pause.
+        // If a message is waiting, show the last failed attempt without waiting for every host's fault, because a host may hang. Do the
+        // same during a long pause that the service demanded, which only the turn records.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
         boolean onlyTurnKnows = isLongPause || (isDown && !reportedFaults.keySet().containsAll(hosts));
         if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {

@@ -181,8 +181,8 @@ final class ConnectionCheck {
             }
             backoffMs = switch (result.verdict()) {
                 case FORBIDDEN -> DAY_MS;
-                // Back off, since repeated logins get a host banned. But a 404 may come from a proxy whose server is restarting, and a
-                // fault can hold up pings.
+                // Back off, since repeated logins get a host banned. But recheck a 404 soon: it may come from a proxy whose server is
+                // restarting, and the fault can stop the pings.
                 case REFUSED -> SendProblem.parse(result.problem()).httpStatus() == 404 ? MAX_RETRY_MS
                         : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, backoffMs * REFUSED_GROWTH));
                 default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, backoffMs * 2));
@@ -231,7 +231,7 @@ final class ConnectionCheck {
             return List.of();
         }
         Optional<SendFault> own = ownFault(offer);
-        // A briefly busy server says nothing about this host, and the test is retried, so this is not the test's result.
+        // A brief pause that a busy server asks for does not count as the test's result, because the test is retried.
         String test = send.notices().stream().filter(notice -> notice.state() == Notice.State.TEST && !Turn.isBriefPause(result))
                 .map(Notice::alarm).findAny().orElse("");
         if (!test.isEmpty()) {

@@ -29,15 +29,15 @@ final class DarkMessageTask implements BackgroundTask {
     /** The minimum interval between early renewals on a low quota. A renewal after each message would use half of the reserve. */
     private static final long LOW_QUOTA_GAP_MS = 3_600_000;
 
-    /** Maps the current steady time to the earliest time at which the group may count as healthy, which a renewal requires. */
+    /** Given the current steady time, returns the earliest time at which the group may be healthy. Renewals wait until then. */
     private final LongUnaryOperator allWellAt;
     private final KindReader<ServiceAnswer.Scheduled> reader = new KindReader<>(KIND, event -> Optional.of(
             new ServiceAnswer.Scheduled(event.field("id"), Long.parseLong(event.field("due")), Long.parseLong(event.field("renew"))))
             .filter(message -> message.id().matches("[a-z0-9-]{1,64}")));
     private List<Seen<ServiceAnswer.Scheduled>> scheduled = List.of();
     /**
-     * The steady time of the next renewal, by target. A host that is new to the task has no entry and renews at once, because it cannot
-     * trust its wall clock for the age of the message.
+     * The steady time of the next renewal, by target (the topic's fingerprint). A host that is new to the task has no entry and renews at
+     * once, because it cannot trust its wall clock for the age of the message.
      */
     private final Map<String, Long> renewAt = new HashMap<>();
     /** The steady time at which this host began its last successful renewal, by target. */

@@ -24,11 +24,10 @@ import sensornet.notify.delivery.SendResult.Verdict;
 /**
  * Decides which notifications this host sends, and when. On each channel, the host with the {@link Turn} sends the messages that the
  * logbook does not show as sent, and records them. If sending fails, that host passes the turn on. If it stalls, the next host takes over.
- * All essential state is in the logbook, so any host may fail.
+ * All essential state is in the logbook, so any host may fail. An instance serves one run of a peer.
  *
  * <p>Not thread-safe. Call {@link #step} at startup, after each logbook event, after {@link #finished}, and at {@link Step#wakeAt}. Also
- * call it when the logbook's {@link Roster} changes: the current members, whether the group has its quorum, or whether this member has
- * caught up.
+ * call it when the {@link Roster} changes (the members, the quorum, or whether this member has caught up).
  */
 public final class Delivery {
     /** The delay before retrying a write to a full logbook. */
@@ -65,7 +64,7 @@ public final class Delivery {
     /**
      * A request that the caller must start now. Report its result with {@link #finished}.
      *
-     * @param notices the messages to send, oldest first; empty for a ping or an errand
+     * @param notices the messages to send, oldest first; empty for a routine ping or an errand
      * @param stillOpen reminders of open alarms to include; they are not recorded as sent
      * @param errand the background request to make instead of sending notices, or null
      */
@@ -80,8 +79,6 @@ public final class Delivery {
     }
 
     /**
-     * Creates the delivery logic for one run of a peer.
-     *
      * @param silenced whether the alarm with the given id is currently acknowledged or snoozed
      * @param recording whether the group is recording readings, ignoring the quorum, which this class checks itself
      */
@@ -89,7 +86,7 @@ public final class Delivery {
         this(logbook, own, Map.of(), silenced, recording);
     }
 
-    /** @param traits the channels' traits, by channel id. Only channels with traits run background tasks and connection checks */
+    /** @param traits the traits by channel id. A channel in {@code own} without traits runs no background tasks or checks */
     public Delivery(Logbook logbook, List<ChannelSpec> own, Map<String, ChannelTraits> traits, Predicate<String> silenced,
             BooleanSupplier recording) {
         this.logbook = logbook;
@@ -281,7 +278,7 @@ public final class Delivery {
         timer.lookAgainAt(takeoverAt);
         if (timer.isDue(takeoverAt) && unrecorded.isEmpty()) {
             handTurnTo(local, channel, self, timer);
-            // Mark the other host as degraded only if it clearly stalled. Hosts may disagree on what can wait, and on backoff times.
+            // Mark the other host as degraded only for a clear stall, since hosts may disagree on what can wait and on backoff times.
             if (channel.isUrgent(due) && !channel.rotation.isFailing()) {
                 String idleHost = channel.rotation.sender().host();
                 append(List.of(DegradedHosts.relieved(idleHost, self.host(), "a message to " + local.spec.id())), timer);

@@ -83,7 +83,7 @@ record DeliveryDecision(Reason reason, long from) {
         if (channel.wasNotified(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
             return false;
         }
-        // A late alarm is already over and cannot be acknowledged. If all channels have a delay, skip it, or nobody is notified.
+        // A late alarm is over and cannot be acknowledged. If every channel has a delay, skip the delay so that somebody is notified.
         return !alarm.first().value().late() || route.named().stream().anyMatch(named -> route.delayOf(named) == 0);
     }
 }

@@ -143,7 +143,7 @@ public final class DeliveryState {
         return host.equals(roster.self()) || roster.keepers().contains(host);
     }
 
-    /** Returns whether a host is absent. Only hosts that offer a channel, or that an open alarm reports as missing, are known. */
+    /** Returns whether any host is absent. It considers only hosts that offer a channel or that an open alarm reports as missing. */
     boolean hasMissingHosts() {
         return !missing.isEmpty() || offers.stream().anyMatch(offer -> !isRunning(offer.host()));
     }
@@ -223,8 +223,8 @@ public final class DeliveryState {
     }
 
     /**
-     * Returns a receipt for each channel that the message is for, or an empty list if the key is unknown. A test also gets a receipt for
-     * each host whose check has failed or is pending.
+     * Returns a receipt for each channel that the message is for, or an empty list if the key is unknown. Once a test is sent, it also gets
+     * a receipt for each other host that has failed or has yet to check its connection.
      */
     public List<Receipt> receipts(String key) {
         for (AlarmMessages alarm : alarms) {

@@ -24,7 +24,7 @@ import sensornet.notify.Phone;
 
 /** Sends a {@link Drill} to each channel with buttons, ignoring escalation delays, and records which phones it was sent to. */
 final class DrillTask implements BackgroundTask {
-    /** How long a drill may still be sent, as when the server is down. A much later drill would come at a time nobody chose. */
+    /** How long a delayed drill may still be sent. Any later, it would arrive at a time that nobody chose. */
     private static final long SEND_WINDOW_MS = 3_600_000;
     /** The interval between the messages to two phones. A server may accept a burst but push only its first messages. */
     private static final long SPACING_MS = 60_000;
@@ -107,7 +107,7 @@ final class DrillTask implements BackgroundTask {
 
     @Override
     public Optional<Errand> next(LocalChannel local, DeliveryState state, StepTimer timer) {
-        local.quotaWantedAt = drill.at(); // An escalation channel's quota figure may be months old.
+        local.quotaWantedAt = drill.at(); // Refresh the quota: an escalation channel may not have queried it for months.
         if (local.quotaCheckedAt < drill.at() || !maySend(local, state) || !isNext(local, state, timer)) {
             return Optional.empty();
         }

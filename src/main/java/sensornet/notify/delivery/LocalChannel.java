@@ -76,7 +76,7 @@ final class LocalChannel {
         return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rotation.backsOffUntil()));
     }
 
-    /** Returns when the host may try the message. A refused message is retried when its age has doubled, a forbidden one never. */
+    /** Returns when the host may try the message. After a refusal the wait grows with the message's age; a forbidden one is not retried. */
     private static long tryAt(Due message, ChannelState channel, Seen<ChannelOffer> self) {
         Seen<SendRecord> refusal = channel.refusal(message.notice(), self);
         if (refusal == null) {

@@ -16,7 +16,7 @@ final class LocalChannels {
     /** The channel of each running request. The channel id is not enough, since a person keeps it when getting a new topic. */
     private final Map<Delivery.Send, LocalChannel> inFlight = new IdentityHashMap<>();
 
-    /** @param traits the channels' traits, by channel id. Options without traits run no background tasks or connection checks */
+    /** @param traits the traits by channel id. A channel without an entry runs no background tasks or connection checks */
     LocalChannels(List<ChannelSpec> own, Map<String, ChannelTraits> traits, TaskScheduler errands) {
         this.errands = errands;
         for (ChannelSpec spec : own) {
@@ -31,7 +31,6 @@ final class LocalChannels {
         return options;
     }
 
-    /** Returns the channel with the given id, or null if this host does not have it. */
     LocalChannel get(String id) {
         return options.getOrDefault(id, people.get(id));
     }

@@ -50,7 +50,7 @@ final class MemoTask implements BackgroundTask {
      * @param validMs the age after which the update is no longer sent
      */
     private record Update(String title, String alarm, String mark, String version, String line, long validMs) {
-        /** Reuses the event's text, which has the value when acknowledged. The comment goes first, where phones do not truncate it. */
+        /** Builds the line from the alarm's text at the time of acknowledgement. The comment goes first, so phones do not truncate it. */
         static Optional<Update> ofAcknowledgement(LogbookEvent event) {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
@@ -149,8 +149,8 @@ final class MemoTask implements BackgroundTask {
     }
 
     /**
-     * Drops acknowledgements when only the quota's reserve for alarms is left, since each costs a message on every topic. "Still open"
-     * updates are kept, since they cost only one message a day.
+     * Drops "Acknowledged" updates when only the quota's reserve for alarms is left, since each costs a message on every topic. "Still
+     * open" updates are kept, since they cost only one message a day.
      */
     private static List<Seen<Update>> affordable(LocalChannel local, List<Seen<Update>> updates) {
         boolean hasQuota = local.throttle.quotaLeft >= RESERVE;

@@ -73,12 +73,12 @@ final class PersonCheck {
         return test.first().value().to().isEmpty();
     }
 
-    /** Returns whether the base channel's result is recent enough. A test of all channels produces a new result, so it waits for that. */
+    /** Returns whether the base channel's result is recent enough for the test. A test of all channels requires a new result. */
     private boolean canAnswer(AlarmMessages test) {
         return base.hasResultFor(test.first().at(), isForAll(test) ? 0 : FRESH_MS);
     }
 
-    /** Answers the tests that need no separate check with the base channel's result, since a test waits for every host. */
+    /** Uses the base channel's result to answer the tests that need no separate check. A test waits for every host's answer. */
     List<Edit> answerTests(DeliveryState state, long offer, long now) {
         if (needsOwnCheck()) {
             return List.of();

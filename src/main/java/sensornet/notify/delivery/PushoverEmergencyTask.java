@@ -16,8 +16,8 @@ import sensornet.notify.delivery.ChannelSpec.Kind;
 
 /**
  * Synchronizes acknowledgements with Pushover, which repeats a {@code priority=emergency} message until it is acknowledged in the app. This
- * task polls every five seconds for that, because it also acknowledges the Sensornet alarm. Conversely, the task stops the repeats once all
- * alarms of the message are acknowledged, snoozed or cleared in Sensornet.
+ * task polls Pushover every five seconds, because an acknowledgement there also applies to the Sensornet alarm. Conversely, the task stops
+ * the repeats once all alarms of the message are acknowledged, snoozed or cleared in Sensornet.
  */
 final class PushoverEmergencyTask implements BackgroundTask {
     private static final String KIND = "notify.emergency";

@@ -32,9 +32,9 @@ final class Routing {
     record Route(List<ChannelState> named, List<String> lost, List<ChannelState> standIns, long graceMs, Set<String> delivered) {
 
         /**
-         * Returns the channel's effective delay in milliseconds. A {@link Person}'s delay lets the owner respond first, so if the alarm
-         * goes only to such people, the earliest of them is notified at once. A {@code --notify} channel keeps its {@code after=}, since it
-         * may be a siren.
+         * Returns the channel's effective delay in milliseconds. A {@link Person}'s delay lets the owner respond first. So if the alarm
+         * goes only to people's channels, the one with the shortest delay is notified at once. A {@code --notify} channel keeps its
+         * {@code after=}, since it may be a siren.
          */
         long delayOf(ChannelState channel) {
             boolean isFirst = named.stream().allMatch(other -> other.isPerson

@@ -16,7 +16,6 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
         this(verdict, problem, retryAfterMs, null);
     }
 
-    /** Creates a successful result with the service's answer. */
     public SendResult(ServiceAnswer answer) {
         this(Verdict.SENT, "", 0, answer);
     }
@@ -48,7 +47,6 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
         return new SendResult(Verdict.FORBIDDEN, problem, 0);
     }
 
-    /** Returns whether the server answered HTTP 429, Too Many Requests. */
     boolean isRateLimited() {
         return SendProblem.parse(problem).httpStatus() == 429;
     }

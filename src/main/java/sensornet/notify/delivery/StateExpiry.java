@@ -7,8 +7,8 @@ final class StateExpiry {
     /** The state is reused for 1 ms per this many alarms, even if new messages arrive. For example, 500 alarms give 50 ms. */
     private static final int ALARMS_PER_MS = 10;
     /**
-     * How long the state may be reused while an unchanged burst is sent, which may delay new background tasks. It is needed on slow hosts,
-     * where a single step outlasts the normal reuse time.
+     * How long the state may be reused while a burst is being sent and no new messages arrive. This may delay new background tasks, but on
+     * a slow host a single step outlasts the normal reuse time.
      */
     private static final long BURST_MS = 1_000;
 

@@ -18,9 +18,7 @@ record IioQuirks(String chip) {
      * equally small scale that does mean millidegrees.
      */
     private static final Pattern DEGREES = Pattern.compile("hts221|mpl3115|hp206c|hdc302.|lps(?:331ap|25h|001wp)");
-    /**
-     * The threshold between the two units: affected chips have a scale of at most 0.0625 in degrees or percent, but above 1 in thousandths.
-     */
+    /** Separates the two units: an affected chip's scale is at most 0.0625 in degrees or percent, but above 1 in thousandths. */
     private static final BigDecimal LARGEST_STEP = new BigDecimal("0.1");
     private static final BigDecimal MAX_KILOPASCALS = BigDecimal.valueOf(200);
     private static final BigDecimal ICP10100_OFFSET = BigDecimal.valueOf(-45_000);

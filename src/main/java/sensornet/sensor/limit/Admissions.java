@@ -28,7 +28,7 @@ final class Admissions {
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
     private static final int WINDOW_DIVISOR = 20;
     private static final int JOINING_WINDOW_DIVISOR = 1000;
-    /** While the group is unreachable, at least this many new ids may be pending before a source blocks. */
+    /** After a wait for the group has timed out, at least this many new ids may be pending before a source blocks again. */
     private static final int MIN_STALLED_WINDOW = 100;
     /** The pause between directory listings, as a multiple of the time that the last listing took. */
     private static final int PAUSE_FACTOR = 10;

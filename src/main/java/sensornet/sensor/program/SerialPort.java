@@ -10,7 +10,7 @@ public record SerialPort(String device, int baud) {
     private static final List<String> RATES = List.of("300", "600", "1200", "1800", "2400", "4800", "9600", "19200", "38400", "57600",
             "115200", "230400", "460800", "500000", "576000", "921600", "1000000", "1500000", "2000000", "3000000");
 
-    /** @throws IllegalArgumentException with a one-line message, if the device is missing or the baud rate is unsupported */
+    /** @throws IllegalArgumentException with a one-line message, if the baud rate is unsupported or no device precedes it */
     public static SerialPort parse(String argument) {
         int at = argument.lastIndexOf('@');
         if (at <= argument.lastIndexOf('/')) {

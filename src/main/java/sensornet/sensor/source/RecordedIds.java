@@ -55,7 +55,6 @@ public record RecordedIds(Path directory) {
         }
     }
 
-    /** Lists the directory and returns all recorded sensor ids. */
     public Set<String> list() throws IOException {
         Set<String> ids = new HashSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

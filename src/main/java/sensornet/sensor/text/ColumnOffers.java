@@ -45,7 +45,7 @@ final class ColumnOffers {
         /** The rank of fields in nested objects and of internal temperatures. Among these, the first field wins. */
         NONE,
         /**
-         * The ranks of titles. Examples, in order: {@code t} beside a humidity, {@code Box temp}, {@code Temperatur}, {@code current_temp}.
+         * The ranks of titles, such as (in order) {@code t} beside a humidity, {@code Box temp}, {@code Temperatur}, {@code current_temp}.
          */
         LETTER, PLACED, PLAIN, CURRENT,
         /** The ranks of known names. Examples, in order: {@code air_pressure}, {@code temp_f}, {@code temp}, {@code temperature_c}. */
@@ -69,9 +69,7 @@ final class ColumnOffers {
             return field.meaning().name();
         }
 
-        /**
-         * Returns whether this field is the other's set point, like a thermostat's {@code temperature} beside {@code current_temperature}.
-         */
+        /** Returns whether this field is the other's set point, like {@code temperature} beside {@code current_temperature}. */
         boolean isSetPointOf(Offer other) {
             boolean mayBePair = reason != Reason.TITLE && other.reason == Reason.TITLE && other.isFor(unit.quantity());
             return mayBePair && other.title().qualifiers().size() == 1 && other.title().hasQualifier(MEASURED_WORD)

@@ -30,7 +30,7 @@ final class FieldMeanings {
         return isLong ? Meaning.of(path, leaf) : byName.computeIfAbsent(new Name(path, leaf), name -> Meaning.of(path, leaf));
     }
 
-    /** Returns the field's learned meaning, or else that of its name. {@code sensor} is null if it is not identified yet. */
+    /** Returns the field's learned meaning, or else the meaning of its name. {@code sensor} is null until the sensor is identified. */
     Meaning of(String sensor, Field field) {
         Meaning learned = sensor == null ? shared.get(field.path()) : bySensor.get(new SensorField(sensor, field.path()));
         return learned == null ? of(field.path(), field.name()) : learned;

@@ -9,7 +9,7 @@ import java.util.NoSuchElementException;
  * class replaces the value with {@code "..."}. The other fields of the point are kept.
  */
 final class InfluxBatch implements Iterator<String> {
-    /** The longest quoted value that is kept. A longer one cannot be a number, a state or an id. */
+    /** A quoted value of this length or more is replaced, since it cannot be a number, a state or an id. */
     private static final int MAX_TEXT_LENGTH = 256;
 
     private final String text;

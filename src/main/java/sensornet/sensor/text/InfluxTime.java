@@ -11,7 +11,7 @@ final class InfluxTime {
     private static final int NANO_DIGITS = 9;
     private static final int MILLI_DIGITS = 3;
     /**
-     * The guessed unit (s, milli, micro, nano), indexed by a timestamp's number of digits and chosen to give a date from 1973 on. Fewer
+     * The guessed unit (s, milli, micro, nano), indexed by a timestamp's number of digits. The guess is right for dates after 1973. Fewer
      * than nine digits mean nanoseconds, the protocol's default.
      */
     private static final String UNITS = "nnnnnnnnnssmmmuuunnn";

@@ -336,7 +336,7 @@ final class JsonShapes {
         return !items.isEmpty() && JsonNames.hasMainQuantity(overrides().mapped.of(items, scope::below), true);
     }
 
-    /** Returns whether the sender itself reports this quantity. If so, it keeps the column, as a listed value may be a limit. */
+    /** Returns whether the sender itself reports this quantity. Its own value then keeps the column: a listed one may be a limit. */
     private boolean senderHasQuantity(String title) {
         Unit listed = JsonNames.meaning(title).unit();
         return listed != null && ownValues.stream().filter(each -> !ColumnOffers.isOfElectronics(each.path()))
@@ -344,7 +344,7 @@ final class JsonShapes {
                 .anyMatch(own -> own != null && own.quantity() == listed.quantity());
     }
 
-    /** Each item needs a device or a time. A time is not enough if the sender has its own values: the list may be a forecast. */
+    /** Returns whether the items are readings. If the sender has its own values, a list without devices may be just a forecast. */
     private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
         List<Map<?, ?>> items = overrides.mapped.of(sent, scope::below);
         if (!READINGS_KEY.matcher(lastKey(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
@@ -359,7 +359,7 @@ final class JsonShapes {
         return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hasUnreadableTime(item));
     }
 
-    /** Returns whether the item has a time in an unsupported form. Using the arrival time for such an item would be wrong. */
+    /** Returns whether an item without a recognised time seems to have one in another form, so the arrival time would be wrong. */
     private static boolean hasUnreadableTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));

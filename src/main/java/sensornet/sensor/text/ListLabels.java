@@ -58,7 +58,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         return found;
     }
 
-    /** Returns whether {@code drop} overrides {@code map} for the key. Only a sensor's own map beats a source-wide drop. */
+    /** Returns whether {@code drop} overrides {@code map} for the key. The drop wins, unless it is source-wide and the map is not. */
     private boolean isOverruled(String key, String path) {
         boolean isMapMoreSpecific = isDropped(sourceRules, key, path) && !isMapped(sourceRules, key, path);
         return isDropped(senderRules, key, path) && !isMapMoreSpecific;

@@ -181,10 +181,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
         return name.endsWith("voltage") ? "V" : "";
     }
 
-    /**
-     * Returns all values in the list, or an empty list if no item is a name-value pair. Values in the list's other items, such as a battery
-     * level, are included.
-     */
+    /** Returns the list's name-value pairs and other values, such as a battery level. The result is empty if no item is a pair. */
     static List<ListedValue> allOf(List<Map<?, ?>> items) {
         List<ListedValue> plain = items.stream().map(item -> of(item, false)).filter(Objects::nonNull).toList();
         boolean repeats = plain.stream().map(each -> Arrays.asList(each.origin(), each.context(), each.title())).distinct().count()

@@ -179,7 +179,7 @@ final class MainColumns {
         return setPoints.measuredField(slot.sensor, slot.quantity, wanted);
     }
 
-    /** Bars titles from the column once a plain name has filled it. A nested probe may still fill it in lines without that name. */
+    /** Bars fields that qualify only by title, once a plain name has filled the column. A nested probe remains the fallback. */
     private void closeToTitles(Slot slot, Chosen before) {
         if (before == null || (before.reason != Reason.INNER_NAME && !before.name.isEmpty())) {
             chosen.put(slot, NO_TITLE);

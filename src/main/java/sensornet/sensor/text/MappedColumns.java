@@ -26,7 +26,7 @@ final class MappedColumns {
      */
     private final Map<String, Map<String, String>> noted = BoundedMap.of(MAX_NAMES);
     private final Map<String, String> columns = BoundedMap.of(MAX_NAMES);
-    /** Counts the lines since the mapped field last arrived in which another field got a numbered name, by sensor and column. */
+    /** The number of lines passed to {@link #noteNumbered} since the mapped field last arrived, by sensor and reserved column. */
     private final Map<String, Integer> numberedLines = BoundedMap.of(MAX_NAMES);
 
     MappedColumns(KeptColumns kept) {
@@ -90,7 +90,7 @@ final class MappedColumns {
                 || (kept.extraColumns(id).contains(name) && line.stream().noneMatch(each -> isDerivedFrom(each, name)));
     }
 
-    /** Returns whether the column may result from renaming, converting or numbering this field, rather than from a sent name. */
+    /** Returns whether the parser may have derived the column's name from this field, for example by appending "_c" or "_2". */
     private static boolean isDerivedFrom(NamedField field, String column) {
         String name = field.meaning().name();
         return ChosenTitle.COLUMNS.contains(name) ? column.equals(name + "_2") : List.of(name, name + "_c", name + "_hpa").contains(column);

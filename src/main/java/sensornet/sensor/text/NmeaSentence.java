@@ -123,10 +123,7 @@ final class NmeaSentence {
         return NUMBER.matcher(cell).matches() ? new BigDecimal(cell).movePointRight(places).toPlainString() : cell;
     }
 
-    /**
-     * Converts a cell to °C, using the unit in the next cell. An unknown unit gives a non-numeric text, so that the value is later skipped
-     * and reported.
-     */
+    /** Converts a cell to °C, using the unit in the next cell. An unknown unit gives non-numeric text, which is reported later. */
     private String celsius(int index) {
         String number = shifted(index, 0);
         Unit unit = Unit.of(Quantity.TEMPERATURE, cell(index + 1).toLowerCase(Locale.ROOT));

@@ -20,7 +20,7 @@ final class NumberedProbes {
     private static final Pattern SERIAL = Pattern.compile("\\p{XDigit}[\\p{XDigit}:-]{5,22}");
     private static final Pattern NUMBERED = Pattern.compile("(?=.{1,60}$).*\\d.*");
     private static final int MAX_PROBES = 30;
-    /** Limits logbook writes per sensor until a restart. Two devices with one sensor id would keep replacing each other's probe. */
+    /** The maximum logbook writes per sensor since startup. Two devices with one id would otherwise swap their probe forever. */
     private static final int MAX_WRITES = 2 * MAX_PROBES;
 
     private final KeptColumns kept;

@@ -31,10 +31,7 @@ final class SenmlPack {
                         && records.stream().allMatch(each -> LABELS.containsAll(each.keySet()))));
     }
 
-    /**
-     * Converts the format of SenML drafts and LwM2M, which has base values next to a list {@code e}, into one list of records. Other
-     * messages are returned unchanged.
-     */
+    /** Converts a draft SenML or LwM2M message, with base values beside a list {@code e}, to one list. Others are unchanged. */
     static Map<?, ?> withoutEnvelope(Map<?, ?> message) {
         if (!(message.get("e") instanceof List<?> records) || (!message.containsKey("bn") && !message.containsKey("bt"))) {
             return message;

@@ -159,7 +159,10 @@ final class SetPoints {
         kept.endDoubt(id, SeenFields.SUBSTITUTES + quantity.column);
     }
 
-    /** Counts a line that has only a set point. Reports a finding if this continues, as another device may be using the id. */
+    /**
+     * Counts a line that has only a set point. Reports a finding after a few such lines, as another device may be using the id, or at once
+     * if the field is not a confirmed set point.
+     */
     void noteAlone(String id, Offer setPoint, List<NamedField> line, FieldRules wanted) {
         Quantity quantity = setPoint.unit().quantity();
         String expected = expectedField(id, setPoint, wanted);

@@ -9,7 +9,7 @@ import sensornet.base.BoundedMap;
 final class SignalKIds {
     static final String SELF = "vessels.self";
 
-    /** The prefix of a server's own vessel if it has no MMSI (a ship's radio id). Vessels received by AIS always have an MMSI. */
+    /** The id prefix of a server's own vessel if it has no MMSI (a ship's radio id). Vessels received by AIS always have an MMSI. */
     private static final String UUID_PREFIX = "vessels.urn:mrn:signalk:uuid:";
     private static final int MAX_PATHS = 3000;
     private static final int MAX_SOURCES = 16;

@@ -18,7 +18,7 @@ import sensornet.sensor.source.Texts;
 final class TableChecks {
     static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
 
-    /** The minimum size of a suspected header. A table without a header has five columns, and a row number may have no title. */
+    /** The fewest titles in a suspected header: the five default columns, minus a row number, which may have no title. */
     private static final int MIN_TITLES = 4;
     private static final Pattern TITLE = Pattern.compile("#?|(?!\\d+[-./:]\\d|(?i:nan|null)$).*\\p{L}.*|%");
     private static final Pattern UNIT = Pattern.compile(".*(?:[\u00b0\u00ba][CF]|[(\\[]%|[\u2103\u2109]).*");

@@ -34,7 +34,7 @@ public final class TextReadings {
     public record BadLine(int number, String reason) {
     }
 
-    /** The outcome of parsing a text. Lines without a number, duplicates and out-of-range values are in neither list. */
+    /** The outcome of parsing a text. Lines without a numeric value, duplicates and out-of-range values appear only in the log. */
     public record Result(List<Reading> readings, List<BadLine> bad) {
         public Result {
             readings = List.copyOf(readings);
@@ -65,7 +65,7 @@ public final class TextReadings {
      */
     public Result lines(String sensor, String text) {
         if ((!text.isEmpty() && text.indexOf('\n') < 0 && text.indexOf('\r') < 0) || isOneMessage(text)) {
-            return read(sensor, List.of(text), parser::reading); // Most requests are one line, which is not worth the cost of a stream.
+            return read(sensor, List.of(text), parser::reading); // Most requests have one line, so skip the cost of splitting.
         }
         String first = text.stripLeading().lines().findFirst().orElse("").strip();
         boolean isObject = first.startsWith("{") && !first.endsWith("}") && text.stripTrailing().endsWith("}");
@@ -138,7 +138,7 @@ public final class TextReadings {
         return all;
     }
 
-    /** Returns whether the reading has a main quantity, or an extra temperature or value with a unit, ignoring device status. */
+    /** Returns whether the reading has a main quantity, another temperature, or a value with a unit. Device status is ignored. */
     private static boolean isSurelyMeasured(Reading reading) {
         boolean hasMain = !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty();
         return hasMain || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);

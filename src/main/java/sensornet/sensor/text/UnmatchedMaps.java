@@ -10,7 +10,7 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
-/** Logs each sensor-specific {@code map} option that matches no field in the first line after startup. Not thread-safe. */
+/** Logs each sensor-specific {@code map} that matches no field in that sensor's first line after startup. Not thread-safe. */
 final class UnmatchedMaps {
     private static final int MAX_SHOWN = 30;
 

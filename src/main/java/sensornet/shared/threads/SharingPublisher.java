@@ -21,7 +21,7 @@ final class SharingPublisher implements AutoCloseable {
     private final String self;
     private final Logbook logbook;
     private final OwnClaims claims = new OwnClaims();
-    /** A separate rate limit for source failures, so that frequent minor changes, such as passing cars, do not delay them. */
+    /** A separate rate limit for declaring source failures, so that frequent minor changes to the claims do not delay them. */
     private final WritePace failurePace = new WritePace();
     private final WritePace updatePace = new WritePace();
     private boolean hears;
@@ -58,8 +58,8 @@ final class SharingPublisher implements AutoCloseable {
     }
 
     /**
-     * Rechecks the declaration after a view or logbook change. A changed kind of source skips the batching delay, because the hosts' ranks
-     * depend on it.
+     * Rechecks the declaration after a view or logbook change. A change to {@link #hears} or {@link #polls} skips the batching delay,
+     * because the hosts' ranks depend on these flags.
      */
     synchronized void review() {
         if (!isRunning || !logbook.roster().caughtUp()) {

@@ -27,7 +27,7 @@ import sensornet.store.log.Holes.Hole;
 final class GrowingRepair extends HoleRepair {
     enum Result {
         NOT_REPAIRED,
-        /** Every restored line was verified by its checksum or its remaining text. */
+        /** Every restored line matches the damaged line in either its checksum or its text. */
         EXACT,
         /** A hole could not be verified. A view mark, or entries not yet written to the CSV files, may be lost. */
         INEXACT
@@ -41,7 +41,7 @@ final class GrowingRepair extends HoleRepair {
     private boolean extraFieldsDeclared;
     /** The last sequence number of the latest hole. That entry has a CSV row, so it was committed. */
     private long committed;
-    /** The offset that {@link #mark} adds to a leader's incarnation. It starts at 0 and grows with each unverified hole. */
+    /** The amount that {@link #mark} adds to a leader's incarnation to make view ids unique. Each unverified hole increases it. */
     private long shift;
 
     private GrowingRepair(Disk disk, Base before, SideFile file, DiskFile old) {

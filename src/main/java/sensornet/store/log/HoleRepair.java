@@ -54,7 +54,7 @@ abstract class HoleRepair {
     void onRun(Run run) {
     }
 
-    /** Returns a placeholder origin unique to these readings and their position, so deduplication cannot confuse them with others. */
+    /** Returns a placeholder origin unique to these readings and their position, so that they are not mistaken for duplicates. */
     static Identity standIn(long first, long hashBefore, byte[][] payloads) {
         long all = hashBefore;
         for (byte[] payload : payloads) {

@@ -55,7 +55,7 @@ final class SealedRepair extends ProvenRepair {
         }
     }
 
-    /** Returns the first readable file header after {@code part}. Its hash verifies the repair. */
+    /** Returns the first readable file header after {@code part}, whose hash verifies the repair, or null if there is none. */
     private static Base proof(Disk disk, Part part, JournalNumbers numbers) throws IOException {
         for (Part later : SealedFiles.among(disk.list())) {
             Base head = later.first() > part.last() && later.last() <= numbers.start() ? Heads.at(disk, later.first()) : null;
@@ -89,7 +89,7 @@ final class SealedRepair extends ProvenRepair {
         }
     }
 
-    /** Reads a sealed file, and returns empty lines for a damaged block. A missing file, or one whose index is lost, reads as empty. */
+    /** A view of a sealed file in which a damaged block reads as blank lines. A missing file, or one with no index, has size 0. */
     private static final class IntactBlocks extends ReadOnlyFile {
         private final SealedFile file;
 

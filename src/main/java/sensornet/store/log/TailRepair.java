@@ -25,7 +25,7 @@ final class TailRepair {
     private final CsvPayloads rows;
     /** The sequence number at which {@link #nextRows} continues. */
     private long next;
-    /** Whether the previous sequence number has a CSV row. */
+    /** Whether the sequence number just before {@link #next} counts as having a CSV row. */
     private boolean followsRow;
     /** The last sequence number before the first gap. Later rows are renumbered. */
     private long unmoved;
@@ -74,10 +74,7 @@ final class TailRepair {
         return OptionalLong.of(tail.unmoved);
     }
 
-    /**
-     * Returns whether any sensor's readings after entry {@code last} span more than an hour. Each sensor is checked separately, since their
-     * clocks may differ.
-     */
+    /** Returns whether one sensor's readings after {@code last} span over an hour. Sensors are not mixed, as clocks may differ. */
     static boolean isMoreThanAPowerCut(Journal journal, long last) throws IOException {
         Map<String, LongSummaryStatistics> times = new HashMap<>();
         journal.forEachReading(last + 1, journal.last(),

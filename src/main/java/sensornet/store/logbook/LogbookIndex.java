@@ -91,7 +91,8 @@ final class LogbookIndex implements Past.Indexed {
 
         /** Indexes newly appended lines. Stops before a damaged line, since a repair may replace it with an event. */
         synchronized Covered<T> extend(FileChannel channel) throws IOException {
-            DiskFile file = new FileView(channel).salvaged(); // Created under the lock, so it covers all that other queries indexed.
+            // Create the view under the lock, or it could end before lines that another query has already indexed.
+            DiskFile file = new FileView(channel).salvaged();
             if (last != null && !last.isIn(file)) {
                 known.clear();
                 last = null;

@@ -40,7 +40,7 @@ public final class TrustedClock {
     private final Journal journal;
     private final LongSupplier nanos;
     private final List<Arrival> arrivals = new ArrayList<>();
-    /** The last sequence number at startup. Later entries cannot validate the clock, because their timestamps may come from it. */
+    /** The last sequence number at startup. Later entries cannot validate the wall clock, as it may have supplied their times. */
     private long lastAtStart;
     private boolean loaded;
     private long advancedAt;
