@@ -170,12 +170,12 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         synchronized (watcher) {
             board = watcher.board(thread.now());
         }
-        String trouble = thread.lastFailure();
-        if (trouble == null) {
+        String failure = thread.lastFailure();
+        if (failure == null) {
             return board;
         }
         List<String> troubles = new ArrayList<>(board.troubles());
-        troubles.add(logbook.roster().self() + ": " + trouble);
+        troubles.add(logbook.roster().self() + ": " + failure);
         return new AlarmBoard(board.rules(), board.alarms(), board.snoozes(), board.quiet(), board.retired(), troubles,
                 board.unwatched(), board.withinLimits(), board.silenceLimits(), board.names());
     }

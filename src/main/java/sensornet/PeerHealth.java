@@ -148,11 +148,11 @@ final class PeerHealth implements AutoCloseable {
     }
 
     /** Returns whether a rule names one of the ambiguous fields. A field that was converted to °C has the suffix {@code _c}. */
-    private boolean isSettledByRule(Finding doubt) {
-        return !doubt.candidates().isEmpty() && rules().stream()
-                .filter(rule -> catalog.selects(rule.subject(), doubt.subject()) && rule.choosesField())
-                .map(rule -> catalog.column(doubt.subject(), rule.quantity()))
-                .anyMatch(column -> doubt.candidates().stream().anyMatch(field -> column.equals(field) || column.equals(field + "_c")));
+    private boolean isSettledByRule(Finding finding) {
+        return !finding.candidates().isEmpty() && rules().stream()
+                .filter(rule -> catalog.selects(rule.subject(), finding.subject()) && rule.choosesField())
+                .map(rule -> catalog.column(finding.subject(), rule.quantity()))
+                .anyMatch(column -> finding.candidates().stream().anyMatch(field -> column.equals(field) || column.equals(field + "_c")));
     }
 
     /** Returns the group's findings, which are the same on every member once the hosts' reports have replicated. Thread-safe. */

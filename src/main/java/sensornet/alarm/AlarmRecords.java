@@ -87,9 +87,9 @@ public final class AlarmRecords {
      * returned as outlines, which have the id, source, times and number of acknowledgements, but no text or values.
      */
     public static List<PastAlarm> outlines(Logbook logbook, Predicate<Alarm> wanted, int most, Predicate<PastAlarm> needed) {
-        return Past.ask(logbook, past -> recentEvents(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(life -> {
-            PastAlarm outline = outline(life);
-            return needed.test(outline) ? readInFull(life) : outline;
+        return Past.ask(logbook, past -> recentEvents(past, entry -> wanted.test(entry.outline().alarm()), most).stream().map(events -> {
+            PastAlarm outline = outline(events);
+            return needed.test(outline) ? readInFull(events) : outline;
         }).sorted(OLDEST_FIRST).toList());
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param all the sensor's probes that currently break the rule
  * @param worst the probe among them that represents the sensor
  */
-record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
+record AlarmReraising(SeriesReader reader, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
     void review() {
         if (!result.isSnoozed(open.value())) {
             // Try the worst probe first. If a milder one renewed the alarm, the worst would renew it again a moment later.
@@ -110,7 +110,7 @@ record AlarmReraising(SeriesReader record, Assessment result, LogbookEntry<Alarm
         if (hasMissedPeak(seen, probe)) {
             worsening.take(series.newest().withValue(probe.excursion().worst()));
         }
-        if (!record.orElse(() -> record.replay(series, from, worsening::take), () -> false, result.now)) {
+        if (!reader.orElse(() -> reader.replay(series, from, worsening::take), () -> false, result.now)) {
             worsening.take(series.newest());
         }
         return worsening;

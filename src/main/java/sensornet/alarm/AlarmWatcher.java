@@ -185,7 +185,7 @@ public final class AlarmWatcher {
         long now = result.now.steady();
         if (limitsRenewed <= now - MAX_IDLE_MS || !rulesOfLimits.equals(book.rules.keys())) {
             gapLimits = new BoardBuilder(watched, result).gapLimits();
-            limitsRenewed = watched.record.isLearning() ? Now.LONG_AGO : now;
+            limitsRenewed = watched.reader.isLearning() ? Now.LONG_AGO : now;
             rulesOfLimits = Set.copyOf(book.rules.keys());
         }
     }
@@ -214,10 +214,10 @@ public final class AlarmWatcher {
         boolean hasChannel = !channels.get().isEmpty();
         Assessment result = new Assessment(book, lookback.names(), zone, scale(), now);
         new ValueCheck(watched, result, now).run();
-        if (watched.record.isLearning()) {
+        if (watched.reader.isLearning()) {
             result.lookAgainAt(now.steady() + LateCheck.REST_MS);
         }
-        result.lookAgainAt(watched.record.retryAt());
+        result.lookAgainAt(watched.reader.retryAt());
         SilenceCheck silence = new SilenceCheck(watched, presence, result);
         silence.run();
         List<String> missingHosts = new HostCheck(presence, book, result, hasChannel).run(silence);
@@ -241,7 +241,7 @@ public final class AlarmWatcher {
         }
         silenced = silencedIds;
         stillBad = result.stillBad();
-        recordTrouble = watched.record.warning(now);
+        recordTrouble = watched.reader.warning(now);
         return new Checked(result, silence, missingHosts);
     }
 

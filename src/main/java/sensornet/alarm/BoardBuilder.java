@@ -42,7 +42,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
             withinLimits += states.get(sensor.name) == PresentState.OK && sensor.hasLimits() ? 1 : 0;
         }
         Map<String, String> unmonitored = new LinkedHashMap<>();
-        List<String> recorded = watched.record.ids(now);
+        List<String> recorded = watched.reader.ids(now);
         Map<String, String> namesById = new LinkedHashMap<>();
         recorded.stream().filter(id -> !names.name(id).equals(id)).forEach(id -> namesById.put(id, names.name(id)));
         recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id) && !book.isDiscarded(id, names))
@@ -116,10 +116,10 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                 .map(rule -> rule.weight(alarm.evidence().value())).orElse(-2.0);
     }
 
-    private AlarmBoard.Open listed(Alarm alarm, long flapping) {
+    private AlarmBoard.Open listed(Alarm alarm, long heldUntil) {
         LogbookEntry<Alarm> ack = book.acks.get(alarm.id());
         long snooze = result.snoozedUntil(alarm);
-        long held = Math.max(flapping, snooze);
+        long held = Math.max(heldUntil, snooze);
         return new AlarmBoard.Open(alarm, result.key(alarm).sensor(), ack == null ? null
                 : new AlarmBoard.Acknowledgement(ack.event().author(), ack.event().timeMs(), ack.event().field("comment")),
                 snooze > now.steady(), held > now.steady() ? now.toWall(held) : 0);
@@ -146,7 +146,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
 
     private List<String> troubles(String self, Set<String> channels) {
         return Stream.concat(troubles(channels).stream().map(Finding::line),
-                Stream.ofNullable(watched.record.warning(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
+                Stream.ofNullable(watched.reader.warning(now)).map(trouble -> "on " + self + ", " + trouble)).toList();
     }
 
     /** Returns the group-wide reasons why alarms may be missed: too many open alarms, and rules that name an unknown channel. */

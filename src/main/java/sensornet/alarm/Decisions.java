@@ -162,14 +162,14 @@ final class Decisions {
     }
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
-        boolean isOfOutage = partitionRecovery.isCausedByPartition(open);
+        boolean isFromPartition = partitionRecovery.isCausedByPartition(open);
         // An isolated host's alarms about the others do not count as flapping, or they would delay the alarm for a real failure. Alarms
         // about the isolated host itself do count.
-        boolean wasRaisedInIsolation = isOfOutage && open.event().field("alone").equals("true");
+        boolean wasRaisedInIsolation = isFromPartition && open.event().field("alone").equals("true");
         boolean countsAsFlapping = ending.isRecovery() && !wasRaisedInIsolation;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
                 "recovered", Boolean.toString(countsAsFlapping), NoticeDetails.MISSING, PartitionRecovery.missingHost(open),
-                NoticeDetails.OUTAGE, isOfOutage ? partitionRecovery.sentence() : ""));
+                NoticeDetails.OUTAGE, isFromPartition ? partitionRecovery.sentence() : ""));
         more.values().removeIf(String::isEmpty);
         clear(ending.alarm(), ending.isRecovery(), more);
     }
@@ -269,7 +269,7 @@ final class Decisions {
     /** Removes expired entries, because the logbook keeps every entry in memory until it is removed. */
     private void forgetExpired() {
         Set<String> current = new HashSet<>(book.raised.keys());
-        result.alarms.values().forEach(finding -> current.add(finding.id()));
+        result.alarms.values().forEach(alarm -> current.add(alarm.id()));
         for (LogbookTable<?> table : List.of(book.cleared, book.reminders, book.acks, book.stillOpen, book.recorded)) {
             for (LogbookEntry<?> value : table.all()) {
                 if (!current.contains(value.event().key())) {

@@ -142,7 +142,7 @@ final class DefrostEnds {
     }
 
     private DefrostProgress progress(Defrost defrost) {
-        return DefrostProgress.of(deciding(defrost), defrost.began(result.now), allClear.watched().record, result.now);
+        return DefrostProgress.of(deciding(defrost), defrost.began(result.now), allClear.watched().reader, result.now);
     }
 
     /** Returns the series that decide whether the sensor is in range: its temperatures with limits, or else all but battery and signal. */

@@ -209,7 +209,7 @@ final class Judge {
         }
         boolean breaksRule = intermittent != null || (bad != null && isLongEnough(bad.to));
         if (breaksRule && (episode == null || episode.due() == Now.NEVER)) {
-            Excursion current = present();
+            Excursion current = current();
             long due = current.due(rule, epoch);
             long badTo = steady(bad != null ? bad.to : intermittent.newestRun.to);
             episode = new Episode(Episode.Kind.BAD, current.since(), due <= badTo ? due : Now.NEVER, Now.NEVER, current.worst());
@@ -287,7 +287,7 @@ final class Judge {
     }
 
     /** Returns the ongoing excursion, even if it is still too short to break the rule, or null if there is none. */
-    Excursion present() {
+    Excursion current() {
         if (bad != null && (intermittent == null || isLongEnough(elapsed))) {
             return badRun(Now.NEVER);
         }
@@ -341,7 +341,7 @@ final class Judge {
     /** Records whether an alarm is open. An open alarm keeps its worst value across good readings. */
     void noteAlarm(boolean isOpen) {
         boolean ends = alarm.isOpen && !isOpen;
-        boolean beginsWhileCalm = !alarm.isOpen && isOpen && present() == null;
+        boolean beginsWhileCalm = !alarm.isOpen && isOpen && current() == null;
         if (ends || beginsWhileCalm) { // The next alarm must not inherit the worst value of an earlier episode.
             alarm.worst = bad == null ? Double.NaN : bad.worst;
         }
@@ -368,7 +368,7 @@ final class Judge {
     }
 
     private boolean covers(long from) {
-        return alarm.isOpen || (present() != null && present().first().time() <= from);
+        return alarm.isOpen || (current() != null && current().first().time() <= from);
     }
 
     double worstOfAlarm() {

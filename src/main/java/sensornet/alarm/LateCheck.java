@@ -64,7 +64,7 @@ final class LateCheck {
     private void recheck(WatchedSeries series, BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
         if (values < VALUES_PER_STEP && found.size() < ALARMS_PER_STEP) {
             int before = found.size();
-            series.spans.postpone(watched.record.orElse(() -> replaySpans(series), () -> now.steady() + Spans.MINUTE, now));
+            series.spans.postpone(watched.reader.orElse(() -> replaySpans(series), () -> now.steady() + Spans.MINUTE, now));
             holdBack.accept(series, found.subList(before, found.size()));
         }
         result.lookAgainAt(Math.max(series.spans.due(), now.steady() + REST_MS));
@@ -87,7 +87,7 @@ final class LateCheck {
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
         Pass pass = new Pass(series, terms);
-        boolean reachedNewest = pass.from <= pass.to && watched.record.replay(series, pass.from - pass.marginMs, pass);
+        boolean reachedNewest = pass.from <= pass.to && watched.reader.replay(series, pass.from - pass.marginMs, pass);
         long next = Now.NEVER;
         for (Trial trial : pass.trials) {
             if (trial.term().to() == Now.NEVER) {
@@ -112,7 +112,7 @@ final class LateCheck {
     private void findDuringDefrost(WatchedSeries series, List<Term> terms, long snoozedFrom) {
         Pass pass = new Pass(series, terms);
         if (pass.from <= pass.to) {
-            watched.record.replay(series, pass.from - pass.marginMs, pass);
+            watched.reader.replay(series, pass.from - pass.marginMs, pass);
         }
         for (Trial trial : pass.trials) {
             List<Excursion> during = trial.ended().stream().filter(excursion -> excursion.end() > snoozedFrom).toList();
@@ -171,12 +171,12 @@ final class LateCheck {
             List<Trial> running = trials.stream().filter(trial -> sample.heard() <= trial.term().to()).toList();
             running.forEach(trial -> collect(trial, trial.judge().take(sample, validForMs)));
             return count < MAX_EXCURSIONS
-                    && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().present() != null));
+                    && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().current() != null));
         }
 
         /** Ends the excursion that was in progress when the trial's rule was edited or removed. */
         void finish(Trial former) {
-            Excursion last = former.judge().present();
+            Excursion last = former.judge().current();
             collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + validForMs)));
         }
 
@@ -192,7 +192,7 @@ final class LateCheck {
     /** Switches to the replayed judge if needed, because late rows can move the start of the current excursion. */
     private void adopt(WatchedSeries series, Judge replayed) {
         Judge live = series.judges.of(replayed.rule);
-        if (live == null ? replayed.present() != null && !watched.isFull() : live.needsReplay() && !live.hasAlarm()) {
+        if (live == null ? replayed.current() != null && !watched.isFull() : live.needsReplay() && !live.hasAlarm()) {
             series.judges.put(live == null ? replayed : live.afterReplay(replayed));
             result.lookAgainAtOnce();
         }

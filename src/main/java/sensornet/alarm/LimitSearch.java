@@ -42,12 +42,12 @@ final class LimitSearch {
 
         final double belowC;
         final double marginC;
-        final long leastDelayMin;
+        final long baseDelayMin;
 
-        Place(double belowC, double marginC, long leastDelayMin) {
+        Place(double belowC, double marginC, long baseDelayMin) {
             this.belowC = belowC;
             this.marginC = marginC;
-            this.leastDelayMin = leastDelayMin;
+            this.baseDelayMin = baseDelayMin;
         }
     }
 
@@ -125,9 +125,9 @@ final class LimitSearch {
         boolean hasLow = bottom >= freezing;
         long low = hasLow ? Math.max(freezing, bottom - margin) : min;
         boolean isTrusted = historyMs >= TRUSTED_MS;
-        long leastDelay = place.leastDelayMin + (isTrusted ? 0 : UNSEEN_PEAK_MIN);
+        long minDelay = place.baseDelayMin + (isTrusted ? 0 : UNSEEN_PEAK_MIN);
         long lasting = excursions(low, high, LONGEST_PEAK_MIN);
-        long delay = DELAYS_MIN.stream().filter(each -> each >= leastDelay && excursions(low, high, (long) (each * PEAK_SHARE)) <= lasting)
+        long delay = DELAYS_MIN.stream().filter(each -> each >= minDelay && excursions(low, high, (long) (each * PEAK_SHARE)) <= lasting)
                 .findFirst().orElse(Collections.max(DELAYS_MIN));
         String unit = scale == TemperatureScale.F ? "F" : "";
         String limits = (hasLow ? "outside " + low + unit + ".." : "above ") + high + unit;

@@ -73,14 +73,14 @@ final class OutageCheck {
         // After a pause, skip rows that have just arrived. At startup, allow future rows: a board without a real-time clock boots with a
         // time slightly before its last row.
         long latest = now.wall() + (started == Now.LONG_AGO ? CLOCK_SET_MS : -CATCH_UP_MS);
-        List<String> ids = book.permanent.keys().isEmpty() ? List.of() : watched.record.ids(now);
+        List<String> ids = book.permanent.keys().isEmpty() ? List.of() : watched.reader.ids(now);
         return ids.stream().flatMap(id -> rows(id, LAST_ROWS, now).stream())
                 .map(row -> new HostStart(row.sensor(), row.millis(), 0)).filter(row -> row.time() < latest)
                 .max(Comparator.comparingLong(HostStart::time)).orElse(new HostStart("", 0, 0));
     }
 
     private List<CommittedReading> rows(String id, int depth, Now now) {
-        return watched.record.recentRows(id, depth, now).stream().filter(watched.record.lookback::isMeasured).toList();
+        return watched.reader.recentRows(id, depth, now).stream().filter(watched.reader.lookback::isMeasured).toList();
     }
 
     /** Returns the edit that writes this host's {@link HostStart}, once after each startup or long pause. */
@@ -234,7 +234,7 @@ final class OutageCheck {
         Now now = result.now;
         if (book.raised.all().stream().noneMatch(open -> !NON_SILENCE_KINDS.contains(open.value().source().kind())
                 && open.at(now) > from + SilenceLimit.MIN_MS / 2 && open.at(now) < to)) {
-            return watched.record.ids(now);
+            return watched.reader.ids(now);
         }
         List<Alarm.Source> reported = Stream.concat(book.raised.all().stream(),
                 book.cleared.all().stream().filter(over -> over.at(now) > from))

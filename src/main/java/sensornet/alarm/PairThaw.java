@@ -8,7 +8,7 @@ import java.util.List;
  * Dates a pair's excursion from the first probe that left the range. If one probe is warm from 03:00 to 03:15 and the other from 03:10 on,
  * the freezer has been warm since 03:00. A {@link Judge} follows only one probe, so this class reads the history.
  */
-record PairThaw(SeriesReader record, Rule rule, Now now) {
+record PairThaw(SeriesReader reader, Rule rule, Now now) {
     /** The period, in steady time, during which one out-of-range value held. */
     private record BadSpan(long from, long to) {
     }
@@ -34,7 +34,7 @@ record PairThaw(SeriesReader record, Rule rule, Now now) {
     /** Returns the probe's out-of-range periods, looking back only for the rule's delay. A longer excursion would have raised an alarm. */
     private List<BadSpan> badSpansBefore(long end, WatchedSeries probe) {
         List<Sample> samples = new ArrayList<>();
-        record.orElse(() -> record.replay(probe, probe.toSensorTime(end - rule.forMs()), sample -> {
+        reader.orElse(() -> reader.replay(probe, probe.toSensorTime(end - rule.forMs()), sample -> {
             samples.add(sample);
             return sample.heard() < end;
         }), () -> false, now);

@@ -51,13 +51,14 @@ final class PartitionRecovery {
 
     /** Returns the edit that reports how long this host has been recording, if an alarm about its absence lacks such a report. */
     List<Edit> report(String self) {
-        List<String> askers = absences.stream().filter(open -> missingHost(open).equals(self) && isFresh(open) && reportOn(open).isEmpty())
+        List<String> raisedBy = absences.stream().filter(open -> missingHost(open).equals(self) && isFresh(open)
+                && reportOn(open).isEmpty())
                 .map(open -> open.event().host()).toList();
         // A board without a real-time clock may mistake an old alarm for a recent one. But unless it saw the other hosts leave, it was not
         // running at the time.
-        boolean ranThen = askers.stream().anyMatch(presence::hasSeenLeave);
+        boolean ranThen = raisedBy.stream().anyMatch(presence::hasSeenLeave);
         long recordedMs = ranThen ? result.now.steady() - presence.recordingWithoutBreakSince(result.now) : 0;
-        return askers.isEmpty() ? List.of() : List.of(result.book.recorded.put(self, Map.of("for", Long.toString(recordedMs))));
+        return raisedBy.isEmpty() ? List.of() : List.of(result.book.recorded.put(self, Map.of("for", Long.toString(recordedMs))));
     }
 
     /** Returns the missing host's report if it is newer than the alarm. After an older report, the host may have lost power. */

@@ -13,7 +13,7 @@ final class RecordingCheck {
     private long lastHeard = Now.LONG_AGO;
     private long lastSequence;
     /** The cached silence limit of {@link #lastSensor}, or 0 if it is not computed yet. */
-    private long usualMs;
+    private long silenceLimitMs;
     private boolean isAwaited;
 
     RecordingCheck(HostPresence presence, Lookback lookback, WatchList watched) {
@@ -30,7 +30,7 @@ final class RecordingCheck {
         lastSensor = sensor;
         lastHeard = heard;
         lastSequence = sequence;
-        usualMs = 0;
+        silenceLimitMs = 0;
         return isAwaited;
     }
 
@@ -65,10 +65,10 @@ final class RecordingCheck {
     /** Call this only after {@link #MIN_OUTAGE_MS} without a reading, because it reads the history to find the last sensor's interval. */
     private void checkIdle(Assessment result, long explainedFrom) {
         long changed = presence.recordingChanged();
-        long usual = usualMs(result.now);
-        long raiseAt = Math.max(lastHeard, changed) + usual;
+        long limitMs = silenceLimitMs(result.now);
+        long raiseAt = Math.max(lastHeard, changed) + limitMs;
         result.lookAgainAt(raiseAt);
-        boolean hasAlarmOfItsOwn = explainedFrom != Now.LONG_AGO && explainedFrom >= lastHeard - usual;
+        boolean hasAlarmOfItsOwn = explainedFrom != Now.LONG_AGO && explainedFrom >= lastHeard - limitMs;
         if (result.isDue(raiseAt) && !hasAlarmOfItsOwn) {
             found(result, Alarm.Kind.IDLE, lastSensor == null ? changed : lastHeard, "no sensor reports");
         }
@@ -76,16 +76,16 @@ final class RecordingCheck {
 
     boolean isIdle(Now now) {
         long silence = now.steady() - Math.max(lastHeard, presence.recordingChanged());
-        return silence >= MIN_OUTAGE_MS && silence >= usualMs(now);
+        return silence >= MIN_OUTAGE_MS && silence >= silenceLimitMs(now);
     }
 
-    private long usualMs(Now now) {
-        if (usualMs == 0 && lastSensor != null) {
-            usualMs = watched.record.orElse(() -> watched.allowedSilenceMs(lastSensor,
+    private long silenceLimitMs(Now now) {
+        if (silenceLimitMs == 0 && lastSensor != null) {
+            silenceLimitMs = watched.reader.orElse(() -> watched.allowedSilenceMs(lastSensor,
                     lookback.recentRows(lastSensor, Lookback.depth(1), now).stream().filter(lookback::isMeasured).toList()),
                     () -> MIN_OUTAGE_MS, now); // If the history is unreadable, an early alarm is better than none.
         }
-        return usualMs;
+        return silenceLimitMs;
     }
 
     /**

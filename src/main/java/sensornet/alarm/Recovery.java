@@ -72,7 +72,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         // Rebuild the judge from the history if this member missed the alarm's start or some of its rows.
         if (judge == null || !judge.covers(open.value())
                 || (judge.needsReplay() && result.isDue(Math.min(judge.nextDecision(), series.spans.due())))) {
-            judge = series.judges.put(watched.record.judge(series, rule, open.value().evidence().from(), result.now));
+            judge = series.judges.put(watched.reader.judge(series, rule, open.value().evidence().from(), result.now));
             series.keepWorseningsOf(Set.of());
         }
         judge.follow(open.value());
@@ -87,12 +87,12 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         if (judge.firstGood() == null || judge.isIntermittent()) {
             return false;
         }
-        return judge.present() == null || open.compare(judge.firstGood(), open.value().evidence().newest()) > 0;
+        return judge.current() == null || open.compare(judge.firstGood(), open.value().evidence().newest()) > 0;
     }
 
     /** Returns whether the probe has been bad during this alarm, and has not become good since. */
     private boolean keepsAlarmOpen(WatchedSeries series) {
-        return !isGood(series) && (judge(series).present() != null || !Double.isNaN(judge(series).worstOfAlarm()));
+        return !isGood(series) && (judge(series).current() != null || !Double.isNaN(judge(series).worstOfAlarm()));
     }
 
     /** Returns the steady time from which the probe lets the alarm end if its readings stay the same, or else {@link Now#NEVER}. */

@@ -83,14 +83,14 @@ final class ReportedExcursions {
                 .filter(snooze -> AlarmBook.concerns(new Selector(snooze.subject()), source, result.names))
                 .sorted(Comparator.comparingLong(Snoozed::from)).toList();
         return notRecentlyReported(rule, source, excursions).stream().filter(excursion -> {
-            long awake = now.toWall(excursion.due(rule, now));
+            long unsnoozedAt = now.toWall(excursion.due(rule, now));
             for (Snoozed snooze : own) {
-                if (snooze.endedWith(excursion, awake)) {
+                if (snooze.endedWith(excursion, unsnoozedAt)) {
                     return false;
                 }
-                awake = snooze.from() <= awake ? Math.max(awake, snooze.to()) : awake;
+                unsnoozedAt = snooze.from() <= unsnoozedAt ? Math.max(unsnoozedAt, snooze.to()) : unsnoozedAt;
             }
-            return awake <= now.toWall(excursion.end());
+            return unsnoozedAt <= now.toWall(excursion.end());
         }).toList();
     }
 

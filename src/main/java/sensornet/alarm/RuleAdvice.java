@@ -36,7 +36,7 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         Set<String> broken = new LinkedHashSet<>();
         DoubleSummaryStatistics values = new DoubleSummaryStatistics();
         for (String id : ids) {
-            List<CommittedReading> rows = watcher.watched.record.recentRows(id, Lookback.depth(ids.size()), now);
+            List<CommittedReading> rows = watcher.watched.reader.recentRows(id, Lookback.depth(ids.size()), now);
             Set<String> given = rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet());
             List<String> columns = lookback.monitoredColumns(id, rule.quantity(), given);
             List<String> recorded = columns.stream().map(column -> names.column(id, column)).toList();

@@ -60,7 +60,7 @@ final class RuleEdit {
             return true; // The value may be in the hysteresis band ("until"), where a new rule would raise no alarm.
         }
         return result.alarms.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
-                .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.present() != null);
+                .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.current() != null);
     }
 
     private static boolean isSameLimit(Rule rule, String oldText) {

@@ -84,10 +84,10 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     private PastLimit timed(WatchedSeries series, Rule rule) {
         Judge judge = series.judges.of(rule);
-        if (judge == null || judge.present() == null) { // This happens when the maximum number of judges is reached.
+        if (judge == null || judge.current() == null) { // This happens when the maximum number of judges is reached.
             return new PastLimit(series, rule, series.newest().heard(), Now.NEVER);
         }
-        Excursion excursion = new PairThaw(watched.record, rule, result.now).of(series, judge.present());
+        Excursion excursion = new PairThaw(watched.reader, rule, result.now).of(series, judge.current());
         long held = result.heldUntil(new Breach(series, judge, excursion, false).alarm(excursion.since(), result));
         return new PastLimit(series, rule, excursion.since(), Math.max(excursion.due(rule, result.now), held));
     }

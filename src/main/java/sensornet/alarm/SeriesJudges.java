@@ -25,10 +25,10 @@ final class SeriesJudges {
     }
 
     private final List<Judge> judges = new ArrayList<>(0);
-    private final Count ofAllSeries;
+    private final Count total;
 
-    SeriesJudges(Count ofAllSeries) {
-        this.ofAllSeries = ofAllSeries;
+    SeriesJudges(Count total) {
+        this.total = total;
     }
 
     List<Judge> all() {
@@ -51,21 +51,21 @@ final class SeriesJudges {
 
     /** Adds and returns the judge, replacing any judge for the same rule. */
     Judge put(Judge judge) {
-        ofAllSeries.judges += judges.remove(of(judge.rule)) ? 0 : 1;
+        total.judges += judges.remove(of(judge.rule)) ? 0 : 1;
         judges.add(judge);
         return judge;
     }
 
     void removeIf(Predicate<Judge> isNeedless) {
-        ofAllSeries.judges -= judges.size();
+        total.judges -= judges.size();
         judges.removeIf(isNeedless);
-        ofAllSeries.judges += judges.size();
+        total.judges += judges.size();
     }
 
     /** Evaluates the newest sample, and returns the earliest steady time at which an alarm may be raised or cleared. */
     long take(Sample sample, RuleSet rules, long validForMs, SpansToRecheck spans, Now now) {
         if (!rules.isCalm(sample.value())) {
-            rules.onValues().stream().filter(rule -> !ofAllSeries.isFull() && rule.needsJudge(sample.value()) && of(rule) == null)
+            rules.onValues().stream().filter(rule -> !total.isFull() && rule.needsJudge(sample.value()) && of(rule) == null)
                     .forEach(rule -> put(new Judge(rule, now)));
         }
         long next = Now.NEVER;

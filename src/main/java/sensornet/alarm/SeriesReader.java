@@ -188,7 +188,7 @@ final class SeriesReader {
                 judge.take(sample, validForMs);
                 return true;
             });
-            boolean mayBeLonger = times.getCount() == 1 || (judge.present() != null && judge.present().first().time() == times.getMin());
+            boolean mayBeLonger = times.getCount() == 1 || (judge.current() != null && judge.current().first().time() == times.getMin());
             boolean looksFurtherBack = mayBeLonger && mayWiden && times.getCount() < ENOUGH_READINGS && i != MAX_WIDENINGS;
             if (isWhole && !looksFurtherBack) {
                 return Optional.of(judge);

@@ -46,9 +46,9 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         boolean isOpen = !result.open(key).isEmpty();
         Judge judge = known;
         if (!isOpen && known.needsReplay() && result.isDue(known.nextDecision())) {
-            judge = series.judges.put(known.afterReplay(watched.record.judge(series, rule, Now.NEVER, now)));
+            judge = series.judges.put(known.afterReplay(watched.reader.judge(series, rule, Now.NEVER, now)));
         }
-        Excursion current = judge.present();
+        Excursion current = judge.current();
         if (current == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, current.last())) {
             return Optional.empty();
         }
@@ -56,14 +56,14 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             // Ignore a backlog that predates the rule. A newer backlog counts, because a returning member catches up that way.
             return Optional.empty();
         }
-        current = isOpen ? current : new PairThaw(watched.record, rule, now).of(series, current);
+        current = isOpen ? current : new PairThaw(watched.reader, rule, now).of(series, current);
         long reached = Math.max(current.since(), result.inForceFrom(rule)) + current.neededMs();
         if (!isOpen && reached > newest.heard() + series.validForMs(now)) {
             series.awaitNextValue();
             return Optional.empty(); // The value will be stale before the alarm is due, so a silence alarm covers this case.
         }
-        long believed = current.reportableFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
-        long raiseAt = Math.max(reached, Math.max(series.settlesAt(), believed));
+        long reportableAt = current.reportableFrom(rule, newest.arrived(), newest.arrived(), series.silence().paceMs());
+        long raiseAt = Math.max(reached, Math.max(series.settlesAt(), reportableAt));
         result.lookAgainAt(raiseAt);
         boolean isDue = result.isDue(raiseAt);
         return isDue || isOpen ? Optional.of(new Breach(series, judge, current, isDue)) : Optional.empty();
@@ -77,7 +77,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             long began = breaches.stream().mapToLong(one -> one.excursion().since()).min().orElseThrow();
             List<LogbookEntry<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? began : result.since(open.get(0)), result));
-            open.stream().findFirst().ifPresent(first -> new AlarmReraising(watched.record, result, first, breaches, worst).review());
+            open.stream().findFirst().ifPresent(first -> new AlarmReraising(watched.reader, result, first, breaches, worst).review());
         }
     }
 

@@ -25,7 +25,7 @@ import sensornet.logbook.Edit;
 final class WatchList {
     private static final int MAX_ARRIVALS = 20_000;
 
-    final SeriesReader record;
+    final SeriesReader reader;
     private final SensorNames names;
     private final AlarmBook book;
     /** The arrival statistics by probe id. Unmonitored probes are included, in case a rule is added for them later. */
@@ -43,7 +43,7 @@ final class WatchList {
     private long started = Now.LONG_AGO;
 
     WatchList(Lookback lookback, AlarmBook book) {
-        this.record = new SeriesReader(lookback);
+        this.reader = new SeriesReader(lookback);
         this.names = lookback.names();
         this.book = book;
     }
@@ -58,8 +58,8 @@ final class WatchList {
             namesVersion = version;
         }
         book.metadata.keys().stream().map(byId::get).filter(Objects::nonNull).forEach(id -> id.recall(book.metadata.get(id.id)));
-        record.repaired(now).stream().map(byId::get).filter(Objects::nonNull).forEach(id -> reload(id, now));
-        record.learn(byId, now);
+        reader.repaired(now).stream().map(byId::get).filter(Objects::nonNull).forEach(id -> reload(id, now));
+        reader.learn(byId, now);
     }
 
     /** Rebuilds a probe's series once its history is readable again. Timers that began without the history would raise alarms late. */
@@ -74,7 +74,7 @@ final class WatchList {
      * against its previous rules and the added rules.
      */
     private void rebuild(List<Rule> next, boolean hasNewNames, Now now) {
-        Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : record.ids(now));
+        Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : reader.ids(now));
         ids.addAll(byId.keySet());
         ids.addAll(book.metadata.keys());
         Map<String, WatchedId> before = byId;
@@ -121,7 +121,7 @@ final class WatchList {
             byName.put(name, new WatchedSensor(name,
                     sharedSets.computeIfAbsent(own, chosen -> RuleSet.byQuantity(chosen.stream().mapToObj(rules::get))), now.steady()));
         }
-        WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id), record.lookback, judges);
+        WatchedId watched = known != null ? known : new WatchedId(id, arrivals(id), reader.lookback, judges);
         watched.join(byName.get(name));
         watched.recall(book.metadata.get(id));
         byId.put(id, watched);
@@ -138,18 +138,18 @@ final class WatchList {
         id.dropSeriesOfMovedColumns();
         List<WatchedSeries> known = id.series();
         id.updateSeries(List.of());
-        List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : record.recentRows(id.id, depth, now);
+        List<CommittedReading> rows = known.containsAll(id.series()) ? List.of() : reader.recentRows(id.id, depth, now);
         id.updateSeries(rows.stream().flatMap(row -> names.quantities(row).stream()).collect(Collectors.toSet()));
         for (WatchedSeries series : id.series()) {
             series.judges.removeIf(judge -> !series.isUnder(judge.rule));
             if (!known.contains(series)) {
-                record.fill(series, rows.stream().filter(row -> row.sequence() <= upTo).toList(), started, now);
+                reader.fill(series, rows.stream().filter(row -> row.sequence() <= upTo).toList(), started, now);
             }
             Sample newest = series.newest();
             for (Rule rule : newest == null ? List.<Rule>of() : series.rules().onValues()) {
                 boolean wasBadLately = series.spans.reachPast(newest.time() - OutOfRangeRatio.WINDOWS * rule.forMs());
                 if (!isFull() && (rule.needsJudge(newest.value()) || wasBadLately) && series.judges.of(rule) == null) {
-                    series.judges.put(record.judge(series, rule, Now.NEVER, now));
+                    series.judges.put(reader.judge(series, rule, Now.NEVER, now));
                 }
             }
         }
@@ -192,7 +192,7 @@ final class WatchList {
     /** Returns whether a discarded probe is still silent. Its metadata must then stay, to keep the probe off the dashboard. */
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
-        return book.isDiscarded(id, names) && record.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
+        return book.isDiscarded(id, names) && reader.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
     }
 
     Collection<WatchedSensor> sensors() {

@@ -162,8 +162,8 @@ final class WatchedSeries {
         }
         long next = isAwaited ? sample.arrived() : sample.heard() + rules.minSilenceMs();
         isAwaited = false;
-        for (Worsening course : worsenings.values()) {
-            next = Math.min(next, course.due());
+        for (Worsening worsening : worsenings.values()) {
+            next = Math.min(next, worsening.due());
         }
         return Math.min(next, judges.take(sample, rules, validForMs, spans, now));
     }
@@ -193,7 +193,7 @@ final class WatchedSeries {
         repeatsTime = newest != null && sample.time() == newest.time();
         newest = sample;
         trend.take(sample);
-        worsenings.values().forEach(course -> course.take(sample));
+        worsenings.values().forEach(worsening -> worsening.take(sample));
     }
 
     /** Makes the next value trigger a step immediately, because it may raise or end an alarm. */

@@ -13,7 +13,7 @@ import sensornet.json.JsonReader;
 
 /** Caches the group's sensor names and hidden sensors, polled from the peer that the bridge reads from. Not thread-safe. */
 final class CatalogWatch implements Supplier<Catalog> {
-    private static final long EVERY_NANOS = 4_000_000_000L;
+    private static final long REFRESH_NANOS = 4_000_000_000L;
     private static final int TIMEOUT_MS = 2_000;
     private static final int MAX_RESPONSE = 8 << 20;
 
@@ -43,7 +43,7 @@ final class CatalogWatch implements Supplier<Catalog> {
             } catch (IOException | IllegalArgumentException e) {
                 // Keep the last catalog. Release 0.2.0 lacks this route, and the reading stream already reports an unreachable peer.
             }
-            due = System.nanoTime() + EVERY_NANOS;
+            due = System.nanoTime() + REFRESH_NANOS;
         }
         return catalog;
     }

@@ -57,8 +57,8 @@ public final class ChangeTarget {
      * @throws UsageException if the peer rejects the request as invalid
      * @throws IOException with a one-line message, on any other failure; the change may still have been applied
      */
-    public String post(String path, byte[] body, int limitMs) throws UsageException, IOException {
-        HttpText.Reply reply = client.post(page, path, new HttpText.Post(token, author, body), limitMs);
+    public String post(String path, byte[] body, int timeoutMs) throws UsageException, IOException {
+        HttpText.Reply reply = client.post(page, path, new HttpText.Post(token, author, body), timeoutMs);
         if (reply.status() == 200) {
             return reply.text();
         }

@@ -106,11 +106,11 @@ public final class PageSums {
             sums = Arrays.copyOf(sums, sums.length + 1 + sums.length / 4);
             return;
         }
-        int[] joined = new int[sums.length / 2 + 1];
+        int[] merged = new int[sums.length / 2 + 1];
         for (int page = 0; page < sums.length; page++) {
-            joined[page / 2] += sums[page];
+            merged[page / 2] += sums[page];
         }
-        sums = joined;
+        sums = merged;
         pageLength *= 2;
     }
 

@@ -25,7 +25,7 @@ public final class ChannelFindings {
         List<Finding> found = new ArrayList<>();
         boolean reachesNobody = channels.stream().allMatch(channel -> isPing(channel) || isDown(channel));
         String consequence = reachesNobody ? ": alarms cannot reach you" : "";
-        List<ChannelHealth> unreachable = channels.stream().filter(ChannelFindings::isUnreached)
+        List<ChannelHealth> unreachable = channels.stream().filter(ChannelFindings::isUnreachable)
                 .sorted(Comparator.comparing(ChannelFindings::isPing)).toList();
         if (!unreachable.isEmpty()) {
             found.add(ofUnreachable(unreachable, consequence));
@@ -117,7 +117,7 @@ public final class ChannelFindings {
         return channel.faults().keySet().containsAll(channel.hosts());
     }
 
-    private static boolean isUnreached(ChannelHealth channel) {
+    private static boolean isUnreachable(ChannelHealth channel) {
         return !channel.hosts().isEmpty() && isDown(channel) && channel.faults().values().stream().allMatch(Problems::isUnreachable);
     }
 

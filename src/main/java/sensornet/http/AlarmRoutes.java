@@ -93,16 +93,16 @@ public final class AlarmRoutes {
     }
 
     private String put(ChangeRequest request, String old, String rule) throws IOException {
-        TemperatureScale seen = requestScale(request);
-        return change(request, (desk, now) -> desk.put(old, rule, seen, now));
+        TemperatureScale scale = requestScale(request);
+        return change(request, (desk, now) -> desk.put(old, rule, scale, now));
     }
 
     private String putForOne(ChangeRequest request) throws IOException {
         String old = request.text("rule");
         String rule = request.text("to");
         String sensor = request.text("sensor");
-        TemperatureScale seen = requestScale(request);
-        return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, seen, now));
+        TemperatureScale scale = requestScale(request);
+        return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, scale, now));
     }
 
     /** Returns the temperature scale in the request's {@code unit} member, or null if there is none. */

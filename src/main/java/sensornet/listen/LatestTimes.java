@@ -35,7 +35,7 @@ final class LatestTimes {
     private final PastReadings past;
     private final RecordTail tail;
     private final Map<String, EmptySpan> spans = new HashMap<>();
-    private long own;
+    private long ownRows;
 
     LatestTimes(PastReadings past, RecordTail tail) {
         this.past = past;
@@ -44,13 +44,13 @@ final class LatestTimes {
 
     /** Updates the cache from new journal rows. Call it before {@link #claim}, once all submitted readings have been recorded. */
     void catchUp() throws IOException {
-        boolean isWhole = tail.readNew(ROWS_PER_LOOKUP * (spans.size() + 1), own, row -> {
+        boolean isWhole = tail.readNew(ROWS_PER_LOOKUP * (spans.size() + 1), ownRows, row -> {
             EmptySpan span = spans.get(row.sensor());
             if (span != null) {
                 span.exclude(row.millis());
             }
         });
-        own = 0;
+        ownRows = 0;
         if (!isWhole || spans.size() > MAX_SENSORS) {
             spans.clear();
         }
@@ -76,11 +76,11 @@ final class LatestTimes {
 
     /** Notes that {@code count} readings that went through {@link #claim} have been recorded. */
     void recorded(int count) {
-        own += count;
+        ownRows += count;
     }
 
     void forget() {
-        own = 0;
+        ownRows = 0;
         spans.clear();
         tail.release();
     }

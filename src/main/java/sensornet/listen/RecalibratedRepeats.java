@@ -66,9 +66,9 @@ final class RecalibratedRepeats {
                     BigDecimal.ZERO);
             Offset inForce = port.options().calibrated().await().get(id);
             for (Offset earlier : port.options().calibrated().everOf(id)) {
-                BigDecimal without = earlier.column().equals(Calibration.MAIN_COLUMN) ? hostOffset : BigDecimal.ZERO;
-                BigDecimal current = Objects.requireNonNullElse(inForce == null ? null : inForce.of(earlier.column()), without);
-                Stream.of(earlier.amount(), without).map(each -> each.subtract(current).stripTrailingZeros())
+                BigDecimal uncalibrated = earlier.column().equals(Calibration.MAIN_COLUMN) ? hostOffset : BigDecimal.ZERO;
+                BigDecimal current = Objects.requireNonNullElse(inForce == null ? null : inForce.of(earlier.column()), uncalibrated);
+                Stream.of(earlier.amount(), uncalibrated).map(each -> each.subtract(current).stripTrailingZeros())
                         .filter(shift -> shift.signum() != 0).forEach(shift -> shifts.add(new Offset(earlier.column(), shift)));
             }
         }

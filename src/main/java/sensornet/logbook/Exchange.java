@@ -141,8 +141,8 @@ final class Exchange {
     }
 
     private void onEvents(Message.LogbookEvents m) {
-        boolean isNews = m.next() > next || (m.complete() && !complete);
-        if (comparing || m.from() != next || m.next() < next || !isNews) {
+        boolean isProgress = m.next() > next || (m.complete() && !complete);
+        if (comparing || m.from() != next || m.next() < next || !isProgress) {
             return;
         }
         if (!replication.hasRoom()) {

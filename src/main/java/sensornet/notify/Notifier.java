@@ -57,7 +57,7 @@ public final class Notifier implements AutoCloseable {
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final Logbook logbook;
     private final Delivery delivery;
-    private final Predicate<String> muted;
+    private final Predicate<String> silenced;
     private final ChannelRequest.Shared shared;
     private final NotifySettings settings;
     private final Map<ChannelRequest, Thread> requests = new ConcurrentHashMap<>();
@@ -81,19 +81,20 @@ public final class Notifier implements AutoCloseable {
     /**
      * Creates a notifier. The three callbacks are invoked with no lock held.
      *
-     * @param muted whether the alarm with the given id is currently acknowledged or snoozed
+     * @param silenced whether the alarm with the given id is currently acknowledged or snoozed
      * @param link the URL of this peer's dashboard, or empty if other machines cannot reach it
      * @param recording false while the group has its quorum but still records nothing; no ping is sent then
      */
-    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> muted, Supplier<String> link, BooleanSupplier recording) {
-        this(settings, logbook, muted, link, recording, null);
+    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> silenced, Supplier<String> link,
+            BooleanSupplier recording) {
+        this(settings, logbook, silenced, link, recording, null);
     }
 
     /** Creates a notifier that also supports buttons, {@code dark=} and memos, unless {@code site} is null. */
-    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> muted, Supplier<String> link, BooleanSupplier recording,
+    public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> silenced, Supplier<String> link, BooleanSupplier recording,
             WatchedSite site) {
         this.logbook = logbook;
-        this.muted = muted;
+        this.silenced = silenced;
         shared = new ChannelRequest.Shared(site == null ? "" : site.group(), link, new TapHandler(logbook, site, () -> summaries),
                 () -> summaries, site == null ? id -> SensorLabel.NONE : site::label, this::unacknowledged,
                 site == null ? List::of : site::lastValues, () -> GroupSetting.TITLE.valueIn(logbook));
@@ -101,7 +102,7 @@ public final class Notifier implements AutoCloseable {
         senders = sendersWith(Map.of());
         Map<String, ChannelTraits> traits = new HashMap<>();
         senders.forEach((id, sender) -> traits.put(id, sender.traits()));
-        delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, muted, recording);
+        delivery = new Delivery(logbook, settings.specs(), site == null ? Map.of() : traits, silenced, recording);
     }
 
     /** Sets the hooks that build a summary's attachment and handle its button. */
@@ -163,7 +164,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns the status of every channel and ping in the group. */
     public List<ChannelHealth> channels() {
-        return state.health(muted, now());
+        return state.health(silenced, now());
     }
 
     /** Returns a {@link Phone} for each of the group's channels that has buttons. */
@@ -175,13 +176,13 @@ public final class Notifier implements AutoCloseable {
     /** Returns whether any open alarm is neither acknowledged nor snoozed. */
     @Internal
     public boolean hasUnacknowledged() {
-        return state.hasUnsilencedAlarm(muted);
+        return state.hasUnsilencedAlarm(silenced);
     }
 
     /** Returns, for each open alarm's id, which channels have been notified and which are next. */
     @Internal
     public Map<String, List<Told>> notified() {
-        return state.notifications(muted, now(), System.currentTimeMillis());
+        return state.notifications(silenced, now(), System.currentTimeMillis());
     }
 
     /** Returns a finding for each channel name under which hosts send to different ntfy topics. */
@@ -244,7 +245,7 @@ public final class Notifier implements AutoCloseable {
         List<Notice> all = logbook.all(Notice.KIND).stream().flatMap(event -> Notice.of(event).stream()).toList();
         Set<String> cleared = all.stream().filter(n -> n.state() == Notice.State.CLEARED).map(Notice::alarm).collect(Collectors.toSet());
         return all.stream().filter(n -> n.state() == Notice.State.RAISED && !cleared.contains(n.alarm())
-                && !muted.test(n.alarm())).toList();
+                && !silenced.test(n.alarm())).toList();
     }
 
     private long now() {

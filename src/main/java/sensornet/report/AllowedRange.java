@@ -80,10 +80,10 @@ final class AllowedRange {
             List<Bound> bounds = inOrder((at < firstSet ? first.stream() : limits.stream().filter(limit -> limit.validity.contains(at)))
                     .filter(limit -> limit.isOnColumn(at)).map(Limit::bound));
             if (at == firstSet || !bounds.equals(term.bounds)) {
-                long set = bounds.isEmpty() ? at : Math.max(at, firstSet);
+                long setAt = bounds.isEmpty() ? at : Math.max(at, firstSet);
                 // If this term has no duration, the next term overwrites it.
                 terms.put(term.from, new Term(term.from, at, term.bounds, term.setAt, term.by));
-                term = new Term(from, period.to(), bounds, set, changes.get(set));
+                term = new Term(from, period.to(), bounds, setAt, changes.get(setAt));
             }
         }
         terms.put(term.from, term);

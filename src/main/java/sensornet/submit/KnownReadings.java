@@ -99,15 +99,15 @@ public final class KnownReadings {
             Map<String, Integer> several = at < 0 || sameTime.isEmpty() ? null : sameTime.get(time);
             if (several != null) {
                 shared.add(time);
-                Optional.ofNullable(several.get(content(recorded))).ifPresent(place -> matches[place] = Match.KNOWN);
-                several.values().stream().limit(fromFiles ? MAX_COMPARED : 0).filter(place -> isCopy(batch.reading(place), recorded))
-                        .forEach(place -> matches[place] = Match.KNOWN);
+                Optional.ofNullable(several.get(content(recorded))).ifPresent(index -> matches[index] = Match.KNOWN);
+                several.values().stream().limit(fromFiles ? MAX_COMPARED : 0).filter(index -> isCopy(batch.reading(index), recorded))
+                        .forEach(index -> matches[index] = Match.KNOWN);
             } else if (at >= 0 && matches[indexes[at]] != Match.KNOWN) {
                 matches[indexes[at]] = isSame(batch.reading(indexes[at]), recorded) ? Match.KNOWN : Match.SAME_TIME;
             }
         });
-        shared.stream().flatMap(time -> sameTime.get(time).values().stream()).filter(place -> matches[place] == Match.NEW)
-                .forEach(place -> matches[place] = Match.SAME_TIME);
+        shared.stream().flatMap(time -> sameTime.get(time).values().stream()).filter(index -> matches[index] == Match.NEW)
+                .forEach(index -> matches[index] = Match.SAME_TIME);
     }
 
     private static boolean sharesItsTime(long[] sorted, int i) {

@@ -40,14 +40,14 @@ public final class ReadingBatch {
     }
 
     private void check(Payload payload, int end, int index) {
-        String fault = fault(payload, end);
-        if (fault != null) {
-            throw new IllegalArgumentException("reading " + (index + 1) + ": " + fault);
+        String error = findError(payload, end);
+        if (error != null) {
+            throw new IllegalArgumentException("reading " + (index + 1) + ": " + error);
         }
     }
 
     /** Returns why the payload just parsed up to {@code end} is invalid, or null if it is a valid reading. */
-    private String fault(Payload payload, int end) {
+    private String findError(Payload payload, int end) {
         if (end < 0) {
             return payload.fault();
         }

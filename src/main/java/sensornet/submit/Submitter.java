@@ -38,15 +38,15 @@ public final class Submitter {
     }
 
     /** Submits every reading, without checking for duplicates. */
-    public Submitted submit(ReadingBatch batch, Duration patience) throws InterruptedException {
-        Attempt attempt = new Attempt(patience);
+    public Submitted submit(ReadingBatch batch, Duration timeout) throws InterruptedException {
+        Attempt attempt = new Attempt(timeout);
         attempt.put(batch, index -> true);
         return attempt.confirm();
     }
 
     /** Like {@link #submit}, but takes payloads that the caller has already validated and joined by {@code ;}. */
-    public Submitted submitChecked(byte[] payloads, Duration patience) throws InterruptedException {
-        Attempt attempt = new Attempt(patience);
+    public Submitted submitChecked(byte[] payloads, Duration timeout) throws InterruptedException {
+        Attempt attempt = new Attempt(timeout);
         attempt.put(payloads);
         return attempt.confirm();
     }
@@ -55,9 +55,9 @@ public final class Submitter {
      * Submits only the readings that are not in the history. It first waits until this peer's earlier readings are recorded, so a batch
      * that timed out can safely be resent. A duplicate is possible only if another peer accepts the same reading concurrently.
      */
-    public Submitted submitNew(ReadingBatch batch, Duration patience) throws IOException, InterruptedException {
-        Attempt attempt = new Attempt(patience);
-        if (!dedupLock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+    public Submitted submitNew(ReadingBatch batch, Duration timeout) throws IOException, InterruptedException {
+        Attempt attempt = new Attempt(timeout);
+        if (!dedupLock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             return attempt.result(Outcome.TIMED_OUT);
         }
         try {
@@ -73,8 +73,8 @@ public final class Submitter {
     }
 
     /** Waits until the CSV files have the group's history and all readings that this peer has accepted. Returns false on timeout. */
-    public boolean awaitRecord(Duration patience) throws InterruptedException {
-        return new Attempt(patience).await(outbox.barrier());
+    public boolean awaitRecord(Duration timeout) throws InterruptedException {
+        return new Attempt(timeout).await(outbox.barrier());
     }
 
     /** The deadline and progress of one call to the submitter. */

@@ -34,14 +34,14 @@ public final class ServiceWatchdog implements AutoCloseable {
     private static final int MAX_STARTUP_CHECKS = 360;
 
     private final Predicate<List<String>> systemd;
-    private final LongSupplier startWork;
+    private final LongSupplier startupProgress;
     private final Semaphore wakeUp = new Semaphore(0);
     /** The check that names a stalled component, or null during startup. */
     private volatile Supplier<Optional<String>> stalled;
     private volatile boolean isClosed;
     private boolean hasSentReady;
     private long lastWork = -1;
-    private int startChecks;
+    private int startupChecks;
 
     /** Must be called on the thread that starts the peer, because that thread's CPU time measures startup progress. */
     public ServiceWatchdog() {
@@ -53,10 +53,10 @@ public final class ServiceWatchdog implements AutoCloseable {
         this(systemd, cpuTimeOf(Thread.currentThread().getId()));
     }
 
-    /** @param startWork a counter that grows while startup makes progress, or a negative number if progress is unknown */
-    ServiceWatchdog(Predicate<List<String>> systemd, LongSupplier startWork) {
+    /** @param startupProgress a counter that grows while startup makes progress, or a negative number if progress is unknown */
+    ServiceWatchdog(Predicate<List<String>> systemd, LongSupplier startupProgress) {
         this.systemd = systemd;
-        this.startWork = startWork;
+        this.startupProgress = startupProgress;
     }
 
     /** Supplies the thread's CPU time, or -1 if unavailable. The time stops growing whenever the thread blocks on a disk or lock. */
@@ -99,8 +99,8 @@ public final class ServiceWatchdog implements AutoCloseable {
 
     void check() {
         if (stalled == null) {
-            long work = startWork.getAsLong();
-            if ((work < 0 || work != lastWork) && startChecks++ < MAX_STARTUP_CHECKS) {
+            long work = startupProgress.getAsLong();
+            if ((work < 0 || work != lastWork) && startupChecks++ < MAX_STARTUP_CHECKS) {
                 systemd.test(List.of(STILL_STARTING, ALIVE));
             } else {
                 warn("The start");

@@ -33,7 +33,7 @@ public enum SystemFailure {
     private static final int MORE_THAN_A_PIPE_HOLDS = 1 << 20;
 
     private final String english;
-    private volatile List<String> learnt = List.of();
+    private volatile List<String> localizedTexts = List.of();
 
     SystemFailure(String english) {
         this.english = english;
@@ -56,9 +56,9 @@ public enum SystemFailure {
     }
 
     private List<String> texts() {
-        if (learnt.isEmpty()) {
+        if (localizedTexts.isEmpty()) {
             try {
-                learnt = switch (this) {
+                localizedTexts = switch (this) {
                     case REFUSED -> dialClosedPort();
                     case PORT_IN_USE -> bindTwice();
                     case BROKEN_PIPE -> System.getProperty("os.name", "").startsWith("Windows") ? writeToEndedProgram()
@@ -68,7 +68,7 @@ public enum SystemFailure {
                 return List.of(); // An unrelated error occurred, such as too many open files. The next call tries again.
             }
         }
-        return learnt;
+        return localizedTexts;
     }
 
     private static ServerSocket listen(int port) throws IOException {

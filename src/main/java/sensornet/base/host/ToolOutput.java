@@ -27,12 +27,12 @@ public record ToolOutput(boolean succeeded, String text) {
     }
 
     /** Runs a command with a timeout. The output is read only after the command exits, so it must fit into the pipe's buffer. */
-    public static ToolOutput of(Duration limit, String... command) {
+    public static ToolOutput of(Duration timeout, String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             try (InputStream output = process.getInputStream()) {
-                if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return new ToolOutput(false, command[0] + " has not ended in " + limit.toSeconds() + " s");
+                if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return new ToolOutput(false, command[0] + " has not ended in " + timeout.toSeconds() + " s");
                 }
                 // Do not wait for EOF: a child of the command may keep the pipe open.
                 byte[] text = output.readNBytes(Math.min(MAX_BYTES, output.available()));

@@ -156,11 +156,11 @@ final class Checkup {
 
     /** Parses the options, reporting and dropping each invalid one until the rest are valid. A peer would stop at the first. */
     private PeerConfig usableOptions(RawOptions raw, String id, Map<String, String> variables) throws IOException {
-        List<Opt> wrong = new ArrayList<>();
+        List<Opt> invalid = new ArrayList<>();
         while (true) {
             try {
                 PeerConfig config = ConfigReader.read(raw, id);
-                config.warnings().stream().filter(warning -> wrong.stream().noneMatch(opt -> warning.contains("without " + opt.flag)))
+                config.warnings().stream().filter(warning -> invalid.stream().noneMatch(opt -> warning.contains("without " + opt.flag)))
                         .forEach(localProblems::add);
                 return config;
             } catch (UsageException | TlsException e) {
@@ -169,7 +169,7 @@ final class Checkup {
                         .flatMap(word -> Arrays.stream(Opt.values()).filter(opt -> word.equals(opt.flag) || word.equals(opt.variable())))
                         .filter(raw::isGiven).findFirst().orElseThrow(() -> new IOException(finding, e));
                 localProblems.add(finding);
-                wrong.add(named);
+                invalid.add(named);
                 raw.forget(named);
                 if (named == Opt.SENSOR) {
                     raw.forget(Opt.SENSOR_OPTION);

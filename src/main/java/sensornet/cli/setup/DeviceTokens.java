@@ -77,15 +77,15 @@ final class DeviceTokens {
         if (joinTokens.isEmpty()) {
             return;
         }
-        List<String> both = Stream.concat(joinTokens.stream(), listeners().isEmpty() ? Stream.empty() : all().stream()).distinct()
+        List<String> merged = Stream.concat(joinTokens.stream(), listeners().isEmpty() ? Stream.empty() : all().stream()).distinct()
                 .toList();
         for (SensorSpec spec : listeners()) {
-            if (fileOf(spec).isPresent() && !of(spec).equals(both)) {
+            if (fileOf(spec).isPresent() && !of(spec).equals(merged)) {
                 options.add(Opt.SENSOR_OPTION, List.of(spec.id() + ":" + TOKEN_FILE + defaultFile()));
             }
         }
-        if (files().contains(defaultFile()) && !read(defaultFile()).equals(both)) {
-            staged.put(defaultFile(), both);
+        if (files().contains(defaultFile()) && !read(defaultFile()).equals(merged)) {
+            staged.put(defaultFile(), merged);
         }
     }
 

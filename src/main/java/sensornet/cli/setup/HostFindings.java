@@ -44,16 +44,16 @@ final class HostFindings {
      * and {@code timedatectl} may not update it.
      */
     static Optional<String> timeZone() {
-        ZoneId ofJava = ZoneId.systemDefault();
+        ZoneId javaZone = ZoneId.systemDefault();
         Path stale = Path.of("/etc/timezone");
         try {
             Path link = Files.readSymbolicLink(Path.of("/etc/localtime"));
-            ZoneId ofSystem = ZoneId.of(link.toString().replaceFirst(".*zoneinfo/(posix/)?", ""));
-            if (ofSystem.getRules().equals(ofJava.getRules()) || !MachineFindings.attribute(stale).equals(ofJava.getId())) {
+            ZoneId systemZone = ZoneId.of(link.toString().replaceFirst(".*zoneinfo/(posix/)?", ""));
+            if (systemZone.getRules().equals(javaZone.getRules()) || !MachineFindings.attribute(stale).equals(javaZone.getId())) {
                 return Optional.empty();
             }
-            return Optional.of("alarms and rules use the time zone " + ofJava + ", although this host is set to " + ofSystem + ": echo "
-                    + ofSystem + " | sudo tee " + stale + " && sudo reboot");
+            return Optional.of("alarms and rules use the time zone " + javaZone + ", although this host is set to " + systemZone + ": echo "
+                    + systemZone + " | sudo tee " + stale + " && sudo reboot");
         } catch (IOException | DateTimeException e) {
             return Optional.empty(); // /etc/localtime does not link to a known zone, so there is nothing to compare.
         }

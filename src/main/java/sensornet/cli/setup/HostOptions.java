@@ -132,9 +132,9 @@ final class HostOptions {
     }
 
     void setVariable(String name, String value) {
-        boolean isOwn = hostEnv.values().containsKey(name);
-        hostEnv = isOwn ? hostEnv.with(name, value) : hostEnv;
-        peerEnv = isOwn && !name.equals(Opt.PEER_ID.variable()) ? peerEnv : peerEnv.with(name, value);
+        boolean isInHostEnv = hostEnv.values().containsKey(name);
+        hostEnv = isInHostEnv ? hostEnv.with(name, value) : hostEnv;
+        peerEnv = isInHostEnv && !name.equals(Opt.PEER_ID.variable()) ? peerEnv : peerEnv.with(name, value);
     }
 
     boolean has(Opt opt) {
@@ -346,16 +346,16 @@ final class HostOptions {
 
     /** Makes a change, and takes it back if the peer would not start with it. */
     <T> T attempt(Supplier<T> change) throws IOException {
-        EnvFile before = peerEnv;
-        EnvFile ownBefore = hostEnv;
+        EnvFile peerEnvBefore = peerEnv;
+        EnvFile hostEnvBefore = hostEnv;
         try {
             T result = change.get();
             tokens.guardListeners();
             check();
             return result;
         } catch (IllegalArgumentException e) {
-            peerEnv = before;
-            hostEnv = ownBefore;
+            peerEnv = peerEnvBefore;
+            hostEnv = hostEnvBefore;
             throw e;
         }
     }

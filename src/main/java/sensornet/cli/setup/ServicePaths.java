@@ -55,9 +55,9 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         String command = OUTPUT_TO_HOME.matcher(local).replaceAll("");
         List<String> words = WORD.matcher(command).results().map(word -> word.group().replaceAll("^['\"]|['\"]$", "")).toList();
         for (String word : words) {
-            Optional<String> obstacle = word.startsWith("/") ? absolutePathProblem(new File(word)) : relativePathProblem(word, words);
-            if (obstacle.isPresent()) {
-                return Optional.of("the service cannot reach " + Passwords.hide(word) + ", since " + obstacle.get() + ": " + remedy(word));
+            Optional<String> reason = word.startsWith("/") ? absolutePathProblem(new File(word)) : relativePathProblem(word, words);
+            if (reason.isPresent()) {
+                return Optional.of("the service cannot reach " + Passwords.hide(word) + ", since " + reason.get() + ": " + remedy(word));
             }
         }
         return Optional.empty();

@@ -98,10 +98,11 @@ final class SetupGroup {
         for (String url : urls(kept)) {
             // Drop a channel by default if the other host once had it, because it was removed there on purpose. After a key rotation, drop
             // any channel that the join line lacks by default, because it may belong to someone who has left.
-            boolean isOwn = !isRenewed
+            boolean keepByDefault = !isRenewed
                     && HostChannels.destinations(url).stream().map(HostChannels::target)
                             .allMatch(target -> logbook.hasNeverHad(line.host(), target));
-            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?", isOwn)) {
+            if (!channels.contains(url) && !prompter.agrees(line.host() + " does not have " + Opt.NOTIFY.show(url) + ". Keep it?",
+                    keepByDefault)) {
                 kept.remove(url);
                 prompter.say(Opt.NOTIFY.show(url) + " is removed from this host, since " + line.host() + " does not have that channel.");
             }

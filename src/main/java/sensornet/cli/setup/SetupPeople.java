@@ -118,17 +118,17 @@ record SetupPeople(HostOptions options, Prompter prompter) {
     /** Asks whom to remove. Deletes their {@code --notify} values, and returns commands to remove people stored in the logbook. */
     List<List<String>> remove() throws IOException {
         List<String> channels = options.all(Opt.NOTIFY);
-        List<String> ofOptions = channels.stream().filter(HostChannels::isReadByPeople).map(SetupPeople::nameOf)
+        List<String> inOptions = channels.stream().filter(HostChannels::isReadByPeople).map(SetupPeople::nameOf)
                 .filter(name -> !name.isEmpty()).toList();
-        List<String> ofGroup = namesInGroup();
-        List<String> names = Stream.concat(ofOptions.stream(), ofGroup.stream()).distinct().toList();
+        List<String> inGroup = namesInGroup();
+        List<String> names = Stream.concat(inOptions.stream(), inGroup.stream()).distinct().toList();
         if (names.isEmpty()) {
             prompter.say("No channel of this host has a person's name. 'Remove a channel' lists them all.");
             return List.of();
         }
         prompter.list("People:", names, name -> name);
         List<String> gone = prompter.ask("Whom to remove, by number (Enter for nobody)", "", answer -> Prompter.pickAll(answer, names));
-        for (String name : gone.stream().filter(ofOptions::contains).toList()) {
+        for (String name : gone.stream().filter(inOptions::contains).toList()) {
             options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
             prompter.say(name + " gets no more alarms once every host has the new join line. Their read-only link works until"
                     + " there is a new"
@@ -139,7 +139,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
             prompter.say("Warning: you removed a topic that is notified when all hosts are down."
                     + " Choose 'Add a channel' to set that up for another topic.");
         }
-        return gone.stream().filter(ofGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();
+        return gone.stream().filter(inGroup::contains).map(name -> List.of(COMMAND, "remove", name)).toList();
     }
 
     private static String nameOf(String channel) {

@@ -354,11 +354,11 @@ final class SetupQuestions {
         String withButtons = offer(named(channel), "reply", "yes",
                 "Add buttons to acknowledge alarms from anywhere? Anyone who knows the topic can use them.");
         // Offer dark= for one topic only: renewing its scheduled message uses 96 of the 250 daily messages that ntfy.sh allows a site.
-        boolean isOnlyOne = NtfyTopic.in(channel).size() == 1
+        boolean offersDark = NtfyTopic.in(channel).size() == 1
                 && options.all(Opt.NOTIFY).stream().noneMatch(each -> HostChannels.has(each, "dark"));
-        String whole = !isOnlyOne ? withButtons
+        String withExtras = !offersDark ? withButtons
                 : offer(withButtons, "dark", "45m", "Get notified when all hosts have been down for 45 minutes, as in a power failure?");
-        options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? whole : each).toList());
+        options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().map(each -> each.equals(channel) ? withExtras : each).toList());
     }
 
     /**

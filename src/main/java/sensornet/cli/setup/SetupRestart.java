@@ -106,8 +106,8 @@ final class SetupRestart {
             isSettled = true;
             try {
                 outcome = failure == null ? null : new IOException(giveUp() + failure.getMessage(), failure);
-                for (Path copy : backups.keySet()) {
-                    Files.deleteIfExists(copy);
+                for (Path backup : backups.keySet()) {
+                    Files.deleteIfExists(backup);
                 }
             } catch (IOException e) {
                 outcome = e;

@@ -34,7 +34,7 @@ final class IntervalRows {
         return titles;
     }
 
-    static void write(ExportRequest request, RecordView record, List<SensorRows> sensors, List<TimeWeights> weights,
+    static void write(ExportRequest request, RecordView view, List<SensorRows> sensors, List<TimeWeights> weights,
             TableSink sink) throws IOException {
         long first = request.from().orElse(nextReading(sensors, Map.of()));
         if (first == Long.MAX_VALUE) {
@@ -44,7 +44,7 @@ final class IntervalRows {
         Intervals intervals = new Intervals(request.everyMs(), request.zone(), firstDay);
         List<Exclusions> exclusions = sensors.stream().map(rows -> new Exclusions(rows.sensor())).toList();
         Map<NamedSensor, SummedIntervals> summed =
-                SummedIntervals.of(request, record, sensors.stream().map(SensorRows::sensor).toList(), intervals, first);
+                SummedIntervals.of(request, view, sensors.stream().map(SensorRows::sensor).toList(), intervals, first);
         List<String> cells = new ArrayList<>();
         long start = intervals.start(first);
         while (start < request.end()) {

@@ -36,9 +36,9 @@ public final class SensorRows {
     private TimedRow row;
     private Stint rowStint;
 
-    /** @param files opens a reader for the given stint and quantities */
+    /** @param openReader opens a reader for the given stint and quantities */
     SensorRows(NamedSensor sensor, Map<String, ChosenTitle> chosen, TemperatureScale scale,
-               BiFunction<Stint, List<String>, TimeOrderedRows> files) throws IOException {
+               BiFunction<Stint, List<String>, TimeOrderedRows> openReader) throws IOException {
         this.sensor = sensor;
         this.scale = scale;
         meanings = sensor.quantities().stream().map(ColumnMeaning::of).toList();
@@ -49,7 +49,7 @@ public final class SensorRows {
             read.addAll(ChosenTitle.COLUMNS);
         }
         for (Stint stint : sensor.stints()) {
-            queueNext(stint, files.apply(stint, read));
+            queueNext(stint, openReader.apply(stint, read));
         }
         advance();
     }

@@ -33,7 +33,7 @@ final class SummedIntervals {
      *
      * @param first the table's start time, in milliseconds since 1970
      */
-    static Map<NamedSensor, SummedIntervals> of(ExportRequest request, RecordView record, List<NamedSensor> sensors, Intervals intervals,
+    static Map<NamedSensor, SummedIntervals> of(ExportRequest request, RecordView view, List<NamedSensor> sensors, Intervals intervals,
             long first) throws IOException {
         Map<NamedSensor, SummedIntervals> summed = new IdentityHashMap<>();
         if (request.everyMs() < Intervals.DAY || request.fahrenheit() || request.statistics().contains(Statistic.TIME_MEAN)) {
@@ -45,10 +45,10 @@ final class SummedIntervals {
             long to = Math.min(request.end(), sensor.latest() + 1);
             long count = (to - from) / request.everyMs() + 1;
             long needed = count * sensor.quantities().size();
-            if (from < to && count < IntervalRows.MAX_EMPTY && needed <= room && isAsRecorded(sensor, record)) {
+            if (from < to && count < IntervalRows.MAX_EMPTY && needed <= room && isAsRecorded(sensor, view)) {
                 long[] edges = LongStream.concat(LongStream.iterate(from, edge -> edge < to, intervals::end), LongStream.of(to)).toArray();
                 List<List<Totals>> totals =
-                        record.history().totals(sensor.ids().get(0), sensor.quantities(), edges, record.lastSequence(), record.heartbeat());
+                        view.history().totals(sensor.ids().get(0), sensor.quantities(), edges, view.lastSequence(), view.heartbeat());
                 if (totals.stream().flatMap(List::stream).anyMatch(each -> each.count() >= MIN_READINGS)) {
                     summed.put(sensor, new SummedIntervals(edges, totals));
                     room -= needed;
@@ -58,9 +58,9 @@ final class SummedIntervals {
         return summed;
     }
 
-    private static boolean isAsRecorded(NamedSensor sensor, RecordView record) throws IOException {
+    private static boolean isAsRecorded(NamedSensor sensor, RecordView view) throws IOException {
         return sensor.stints().size() == 1 && !sensor.hasExclusions()
-                && Collections.disjoint(sensor.quantities(), record.catalog().titles(sensor.ids()).keySet())
+                && Collections.disjoint(sensor.quantities(), view.catalog().titles(sensor.ids()).keySet())
                 && sensor.quantities().stream().allMatch(quantity -> Derived.named(quantity).isEmpty());
     }
 
@@ -86,9 +86,9 @@ final class SummedIntervals {
     }
 
     /** Returns whether the rounded mean is independent of the summation order. If not, its last digit could differ from a report's. */
-    private static boolean hasStableRounding(Totals of) {
-        double error = of.count() * Math.ulp(Math.max(-of.min(), of.max()));
-        return of.count() == 0 || (Double.isFinite(of.mean())
-                && CellText.mean(of.mean() - error, of.decimals()).equals(CellText.mean(of.mean() + error, of.decimals())));
+    private static boolean hasStableRounding(Totals totals) {
+        double error = totals.count() * Math.ulp(Math.max(-totals.min(), totals.max()));
+        return totals.count() == 0 || (Double.isFinite(totals.mean())
+                && CellText.mean(totals.mean() - error, totals.decimals()).equals(CellText.mean(totals.mean() + error, totals.decimals())));
     }
 }

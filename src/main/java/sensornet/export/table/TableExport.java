@@ -11,15 +11,15 @@ import java.util.Set;
 /** Exports one table as CSV or XLSX. The constructor validates the request, so that it is never rejected after output has begun. */
 public final class TableExport {
     private final ExportRequest request;
-    private final RecordView record;
+    private final RecordView view;
     private final List<NamedSensor> sensors;
     private final List<String> titles = new ArrayList<>();
 
     /** @throws RequestRefused a sensor is unknown, or the table is too large for its format */
-    public TableExport(ExportRequest request, RecordView record) throws IOException {
+    public TableExport(ExportRequest request, RecordView view) throws IOException {
         this.request = request;
-        this.record = record;
-        sensors = record.sensors(request.choice(), request.start(), request.end(), record.timeline()).stream()
+        this.view = view;
+        sensors = view.sensors(request.choice(), request.start(), request.end(), view.timeline()).stream()
                 .map(sensor -> sensor.during(request.start(), request.end())).toList();
         Set<String> taken = new HashSet<>();
         for (NamedSensor sensor : sensors) {
@@ -44,7 +44,7 @@ public final class TableExport {
         // Check for damaged files first, because an error cannot be reported in the middle of a streamed table.
         if (request.everyMs() == 0) {
             for (String id : sensors.stream().flatMap(sensor -> sensor.ids().stream()).toList()) {
-                record.history().check(id, request.start(), request.end(), record.heartbeat());
+                view.history().check(id, request.start(), request.end(), view.heartbeat());
             }
         }
     }
@@ -83,11 +83,11 @@ public final class TableExport {
     }
 
     private void writeRows(TableSink sink) throws IOException {
-        List<SensorRows> rows = record.rows(sensors, request.start(), request.end(), request.scale(), false);
+        List<SensorRows> rows = view.rows(sensors, request.start(), request.end(), request.scale(), false);
         if (request.everyMs() == 0) {
             ReadingRows.write(rows, sink);
         } else {
-            IntervalRows.write(request, record, rows, TimeWeights.of(request, record, sensors), sink);
+            IntervalRows.write(request, view, rows, TimeWeights.of(request, view, sensors), sink);
         }
     }
 }

@@ -44,14 +44,14 @@ final class TimeWeights {
     }
 
     /** Returns one instance for each quantity of each sensor, or an empty list if no time-weighted mean is requested. */
-    static List<TimeWeights> of(ExportRequest request, RecordView record, List<NamedSensor> sensors) throws IOException {
+    static List<TimeWeights> of(ExportRequest request, RecordView view, List<NamedSensor> sensors) throws IOException {
         if (!request.statistics().contains(Statistic.TIME_MEAN)) {
             return List.of();
         }
         List<NamedSensor> columns = sensors.stream().flatMap(s -> s.quantities().stream().map(quantity -> new NamedSensor(s.name(), s.ids(),
                 List.of(quantity), s.earliest(), s.latest(), s.life().notes(), s.life()))).toList();
         List<TimeWeights> all = new ArrayList<>();
-        for (SensorRows rows : record.rows(columns, request.start(), request.end(), request.scale(), true)) {
+        for (SensorRows rows : view.rows(columns, request.start(), request.end(), request.scale(), true)) {
             all.add(new TimeWeights(rows, request.end()));
         }
         return all;

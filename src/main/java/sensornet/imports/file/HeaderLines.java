@@ -180,11 +180,11 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         }
     }
 
-    private static UpperLine kindOf(TextRecord upper, int titles) {
+    private static UpperLine kindOf(TextRecord upper, int titleCount) {
         if (UNITS_LABEL.matcher(upper.cell(0)).matches()) {
-            return upper.width() == titles ? UpperLine.UNITS : UpperLine.REMARK;
+            return upper.width() == titleCount ? UpperLine.UNITS : UpperLine.REMARK;
         }
-        if (!upper.cell(0).isEmpty() || upper.width() > titles) {
+        if (!upper.cell(0).isEmpty() || upper.width() > titleCount) {
             return UpperLine.REMARK;
         }
         if (upper.cells().stream().allMatch(cell -> cell.isEmpty() || UnitText.isUnit(cell))) {

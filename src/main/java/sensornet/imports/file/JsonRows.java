@@ -126,7 +126,7 @@ final class JsonRows {
     }
 
     /** Adds a JSON object as a row. Text that is not a valid object becomes a row without cells, so that it is still counted. */
-    private void add(long at, String object) throws IOException {
+    private void add(long line, String object) throws IOException {
         if (object.isEmpty()) {
             return;
         }
@@ -136,7 +136,7 @@ final class JsonRows {
         } catch (IllegalArgumentException e) {
             values.clear();
         }
-        rows.add(at, values);
+        rows.add(line, values);
     }
 
     private static void flatten(String path, Object value, Map<String, String> into) {

@@ -37,7 +37,7 @@ final class PlainWorkbook {
         parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     }
 
-    static boolean isSharedTexts(ZipEntry entry) {
+    static boolean isSharedStrings(ZipEntry entry) {
         return entry.getName().matches("(?i)xl/sharedStrings\\d*\\.xml");
     }
 
@@ -46,9 +46,9 @@ final class PlainWorkbook {
                 ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
             PlainWorkbook book = new PlainWorkbook(texts, Files.size(from));
             out.setLevel(Deflater.BEST_SPEED);
-            for (ZipEntry entry : zip.stream().filter(PlainWorkbook::isSharedTexts).toList()) {
+            for (ZipEntry entry : zip.stream().filter(PlainWorkbook::isSharedStrings).toList()) {
                 try (InputStream in = zip.getInputStream(entry)) {
-                    book.readTexts(in);
+                    book.readSharedStrings(in);
                 }
             }
             for (ZipEntry entry : Collections.list(zip.entries())) {
@@ -64,7 +64,7 @@ final class PlainWorkbook {
         }
     }
 
-    private void readTexts(InputStream in) throws IOException, XMLStreamException {
+    private void readSharedStrings(InputStream in) throws IOException, XMLStreamException {
         XMLStreamReader xml = parsers.createXMLStreamReader(in);
         IntStream.Builder offsets = IntStream.builder();
         StringBuilder text = new StringBuilder();

@@ -64,13 +64,13 @@ final class XlsxFile {
     private boolean from1904;
     /** Whether {@code peer export} wrote the workbook. If so, its milliseconds are exact and must not be rounded. */
     private boolean isOwnExport;
-    private boolean hasManyTexts;
+    private boolean hasManyStrings;
 
     List<Sheet> read(Path path, ScratchFile scratch) throws IOException {
         check(path);
         try {
             try {
-                return hasManyTexts ? readPlain(path, scratch) : sheets(path, scratch);
+                return hasManyStrings ? readPlain(path, scratch) : sheets(path, scratch);
             } catch (IllegalStateException e) { // The library throws this for an unsupported cell type.
                 return readPlain(path, scratch);
             }
@@ -128,7 +128,7 @@ final class XlsxFile {
                 if (entry.getName().endsWith(".xml") || entry.getName().endsWith(".rels")) {
                     long size = measure(zip, entry, all, Files.size(path));
                     all += size;
-                    hasManyTexts |= PlainWorkbook.isSharedTexts(entry) && size > MAX_SHARED_STRINGS;
+                    hasManyStrings |= PlainWorkbook.isSharedStrings(entry) && size > MAX_SHARED_STRINGS;
                     isOwnExport |= entry.getName().equals("docProps/app.xml") && namesSensornet(zip, entry);
                     inMemory += entry.getName().matches("xl/(?:worksheets|charts|drawings)/.*|xl/calcChain.xml") ? 0 : size;
                 }

@@ -85,13 +85,13 @@ record DateOrderChoice(DateOrder order, String reason) {
             return orders;
         }
         DateOrder smoothest = orders.stream().min(Comparator.comparingLong(dates::jumpDays)).orElseThrow();
-        boolean othersLeap = dates.jumpDays(smoothest) > MAX_JUMP_RATIO * dates.jumpDays(DateOrder.YEAR_FIRST);
+        boolean othersJump = dates.jumpDays(smoothest) > MAX_JUMP_RATIO * dates.jumpDays(DateOrder.YEAR_FIRST);
         boolean othersLieInFuture = orders.stream().allMatch(order -> dates.latest(order).isAfter(today.plusYears(1)));
-        if (othersLeap || othersLieInFuture) {
+        if (othersJump || othersLieInFuture) {
             return List.of(DateOrder.YEAR_FIRST);
         }
-        boolean yearFirstLeaps = dates.jumpDays(DateOrder.YEAR_FIRST) > MAX_JUMP_RATIO * dates.jumpDays(smoothest);
-        if (!yearFirstLeaps && (dates.separator() == '-' || latest.isAfter(dates.latest(smoothest)))) {
+        boolean yearFirstJumps = dates.jumpDays(DateOrder.YEAR_FIRST) > MAX_JUMP_RATIO * dates.jumpDays(smoothest);
+        if (!yearFirstJumps && (dates.separator() == '-' || latest.isAfter(dates.latest(smoothest)))) {
             orders.add(DateOrder.YEAR_FIRST);
         }
         return orders;

@@ -40,7 +40,7 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
             + "|.*\\b(?:are|as|multiples of))?\\W*");
     private static final Pattern WITH_UNIT = pattern(FRACTION + MAIN_UNIT);
     /** Matches a percentage that is a proportion, as in "Outside the band: 0.1%", but not a unit, as in "0.1 %RH". */
-    private static final Pattern SHARE = pattern("(?<!(?:\\b(?:in|en|as|are|of|units?|einheit|scale|factor|rh|hum)|humidity|feuchte)"
+    private static final Pattern PROPORTION = pattern("(?<!(?:\\b(?:in|en|as|are|of|units?|einheit|scale|factor|rh|hum)|humidity|feuchte)"
             + "\\W{1,4})" + FRACTION + " ?(?:%|percent)(?! ?r\\.? ?[hf]\\b)");
 
     private static Pattern pattern(String regex) {
@@ -50,7 +50,7 @@ record FactorText(BigDecimal factor, boolean isCertain, boolean mayBeValue) {
     /** @param describesColumn whether the line is a column's title or legend, and is therefore known to describe the values */
     static Optional<FactorText> in(String line, boolean describesColumn) {
         String text = NO_FACTOR.matcher(line).replaceAll(" ");
-        text = describesColumn ? text : SHARE.matcher(text).replaceAll(" ");
+        text = describesColumn ? text : PROPORTION.matcher(text).replaceAll(" ");
         text = POWER.matcher(text).replaceAll(power -> BigDecimal.ONE.movePointLeft(Integer.parseInt(power.group(1))).toPlainString());
         for (int i = 0; i < PARTS.size(); i++) {
             if (PARTS.get(i).matcher(text).find()) {

@@ -167,12 +167,12 @@ final class MainQuantities {
      * Whether the user has to choose between this column and the best-ranked one. Next to "Freezer temp", a plain "Temperature" may be the
      * room's. No word list covers all that people monitor, so every location counts unless it is known to be secondary.
      */
-    private boolean isRival(ValueColumn column, ValueColumn plainest) {
+    private boolean isRival(ValueColumn column, ValueColumn best) {
         Measure measure = column.measure();
-        if (isWeather || placeOf(column).equals(placeOf(plainest)) || measure.hasQualifier(Vocabulary.OF_LOGGER)) {
+        if (isWeather || placeOf(column).equals(placeOf(best)) || measure.hasQualifier(Vocabulary.OF_LOGGER)) {
             return false;
         }
-        boolean isBesideAmbient = Title.of(plainest.title()).words().contains("ambient") && !measure.hasQualifier(Vocabulary.AUXILIARY);
+        boolean isBesideAmbient = Title.of(best.title()).words().contains("ambient") && !measure.hasQualifier(Vocabulary.AUXILIARY);
         return !measure.hasOnlyQualifiers(Vocabulary.SECONDARY) || isBesideAmbient;
     }
 

@@ -287,8 +287,8 @@ final class SensorNaming {
 
     /** Whether the time repeats or goes back in at least half of the column's first few changes. */
     private boolean timeStalls(ColumnSurvey column) {
-        long still = column.steps().stream().filter(this::timeStalls).count();
-        return still > 0 && 2 * still >= column.steps().size();
+        long stalls = column.steps().stream().filter(this::timeStalls).count();
+        return stalls > 0 && 2 * stalls >= column.steps().size();
     }
 
     private boolean timeStalls(ColumnSurvey.Step step) {

@@ -198,9 +198,9 @@ final class TableConverter {
         return isUnsetIn2000 && isInJanuary(nanos, YEAR_2000) ? Skip.RESET_CLOCK : null;
     }
 
-    /** Whether the time is in the January that begins at {@code year}, or up to 26 hours earlier to allow for any zone. */
-    private static boolean isInJanuary(long nanos, long year) {
-        return nanos > year - MAX_ZONE_ERROR && nanos < year + JANUARY;
+    /** Whether the time is in the January that begins at {@code yearStart}, or up to 26 hours earlier to allow for any zone. */
+    private static boolean isInJanuary(long nanos, long yearStart) {
+        return nanos > yearStart - MAX_ZONE_ERROR && nanos < yearStart + JANUARY;
     }
 
     private String content(TextRecord row) {

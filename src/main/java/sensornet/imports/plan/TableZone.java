@@ -28,7 +28,7 @@ final class TableZone {
 
     /** The chosen time zone, or null if the user has to be asked, with the reason to show in the import plan. */
     record Chosen(ZoneId zone, String reason) {
-        static final Chosen OPEN = new Chosen(null, "");
+        static final Chosen UNKNOWN = new Chosen(null, "");
 
         /** Describes the choice for the import plan. */
         String describe() {
@@ -147,7 +147,7 @@ final class TableZone {
 
     private Chosen ask(String text) {
         findings.ask(OpenQuestion.zone(text));
-        return Chosen.OPEN;
+        return Chosen.UNKNOWN;
     }
 
     private static String quoted(List<ZoneRemark> remarks) {

@@ -86,8 +86,8 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
         long apart = Math.floorMod(exact.nanoOfDay() - local.nanoOfDay(), 900 * Stamp.SECOND);
         // The local time may lack its seconds. A time such as "Uploaded" may really be later, so it has to agree to the second.
         long tolerance = (columns.get(0).title().has(Vocabulary.OTHER_TIME) ? 1 : 60) * Stamp.SECOND;
-        boolean runs = columns.stream().anyMatch(column -> column.changes() > 0 || column.filled() == 1);
-        return apart < tolerance && runs && Stream.of(DateOrder.values()).anyMatch(order -> areWithinOneDay(local, exact, order));
+        boolean advances = columns.stream().anyMatch(column -> column.changes() > 0 || column.filled() == 1);
+        return apart < tolerance && advances && Stream.of(DateOrder.values()).anyMatch(order -> areWithinOneDay(local, exact, order));
     }
 
     private static boolean areWithinOneDay(Stamp one, Stamp other, DateOrder order) {

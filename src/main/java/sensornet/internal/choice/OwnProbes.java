@@ -82,8 +82,8 @@ public final class OwnProbes {
 
     private ProbeClaim newClaim(String id, String serial, String host, boolean isSure, ProbeIds known) {
         long generation = known.nextGeneration(id, serial);
-        boolean wasAnothers = known.claims().stream().anyMatch(claim -> claim.hasId(id) && !claim.serial().equals(serial));
-        String inherited = logbook.get(Calibration.KIND, id).filter(event -> wasAnothers).map(event -> event.id().toString()).orElse("");
+        boolean hadOtherProbe = known.claims().stream().anyMatch(claim -> claim.hasId(id) && !claim.serial().equals(serial));
+        String inherited = logbook.get(Calibration.KIND, id).filter(event -> hadOtherProbe).map(event -> event.id().toString()).orElse("");
         return new ProbeClaim(id, serial, host, isSure || generation > 0, generation, wallClock.getAsLong(), inherited, 0);
     }
 

@@ -10,11 +10,11 @@ public record Totals(long count, double mean, double min, double max, int decima
     public static final Totals NONE = new Totals(0, Double.NaN, Double.NaN, Double.NaN, 0);
     private static final int MAX_DECIMALS = 20;
 
-    /** How many decimals it takes to write the value, but at least {@code least}, and at most twenty. */
-    public static int decimalsOf(double value, int least) {
-        int decimals = least;
+    /** How many decimals it takes to write the value, but at least {@code min}, and at most twenty. */
+    public static int decimalsOf(double value, int min) {
+        int decimals = min;
         double scale = 1;
-        for (int i = 0; i < least; i++) {
+        for (int i = 0; i < min; i++) {
             scale *= 10;
         }
         while (decimals < MAX_DECIMALS && Double.compare(Math.rint(value * scale) / scale, value) != 0) {

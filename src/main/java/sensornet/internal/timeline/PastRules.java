@@ -54,11 +54,11 @@ public final class PastRules {
         this.timeline = timeline;
         this.sensor = sensor;
         readings = sensor.readings();
-        Set<String> called = new HashSet<>(sensor.names().values());
-        sensor.probes().forEach(probe -> called.addAll(List.of(probe.stint().id(), probe.was())));
-        names = timeline.names().stream().filter(name -> called.contains(name.name())).toList();
+        Set<String> aliases = new HashSet<>(sensor.names().values());
+        sensor.probes().forEach(probe -> aliases.addAll(List.of(probe.stint().id(), probe.was())));
+        names = timeline.names().stream().filter(name -> aliases.contains(name.name())).toList();
         Stream.concat(names.stream(),
-                timeline.hidings().stream().filter(each -> called.stream().anyMatch(new SensorPattern(each.key())::matches)))
+                timeline.hidings().stream().filter(each -> aliases.stream().anyMatch(new SensorPattern(each.key())::matches)))
                 .forEach(each -> changes.addAll(List.of(each.from(), each.to())));
         sensor.probes().forEach(probe -> changes.addAll(List.of(probe.named(), probe.left())));
         changes.addAll(sensor.names().keySet());

@@ -33,7 +33,7 @@ public final class Problems {
     }
 
     static String of(Throwable failure) {
-        String words = CONNECTION_BROKEN;
+        String problem = CONNECTION_BROKEN;
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < 10; depth++, cause = cause.getCause()) {
             if (cause instanceof SafeException) {
@@ -47,10 +47,10 @@ public final class Problems {
             } else if (cause instanceof CertificateException) {
                 return "the server's certificate is not trusted: check its name, its CA and this host's clock";
             } else if (cause instanceof SSLException) {
-                words = "TLS with the server failed: check the scheme and the port";
+                problem = "TLS with the server failed: check the scheme and the port";
             }
         }
-        return words;
+        return problem;
     }
 
     /** Returns whether the problem text means that the server did not answer, as when the Internet connection is down. */

@@ -26,9 +26,9 @@ abstract class ReadableSender implements Sender {
     }
 
     /** Returns the dashboard link. If all notices concern one sensor, the link opens that sensor. Sensor ids need no URL escaping. */
-    private static String linkTo(List<Notice> notices, String page) {
+    private static String linkTo(List<Notice> notices, String dashboard) {
         List<String> sensors = notices.stream().map(Notice::sensor).distinct().toList();
-        return page.isEmpty() || sensors.size() != 1 || sensors.get(0).isEmpty() ? page : page + "#sensor=" + sensors.get(0);
+        return dashboard.isEmpty() || sensors.size() != 1 || sensors.get(0).isEmpty() ? dashboard : dashboard + "#sensor=" + sensors.get(0);
     }
 
     @Override

@@ -28,7 +28,7 @@ interface BackgroundTask {
     /** Returns the name of the task as shown in error messages. */
     String name();
 
-    default void read(LogbookRead reading) {
+    default void read(LogbookRead read) {
     }
 
     /** Returns whether the task has anything to do, now or later. If not, an earlier failure no longer matters. */

@@ -63,8 +63,8 @@ final class DarkMessageTask implements BackgroundTask {
     }
 
     @Override
-    public void read(LogbookRead reading) {
-        scheduled = reading.of(reader);
+    public void read(LogbookRead read) {
+        scheduled = read.of(reader);
     }
 
     private static long darkMs(String target, DeliveryState state) {

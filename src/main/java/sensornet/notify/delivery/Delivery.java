@@ -292,7 +292,7 @@ public final class Delivery {
 
     /** Returns the earliest steady time at which a ping or a {@code dark=} renewal might report the group as healthy. */
     private long allWellAt(long now) {
-        if (!state.roster.recording() || reachability.isLost()) {
+        if (!state.roster.recording() || reachability.isUnreachable()) {
             return StepTimer.NEVER;
         }
         return recording.getAsBoolean() ? now : now + RECORDING_CHECK_MS; // Poll: no event signals that readings resumed.

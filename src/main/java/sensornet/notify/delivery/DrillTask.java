@@ -78,8 +78,8 @@ final class DrillTask implements BackgroundTask {
         if (drill == null || !drill.value().phones().containsKey(traits.target())) {
             return false;
         }
-        boolean wasAsked = DrillSent.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
-        return !wasAsked && !state.hasUnsilencedAlarm(silenced);
+        boolean wasSent = DrillSent.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
+        return !wasSent && !state.hasUnsilencedAlarm(silenced);
     }
 
     /**

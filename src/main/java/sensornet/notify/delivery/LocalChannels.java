@@ -10,20 +10,20 @@ import sensornet.internal.message.ChannelTraits;
 
 /** This host's channels: those from its options, which are fixed, and those of people, which change at run time. */
 final class LocalChannels {
-    private final TaskScheduler errands;
+    private final TaskScheduler scheduler;
     private final Map<String, LocalChannel> options = new LinkedHashMap<>();
     private final Map<String, LocalChannel> people = new LinkedHashMap<>();
     /** The channel of each running request. The channel id is not enough, since a person keeps it when getting a new topic. */
     private final Map<Delivery.Send, LocalChannel> inFlight = new IdentityHashMap<>();
 
     /** @param traits the traits by channel id. A channel without an entry runs no background tasks or connection checks */
-    LocalChannels(List<ChannelSpec> own, Map<String, ChannelTraits> traits, TaskScheduler errands) {
-        this.errands = errands;
+    LocalChannels(List<ChannelSpec> own, Map<String, ChannelTraits> traits, TaskScheduler scheduler) {
+        this.scheduler = scheduler;
         for (ChannelSpec spec : own) {
             ChannelTraits plain = new ChannelTraits(spec.kind().word(), spec.id(), false, 0);
             options.put(spec.id(), new LocalChannel(spec, traits.getOrDefault(spec.id(), plain)));
         }
-        options.values().stream().filter(local -> traits.containsKey(local.spec.id())).forEach(errands::add);
+        options.values().stream().filter(local -> traits.containsKey(local.spec.id())).forEach(scheduler::add);
     }
 
     /** Returns the channels configured by this host's options, by channel id. */
@@ -50,14 +50,14 @@ final class LocalChannels {
                 local.spec = channel.entry().spec();
             } else {
                 people.remove(local.spec.id());
-                errands.remove(local);
+                scheduler.remove(local);
             }
         }
         wanted.keySet().removeAll(people.keySet());
         wanted.forEach((id, channel) -> {
             LocalChannel local = new LocalChannel(channel.entry().spec(), channel.entry().traits());
             people.put(id, local);
-            errands.addPerson(local, baseOf(channel).orElseThrow());
+            scheduler.addPerson(local, baseOf(channel).orElseThrow());
         });
     }
 

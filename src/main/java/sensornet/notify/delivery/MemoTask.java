@@ -201,8 +201,8 @@ final class MemoTask implements BackgroundTask {
         List<String> keys = Stream.concat(summaries.stream().map(Memo::key),
                 affordable(local, unsentUpdates(channel, state, timer.now)).stream().map(update -> update.value().mark())).toList();
         boolean hasReport = local.spec.kind() == Kind.MAIL && summaries.stream().anyMatch(memo -> !memo.attachment().isEmpty());
-        long patienceMs = hasReport ? REPORT_TIMEOUT_MS : StallDetector.TAKEOVER_MS;
-        return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, patienceMs));
+        long timeoutMs = hasReport ? REPORT_TIMEOUT_MS : StallDetector.TAKEOVER_MS;
+        return keys.isEmpty() ? Optional.empty() : Optional.of(new Takeover.Owed(keys, timeoutMs));
     }
 
     /** Combines all updates that have the same title as the first into one message. */

@@ -21,7 +21,7 @@ final class Reachability {
     private static final long WAIT_MS = StallDetector.waitMs(3);
 
     private final StallDetector overdue = new StallDetector();
-    private boolean isLost;
+    private boolean isUnreachable;
 
     /** Updates whether the owner is unreachable. That is never the case without channels, since no message is then expected. */
     void observe(DeliveryState state, Predicate<String> silenced, StepTimer timer) {
@@ -31,9 +31,9 @@ final class Reachability {
                 : Stream.concat(Stream.of(channels), ofUnsentAlarms(channels, state, silenced));
         List<List<Long>> progress = audiences.filter(audience -> !audience.isEmpty() && stuck.containsAll(audience)).distinct()
                 .map(audience -> audience.stream().map(ChannelState::lastSentClock).toList()).toList();
-        long lostAt = overdue.overdueAt(progress, WAIT_MS, timer.now);
-        timer.lookAgainAt(lostAt);
-        isLost = timer.isDue(lostAt);
+        long unreachableAt = overdue.overdueAt(progress, WAIT_MS, timer.now);
+        timer.lookAgainAt(unreachableAt);
+        isUnreachable = timer.isDue(unreachableAt);
     }
 
     /** Returns the channels of each open, unreported alarm. Working channels that the alarm's rule excludes do not help. */
@@ -66,7 +66,7 @@ final class Reachability {
         return channel.rotation.isFailing() ? !due.isEmpty() : channel.isUrgent(due);
     }
 
-    boolean isLost() {
-        return isLost;
+    boolean isUnreachable() {
+        return isUnreachable;
     }
 }

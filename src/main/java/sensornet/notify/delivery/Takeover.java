@@ -14,9 +14,9 @@ final class Takeover {
      * Work that the host with the turn should be doing now.
      *
      * @param progress a value that changes whenever the logbook shows that some of the work was done
-     * @param patienceMs how long the next host waits for progress before it takes over
+     * @param timeoutMs how long the next host waits for progress before it takes over
      */
-    record Owed(Object progress, long patienceMs) {
+    record Owed(Object progress, long timeoutMs) {
     }
 
     /**
@@ -32,7 +32,7 @@ final class Takeover {
         }
         int place = 1 + rotation.after(rotation.sender().host()).indexOf(self);
         return overdue.overdueAt(List.of(List.of(rotation.sender().host(), rotation.turnClock(), owed.progress())),
-                StallDetector.waitMs(place) * owed.patienceMs() / StallDetector.TAKEOVER_MS, now);
+                StallDetector.waitMs(place) * owed.timeoutMs() / StallDetector.TAKEOVER_MS, now);
     }
 
     /** Triggers one quota query shortly before the takeover at {@code at}, because the other host may just be saving quota. */

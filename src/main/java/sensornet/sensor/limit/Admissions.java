@@ -40,7 +40,7 @@ final class Admissions {
         WAIT
     }
 
-    private final RecordedIds record;
+    private final RecordedIds onDisk;
     private final int max;
     private final BooleanSupplier caughtUp;
     private final LongSupplier nanos;
@@ -55,8 +55,8 @@ final class Admissions {
     private long nextListing;
     private final AtomicInteger generation = new AtomicInteger();
 
-    Admissions(RecordedIds record, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
-        this.record = record;
+    Admissions(RecordedIds onDisk, int max, BooleanSupplier caughtUp, LongSupplier nanos) {
+        this.onDisk = onDisk;
         this.max = max;
         this.caughtUp = caughtUp;
         this.nanos = nanos;
@@ -69,7 +69,7 @@ final class Admissions {
             return Verdict.ADMITTED;
         }
         listIfDue();
-        if (record.has(id)) { // Another host may have added the id since the last listing.
+        if (onDisk.has(id)) { // Another host may have added the id since the last listing.
             recorded.add(id);
             return Verdict.ADMITTED;
         }
@@ -107,9 +107,9 @@ final class Admissions {
         boolean current = caughtUp.getAsBoolean(); // Check this first, so that "caught up" also holds for the listing below.
         Set<String> before = recorded;
         try {
-            recorded = record.list();
+            recorded = onDisk.list();
         } catch (IOException e) {
-            log.warn("list", "The sensors in " + record.directory() + " cannot be counted for --max-sensors: " + e);
+            log.warn("list", "The sensors in " + onDisk.directory() + " cannot be counted for --max-sensors: " + e);
         }
         isCurrent = current;
         pending.keySet().removeIf(recorded::contains);

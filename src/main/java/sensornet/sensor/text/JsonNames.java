@@ -56,7 +56,7 @@ final class JsonNames {
     }
 
     /** Returns whether the key holds metadata, such as a version or a sequence number, rather than a measurement. */
-    static boolean isAboutMessage(String name) {
+    static boolean isMetadata(String name) {
         return METADATA.matcher(plain(name)).matches();
     }
 

@@ -53,8 +53,8 @@ final class NumberedProbes {
         if (known(kept, sensor).isEmpty() && isProbeMissing(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;
         }
-        List<String> present = serials.values().stream().map("p"::concat).toList();
-        serials.replaceAll((object, serial) -> assignName(sensor, FieldNames.of(object), serial, present));
+        List<String> sentKeys = serials.values().stream().map("p"::concat).toList();
+        serials.replaceAll((object, serial) -> assignName(sensor, FieldNames.of(object), serial, sentKeys));
         serials.entrySet().removeIf(each -> each.getValue().equals(FieldNames.of(each.getKey())));
         if (serials.isEmpty()) {
             return fields;

@@ -146,7 +146,7 @@ public final class TextReadings {
 
     private static Stream<ColumnMeaning> measured(Reading reading) {
         return reading.further().keySet().stream().map(ColumnMeaning::of)
-                .filter(each -> !each.isHousekeeping() && (each.isTemperature() || !JsonNames.isAboutMessage(each.label())));
+                .filter(each -> !each.isHousekeeping() && (each.isTemperature() || !JsonNames.isMetadata(each.label())));
     }
 
     private Result read(String sensor, Iterable<String> lines, Function<String, Reading> parse, int maxBad) {

@@ -39,7 +39,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
     private volatile BiConsumer<Consumer<List<String>>, List<String>> onRead;
     /** The reason why the last write failed, or null if it succeeded. */
     private volatile String writeError;
-    private volatile Consumer<EventLog> onRepaired = left -> { };
+    private volatile Consumer<EventLog> onRepaired = survivors -> { };
     private final AtomicBoolean isSuspect = new AtomicBoolean();
     private final LongSupplier nanos;
     // Only the logbook thread uses the following fields.
