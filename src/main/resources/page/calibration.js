@@ -72,11 +72,7 @@ export function showCalibrations(marks) {
   refill($('calibrations'), JSON.stringify(texts), () => texts.map(([text, small]) => entry(text, small)));
 }
 
-/**
- * Opens the calibration dialog.
- *
- * @param {string} sensor the id of one probe; a new probe with the same name does not inherit the offset
- */
+/** @param {string} sensor the id of one probe; a new probe with the same name does not inherit the offset */
 export async function calibrate(sensor) {
   /** @type {{calibrations: Calibration[], corrects: string, monitored_instead: string[]} | undefined} */
   const answer = await ask('calibrations', {sensor})

@@ -44,11 +44,7 @@ export function endButton({sensor, until_recovered: isMaintenance}, attributes) 
   return button(label, () => act(label, 'alarms/snooze', {sensor, for: '0'}), attributes);
 }
 
-/**
- * Shows the sensor's snooze in `line`, or empties `line` if there is no snooze.
- *
- * @type {(line: HTMLElement, sensor: Sensor | undefined) => void}
- */
+/** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} Empties `line` if the sensor is not snoozed. */
 export function showSnooze(line, sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? snoozeText(snooze) + '. ' : '';
   refill(line, text + snooze?.sensor, () => snooze ? [text, endButton(snooze, {class: 'link'})] : []);

@@ -44,7 +44,7 @@ export function excerptOf(election, self, maxLifelines) {
 }
 
 /**
- * Returns a link to a host's Hosts view, or the plain id if this browser cannot reach the host.
+ * Returns a link to a host's Hosts view, or the plain id if the dashboard knows no usable address for that host.
  *
  * @param {string} id
  */

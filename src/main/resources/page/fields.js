@@ -9,7 +9,7 @@ export const TEMPERATURE = 'temperature_c';
 const RESERVED = ['temperature', 'humidity', 'pressure'];
 
 /**
- * The findings that a sensor may show the wrong field. Each such "doubt" lists the candidate fields.
+ * A "doubt" is a finding which warns that a sensor may show the wrong field. Each doubt lists the candidate fields.
  *
  * @type {{subject: string, candidates?: string[]}[]}
  */
@@ -52,7 +52,8 @@ export function alternativesOf(sensor) {
 }
 
 /**
- * Returns the candidate column of a doubt that leaves nothing to choose between, such as a second humidity. Otherwise returns ''.
+ * Returns the column that a finding suggests monitoring, such as a second humidity. Returns '' if there is no such column, or if the user
+ * must choose among several.
  *
  * @type {(sensor: Sensor) => string}
  */
@@ -72,7 +73,7 @@ export function fieldLabel(probe, column) {
 /** @type {(probe: Probe, column: string) => string} */
 function currentValue(probe, column) {
   const value = rawValuesOf(probe).find(([name]) => name === column)?.[1];
-  // The main column keeps its last value when the device stops sending that field. The finding then omits it from the candidates.
+  // The main column keeps its last value when the device stops sending it. The wrong-field finding then no longer lists that column.
   const hasStopped = column === TEMPERATURE && isTemperatureInDoubt([probe.id]) && !candidatesOf([probe.id]).includes(column);
   if (value === undefined || hasStopped) return 'no current value';
   return amount(converted(scaleOf(column), value), scaleOf(column));

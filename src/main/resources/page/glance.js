@@ -84,7 +84,8 @@ function shownState({state}, values, quantity, {alarms, limits, isSnoozed, isInM
     return ['beyond', breached === quantity ? 'Past its limit' : topicOf(breached) + ' past its limit'];
   }
   if (isSnoozed) return ['unjudged', 'Snoozed']; // Green would imply that a thaw raises an alarm.
-  // Green needs a value within the shown quantity's own limits. 'ok' may be due to a battery, silence or off-schedule rule.
+  // Show green only if this quantity is within limits of its own. The state 'ok' is not enough, because it may come from a rule about
+  // the battery or silence, or from a rule that is outside its scheduled hours.
   const own = limits.filter(limit => limit.quantity === quantity);
   return [state === 'ok' && own.length && !own.some(limit => sideOf(limit, values.get(quantity))) ? 'within' : 'unjudged', ''];
 }

@@ -1,4 +1,4 @@
-// Helps the user copy the link that allows changes to another device, or to a Home Screen icon.
+// Helps the user copy the write-access link to another device, or to a Home Screen icon.
 //
 // Safari deletes a site's storage, including the change token, after a week without a visit. A Home Screen icon has its own storage, which
 // persists but starts empty, so the user must paste the link there once.

@@ -23,7 +23,7 @@ import {count, length} from './units.js';
  * @property {string} [version]
  * @property {string} [address]
  */
-/** @typedef {{name: string, isOnly: boolean}} Duty a host's sensor or channel, and whether it depends on that host alone */
+/** @typedef {{name: string, isOnly: boolean}} Duty a host's sensor or channel, and whether its alarms depend on that host alone */
 /** @typedef {{id: string, hosts: string[], lost: string[]}} Shared */
 /** @typedef {{at: string, kind: string, text: string, view?: number, election?: boolean}} HostEvent */
 /**
@@ -47,7 +47,8 @@ let sensorsDue = 0;
 const askReaders = polled('group/readers', 0, /** @type {Record<string, string>} */ ({}));
 
 /**
- * Creates a link to another host's dashboard. A plain click carries over the current view and the tokens; a copied link has neither.
+ * Creates a link to another host's dashboard. A plain click carries over the current view and the tokens that are valid there. A copied
+ * link has neither.
  *
  * @param {string} id
  */
@@ -72,7 +73,7 @@ export async function refreshSensors() {
 }
 
 /**
- * Returns the sensors that a host reads, or read until it failed. Sensors whose monitoring depends on this host alone come first.
+ * Returns the sensors that a host reads, or read until it failed. Sensors whose monitoring depends on that host alone come first.
  *
  * @type {(host: string, all: Sensor[], shared: Shared[], running: string[]) => Duty[]}
  */
@@ -146,7 +147,7 @@ function stateOf(status, host) {
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
 function rowsOf(status, hosts) {
   const isRunning = (/** @type {string} */ id) => hosts.some(host => host.id === id);
-  // /status lists only hosts that failed since this host started. The alarms also cover hosts that were shut down or failed earlier.
+  // `missing_since` has only hosts that failed since this host started. Alarms also cover hosts that were shut down or failed earlier.
   const gone = board.alarms.filter(({host}) => host && !isRunning(host)).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
   return [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),

@@ -68,7 +68,7 @@ function showExtremes(one) {
 
 /**
  * Returns whether the current value is outside today's cached extremes. They are then fetched again, because only the peer knows whether
- * the reading counts.
+ * the reading counts towards today's minimum and maximum.
  *
  * @type {(one: Glance) => boolean}
  */

@@ -1,4 +1,4 @@
-// The popup menus of the header and the charts. Each is a <details class="popup">, which opens natively but needs a script to close.
+// Closes the popup menus of the header and the charts (<details class="popup">) after a choice, a click outside, or Escape.
 
 import {inform} from './dialog.js';
 import {$} from './dom.js';

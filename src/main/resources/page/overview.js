@@ -101,8 +101,9 @@ function updateSelection() {
 }
 
 /**
- * Chooses the initial charts. Prefers reporting sensors in alarm, then any reporting sensors, then the most recent ones. Charts the first
- * such sensor's whole place, or a few such sensors if it has no place.
+ * Chooses the charted sensors and the range, unless they are already set. The candidates are the reporting sensors in alarm, or else all
+ * reporting sensors, or else the most recent ones. Charts up to MOST_CHARTED sensors from the first candidate's place, or the first few
+ * candidates if it has no place.
  *
  * The range is one day. It is shorter if the history is shorter, and longer if all readings are old.
  *

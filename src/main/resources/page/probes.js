@@ -1,4 +1,4 @@
-// Handles a sensor with several probes (a "pair"). It shows the worst value of its reporting probes, and is silent only if all are.
+// Handles sensors with several probes ("pairs"). A pair shows its reporting probes' worst value, and is silent only if all probes are.
 
 /** @type {Limit[]} */
 let allLimits = [];
@@ -48,11 +48,7 @@ function worst(values, quantity, limits) {
   return values.reduce((a, b) => excess(b) > excess(a) ? b : a);
 }
 
-/**
- * Returns the worst value of each quantity that has a value.
- *
- * @type {(all: Record<string, number | null>[], limits: Limit[]) => Record<string, number>}
- */
+/** @type {(all: Record<string, number | null>[], limits: Limit[]) => Record<string, number>} Omits quantities without a value. */
 function worstOfEach(all, limits) {
   const entries = all.flatMap(values => Object.entries(values)).filter(([, value]) => value !== null);
   const valuesOf = (/** @type {string} */ quantity) => entries.filter(([name]) => name === quantity).map(([, value]) => value);

@@ -1,4 +1,4 @@
-// The dialog that adds or edits a rule. Its fields generate the rule's text, which the user can edit for anything they cannot express.
+// The dialog that adds or edits a rule. Its fields generate the rule's text, which the user can edit for options that have no field.
 
 import {board} from './alarms.js';
 import {commit, field, form, menu, select} from './dialog.js';
@@ -26,7 +26,7 @@ import {capital, converted, degrees, described, isTemperature, moment, rawValues
 const DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
 /** The name of the "Sensors to change" select, which replaces the sensor select in the "Change the limit" dialog. */
 const SCOPE = 'scope';
-/** The value of the quantity option that groups the fields that the user must choose between, such as "Temperatures". */
+/** The value of a quantity option such as "Temperatures", which stands for several fields. The user must then choose one field. */
 const SEVERAL = '*';
 const NO_LIMIT = 'Enter a limit under “Below” or “Above”.', NO_FIELD = 'Choose the value to monitor.';
 /** The labels for 0 and 1 of the generic states, which a rule such as "Mains off" uses without naming a column. */
@@ -277,8 +277,8 @@ export async function addRule(id = charted()[0], template, about = '', quantity 
 }
 
 /**
- * Asks which field to monitor for a sensor that may show the wrong one. If the sensor's only temperature rule is its own and fits the form,
- * that rule moves to the chosen field. Otherwise, as with a pattern rule, the dialog adds a new rule.
+ * Asks which field to monitor for a sensor that may show the wrong field. Where possible, the sensor's temperature rule moves to the
+ * chosen field. Otherwise the dialog adds a rule, for example if the existing rule has a pattern or the candidate field is a humidity.
  *
  * @param {string} id
  */

@@ -4,7 +4,7 @@ import {matches} from './topics.js';
 import {moment} from './units.js';
 
 /**
- * Returns the snooze that ends last among those that cover the whole sensor.
+ * Returns the snooze that ends last among those that match the sensor's name or ids, and so suppress all its alarms.
  *
  * @type {(sensor: Sensor, snoozes: Snooze[]) => Snooze | undefined}
  */

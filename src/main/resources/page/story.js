@@ -44,7 +44,7 @@ function sentenceOf({time, fields: {summary, outage, text = ''}}) {
 export function merged(timeline, news) {
   // Keep only the first 'alarm.raised' of each alarm, because editing a rule writes its open alarms again.
   const kept = news.filter(one => one.kind !== 'alarm.raised' || one === news.find(({kind, key}) => kind === one.kind && key === one.key));
-  // The alarms of a network outage all end with the same sentence about the outage, so their 'alarm.raised' events are omitted.
+  // Omit the 'alarm.raised' events of a network outage. Its alarms all end with one sentence, which also covers their start.
   const outageKeys = new Set(news.filter(one => one.fields.outage).map(one => one.key));
   const rows = kept.filter(one => one.kind !== 'alarm.raised' || !outageKeys.has(one.key))
     .map(one => ({at: one.time, kind: one.kind, by: one.author, text: sentenceOf(one), topic: topicOf(one.kind)}));

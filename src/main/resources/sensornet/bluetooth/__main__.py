@@ -20,7 +20,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 MAKERS = ("Govee", "INKBIRD", "Xiaomi", "BTHome", "Ruuvitag", "SensorPush", "ThermoPro", "ThermoBeacon", "Qingping")
-# Maps a decoder's key and unit to a column. This excludes barbecue probes (temperature_probe_1), which report 0 °C below freezing.
+# Maps a decoder's key and unit to a column. Barbecue probes (temperature_probe_1) are excluded: they report any frost as 0 °C.
 COLUMNS = {("temperature", "°C"): "temperature_c", ("humidity", "%"): "humidity_pct", ("battery", "%"): "battery_pct",
            ("voltage", "mV"): "battery_mv"}
 ADAPTER = "org.bluez.Adapter1"
@@ -74,7 +74,7 @@ class Device:
     # The (time, value) of each column that is not printed yet. Some models send humidity and battery in separate packets.
     values: dict[str, tuple[float, float]] = field(default_factory=dict)
     printed_minute: int | None = None
-    # The reasons for dropping data that have already been logged.
+    # Each reason for dropping data is logged only once per device.
     logged_reasons: set[str] = field(default_factory=set)
 
     def has_recent_row(self, minute: int) -> bool:
@@ -141,7 +141,7 @@ class Receiver:
         self.is_silent = True
 
     def hear(self, sender: Any, data: Any) -> None:
-        """Handles a Bleak callback, which may only be a change in signal strength. A payload is new only if Bleak replaced its object."""
+        """Bleak calls this even if just the signal strength changed. A payload is new only if Bleak replaced the object that holds it."""
         self.last_packet_at = time.monotonic()
         if self.is_silent:
             log("listening, and packets come again")
@@ -183,7 +183,7 @@ class Receiver:
             print(json.dumps({"sensor_id": sensor, **recent, "rssi": packet.rssi}), flush=True)
             device.printed_minute = minute
             device.values.clear()
-        elif not device.has_recent_row(minute):  # Battery-only packets are normal between readings, so they are not logged.
+        elif not device.has_recent_row(minute):  # Log only if readings are missing: battery-only packets between them are normal.
             device.log_dropped(f"a packet of {sensor} ({model})",
                                "it has no temperature within the decoder's range, is encrypted, or is of a model that is not recorded")
 
