@@ -77,7 +77,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
     private final CoverageSnapshots snapshots;
-    /** The self-check and its thread are both assigned in {@link #start}, before any thread runs. */
+    /** The self-check and its thread are both assigned in {@link #start}, before this class starts its threads. */
     private SelfCheck selfCheck;
     private SelfCheckThread selfCheckThread;
 

@@ -34,7 +34,10 @@ final class RecordingCheck {
         return isAwaited;
     }
 
-    /** @param explainedFrom the last steady time at which a host left or a monitored sensor reported; both have their own alarms */
+    /**
+     * @param explainedFrom the latest steady time at which a missing host left or a monitored sensor reported. If all readings stopped
+     *     around then, a missing-host or silence alarm covers the outage, so no idle alarm is raised.
+     */
     void run(Assessment result, boolean hasChannel, long explainedFrom) {
         long changed = presence.recordingChanged();
         if (hasChannel) {

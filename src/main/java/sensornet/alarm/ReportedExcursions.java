@@ -37,7 +37,7 @@ final class ReportedExcursions {
     /**
      * The period of a snooze, in wall time.
      *
-     * @param recoveredAt the value of {@link Defrost#RECOVERED_AT}, or 0 if the snooze did not end early as a defrost
+     * @param recoveredAt for a defrost that ended early, the time of its newest reading on the sensor's clock; otherwise 0
      */
     private record Snoozed(String subject, long from, long to, long recoveredAt) {
         /** Returns whether this defrost ended after the excursion by the sensor's clock. Host clocks may get that order wrong. */

@@ -144,7 +144,7 @@ final class SilenceCheck {
         return id.heard() <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
     }
 
-    /** For a lost probe, returns whether it was marked as lost while its host was missing, and that host is back. It may still work. */
+    /** Returns whether the probe was marked as lost while its host was missing, and the host is back. The probe may still work. */
     boolean isBackWithItsHost(WatchedId id) {
         LogbookEntry<Long> gone = result.book.gone.get(id.host());
         return gone != null && presence.isMember(id.host()) && result.book.metadata.get(id.id).event().clock() > gone.event().clock();

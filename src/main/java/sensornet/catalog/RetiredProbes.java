@@ -27,7 +27,7 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return hiding.field(RETIRED).equals("true") || !hiding.field(Hiding.RULES).isEmpty();
     }
 
-    /** Returns the fields that a new hiding must copy from the retirement that it overwrites. */
+    /** Returns the fields to preserve when hiding overwrites a retired probe's logbook entry, so that the probe stays retired. */
     static Map<String, String> fieldsToKeep(LogbookEvent retirement) {
         return Map.of(RETIRED, "true", SINCE, Long.toString(clock(retirement, SINCE)), Hiding.RULES, retirement.field(Hiding.RULES));
     }

@@ -97,7 +97,7 @@ public interface AlarmService {
 
     /**
      * Returns how many milliseconds without a reading count as a gap, or 0 if the sensor is not monitored. Does not block, and the result
-     * may be a minute old.
+     * may be two minutes old.
      */
     default long silenceLimit(String id) {
         return 0;

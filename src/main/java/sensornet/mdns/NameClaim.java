@@ -2,7 +2,8 @@ package sensornet.mdns;
 
 /**
  * Finds a name that no stranger (a host outside the group) uses. It follows RFC 6762, sections 8 and 9: probe three times before using a
- * name, probe again when a stranger answers for it, and try the next name if a probe is answered. Pure; times are monotonic milliseconds.
+ * name, probe again when a stranger answers for it, and try the next name if a probe is answered. This class does no I/O and is not
+ * thread-safe. Times are monotonic milliseconds.
  */
 final class NameClaim {
     static final long PROBE_EVERY_MS = 250;

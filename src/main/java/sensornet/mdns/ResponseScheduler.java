@@ -3,7 +3,7 @@ package sensornet.mdns;
 /**
  * Decides when this host answers for the group's name. The leader answers at once. Every other member waits according to its rank, and
  * stays silent if it receives an answer meanwhile. So the name still resolves if the leader has failed but is still in the view, or runs
- * without {@code --mdns}. Pure; times are monotonic milliseconds.
+ * without {@code --mdns}. This class does no I/O and is not thread-safe. Times are monotonic milliseconds.
  */
 final class ResponseScheduler {
     static final long NEVER = Long.MAX_VALUE;

@@ -49,8 +49,8 @@ public final class HeldValues {
         }
 
         /**
-         * Returns whether a probe of a pair is still on schedule at {@code end}. Two alternating probes halve the pauses, so a longer pause
-         * is not a gap while one probe keeps its own interval.
+         * Returns whether either probe of a pair is still on schedule at {@code end}. If one of two alternating probes stops, the time
+         * between readings doubles. That is not a gap while the other probe reports on time.
          */
         private boolean hasActiveProbeUpTo(long end) {
             return !standing.isEmpty() && standing.stream().anyMatch(each -> each.countsUpTo(end));

@@ -92,7 +92,10 @@ public final class UsualInterval {
         return longer > HOUR ? Math.min(usual, length) : longer;
     }
 
-    /** A usual pause adds to the time for which the usual interval is remembered, and a shorter one uses that time up. */
+    /**
+     * Updates how long the learned interval is kept. A pause of similar length extends this period, and a shorter pause reduces it. Once
+     * the period runs out, a shorter interval can replace the learned one.
+     */
     private void remember(long length) {
         boolean isUsual = length >= usual - usual / 4 && length <= ALIKE * usual;
         if (isUsual) {

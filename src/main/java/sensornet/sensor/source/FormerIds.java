@@ -39,7 +39,8 @@ public record FormerIds(Predicate<String> recorded, String first, Function<Strin
     }
 
     /**
-     * Returns the id to record under, keeping the {@code -1} of release 0.1.0 if only that form has a file.
+     * Returns the id to record under. Release 0.1.0 appended {@code -1} to the id of the first of several sources, if it was unnamed. That
+     * old id is kept if it has a CSV file and the new id has none.
      *
      * @param id the source's id, or the id of one of its devices, which begins with the source's id
      */

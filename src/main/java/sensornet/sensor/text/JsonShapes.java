@@ -23,7 +23,7 @@ import sensornet.payload.Payload;
  * objects with a member for each device. A part inherits the sender's id, time and unit from the objects around it.
  */
 final class JsonShapes {
-    /** The sender's options and CSV columns, which can keep a member unsplit and decide how labels and mapped fields are read. */
+    /** Overrides for splitting a message. {@code staysWhole} takes a member's path and whether that member is a list. */
     record Exempt(BiPredicate<String, Boolean> staysWhole, ListLabels labels, MappedItems mapped) {
     }
 
@@ -323,8 +323,8 @@ final class JsonShapes {
     }
 
     /**
-     * Returns whether the list may be split by label. For compatibility, a list that is readable only through {@code map} stays one sensor,
-     * unless its labels clearly name probes and the option applies to those probes too.
+     * Returns whether the list may be split into one sensor per label. If only the user's {@code map=} option identifies its main
+     * quantities, it stays one sensor for compatibility, unless the labels clearly name probes and that option also applies to them.
      */
     private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
