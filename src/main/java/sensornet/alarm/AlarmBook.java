@@ -21,7 +21,10 @@ final class AlarmBook {
     static final String REMINDER = "alarm.reminder";
     static final String ACK = "alarm.ack";
     static final String SNOOZE = "alarm.snooze";
-    /** The field that keeps a snooze from matching a host. It is needed because setup gives a host's first probe the host's id. */
+    /**
+     * The snooze field that restricts a snooze to sensors. Setup gives a host's first probe the same id as the host, so without this field,
+     * snoozing that probe would also snooze the host.
+     */
     static final String SENSOR_ONLY = "sensor-only";
     /** This field of an acknowledgement says whether its alarm was snoozed. Releases before 0.10.0 do not write it. */
     static final String WHILE_SNOOZED = "while-snoozed";
@@ -30,7 +33,10 @@ final class AlarmBook {
     static final String RETIRED = "retire";
     /** The kind of entry in which each host lists its notification channels, keyed by host id. */
     static final String CHANNELS = "channels";
-    /** The kind of entry for a command channel that a host no longer has after starting without its data. */
+    /**
+     * The kind of logbook entry that reports a lost notification channel: one that ran a command on a host, and disappeared when that host
+     * restarted without its data.
+     */
     static final String LOST_CHANNEL = "notify.lost";
 
     /** The alarm rules, keyed by their text. */
@@ -57,13 +63,13 @@ final class AlarmBook {
     final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
     /** Each host's latest recorded startup, by host id. */
     final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
-    /** The outages whose message a host is holding back, by that host and the alarm's id. */
+    /** The outages (periods in which no host ran) whose notification is being delayed, keyed by the delaying host and the alarm's id. */
     final LogbookTable<Outage> outages = new LogbookTable<>("alarm.outage", Outage::of);
-    /** One entry for each recent occasion on which a sensor was granted a {@link RestartWait}. */
+    /** One entry for each recent grace period that silent sensors were given after a restart. See {@link RestartWait}. */
     final LogbookTable<String> restartWaits = new LogbookTable<>("alarm.grace", e -> Optional.of(e.key()));
     /** The length of each snooze in milliseconds, keyed by a selector's text or an alarm's id. */
     final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.longField(e, "length")));
-    /** The alarms that a {@link Defrost} has held back. */
+    /** The alarms that were not raised because their sensor was in a maintenance window ({@link Defrost}). */
     final LogbookTable<Alarm> held = new LogbookTable<>(HELD, Alarm::of);
     /** The hosts that run with {@code --keep-data}, and are therefore expected to stay in the group. */
     final LogbookTable<String> permanent = hosts("host.permanent");
@@ -136,7 +142,10 @@ final class AlarmBook {
         return reminders.has(open.value().id()) ? reminders.get(open.value().id()) : open;
     }
 
-    /** Returns an open alarm as last reported to users. Falls back to the original, since reminders of older releases store no alarm. */
+    /**
+     * Returns an open alarm as its last reminder described it. Returns the alarm as it was raised if there is no reminder, or if the
+     * reminder comes from an older release that stored no copy of the alarm.
+     */
     LogbookEntry<Alarm> lastReported(LogbookEntry<Alarm> open) {
         LogbookEntry<?> last = lastMessage(open);
         return Alarm.of(last.event()).map(alarm -> new LogbookEntry<>(alarm, last.event(), last.seen(), last.wasWitnessed())).orElse(open);
@@ -171,7 +180,10 @@ final class AlarmBook {
         return concerns(new Selector(snooze.key()), source, names);
     }
 
-    /** Returns whether the snooze ignores hosts. Every defrost does, even without the field, which release 0.9.0 did not store. */
+    /**
+     * Returns whether the snooze applies only to sensors, and not to a host with the same id. A maintenance window always counts as
+     * sensor-only, because release 0.9.0 stored these windows without the {@link #SENSOR_ONLY} field.
+     */
     static boolean isSensorOnly(LogbookEvent snooze) {
         return snooze.field(SENSOR_ONLY).equals("true") || snooze.field(Defrost.UNTIL_RECOVERED).equals("true");
     }

@@ -25,11 +25,12 @@ public final class AlarmDesk {
     private static final int MAX_ENDED = 1_000;
 
     /**
-     * A request that was accepted.
+     * A user request that has passed validation.
      *
      * @param edits the logbook edits to apply; empty if nothing needs to change
      * @param text the response to the user
-     * @param silenced the sensors that the text names as snoozed or retired, which therefore need no warning
+     * @param silenced the sensors that the response reports as snoozed or retired; the user needs no separate warning that their alarms
+     *     have stopped
      */
     public record Accepted(List<Edit> edits, String text, @Internal Set<String> silenced) {
         @Internal
@@ -66,20 +67,24 @@ public final class AlarmDesk {
         return new RuleChanges(watcher, now).put(which, text, seen);
     }
 
-    /** Like {@link #put}, but changes a pattern rule for only one of its sensors. */
+    /** Like {@link #put}, but changes a wildcard rule, such as one for {@code Freezer*}, for only one of the sensors that it matches. */
     @Internal
     public Accepted putForOne(String which, String text, String sensor, TemperatureScale seen, Now now) throws RuleException {
         return new PatternSplit(new RuleChanges(watcher, now)).changeOne(which, text, sensor, seen);
     }
 
-    /** @param which a rule in any spelling, or its number in the list */
+    /**
+     * Removes a rule.
+     *
+     * @param which the rule's text, in any equivalent spelling, or its number in {@code alarm list}
+     */
     public Accepted remove(String which, Now now) throws RuleException {
         return new RuleChanges(watcher, now).remove(which);
     }
 
     /**
-     * Acknowledges the matching open alarms, at the values in their newest messages. If none is open, acknowledges the last matching alarm
-     * that ended unacknowledged, provided that the request has a comment or gives the alarm's id.
+     * Acknowledges the matching open alarms, assuming that the user saw the last reported value of each. If no matching alarm is open,
+     * acknowledges the last one that ended unacknowledged, provided that the request has a comment or gives the alarm's id.
      *
      * @param subject a sensor, a host, a pattern, {@code group}, or the id of an alarm
      */
@@ -87,7 +92,11 @@ public final class AlarmDesk {
         return acknowledge(subject, typedComment, Double.NaN, now);
     }
 
-    /** Acknowledges alarms at the value that the user saw on the dashboard or in a message. {@code shown} is NaN if that is unknown. */
+    /**
+     * Acknowledges the matching alarms, and stores the sensor value that the user saw, so that a much worse value can raise a new alarm.
+     *
+     * @param shown the value that the dashboard or message showed, or NaN if it is unknown
+     */
     public Accepted acknowledge(String subject, String typedComment, double shown, Now now) throws RuleException {
         String comment = comment(typedComment);
         Selector selector = selector(subject);
@@ -116,7 +125,8 @@ public final class AlarmDesk {
                 edits.add(book.acks.put(alarm.id(), fields));
             }
             if (alarm.source().equals(HostCheck.LOSS) && open.contains(alarm)) {
-                // Forget only the losses that this alarm reported, so that a later loss still raises an alarm.
+                // This alarm is about lost logbook events. Forget only the losses that it reported, so that a later loss still raises an
+                // alarm.
                 LogbookEntry<Alarm> raised = book.raised.get(alarm.id());
                 book.losses.all().stream().filter(loss -> raised == null || HostCheck.isReported(loss, List.of(raised)))
                         .forEach(loss -> edits.add(book.losses.forget(loss.event().key())));
@@ -177,7 +187,7 @@ public final class AlarmDesk {
         return snooze(subject, length, "", now);
     }
 
-    /** Snoozes the alarms of a subject, and stores a reason that reports quote. */
+    /** Snoozes the alarms of a sensor, host or other subject, and stores the user's comment as the reason to show in reports. */
     @Internal
     public Accepted snooze(String subject, String length, String typedComment, Now now) throws RuleException {
         return new SnoozeChanges(watcher, now).snooze(subject, false, Spans.parse(length), comment(typedComment));
@@ -203,11 +213,15 @@ public final class AlarmDesk {
         return comment;
     }
 
-    /** Retires the matching hosts, so that their absence raises no alarm. The name may also be that of a lost channel or a sensor. */
+    /**
+     * Retires the matching hosts, so that their absence raises no alarm. {@code host} may instead name a sensor to retire, or a lost
+     * notification channel that should no longer be reported as missing.
+     */
     public Accepted retire(String host, boolean undo, Now now) throws RuleException {
         watcher.refresh(now);
         Selector selector = selector(host);
-        // Lost channels take precedence, so that the command suggested for one never retires a host or sensor of the same name.
+        // Users are advised to dismiss a lost notification channel with "peer retire". Check channels first, so that following this advice
+        // never retires a host or sensor of the same name.
         List<Edit> forgotten = forgetLostChannel(selector.text());
         if (!undo && !forgotten.isEmpty()) {
             return new Accepted(forgotten, "Channel " + selector.text() + " is no longer reported as missing.");

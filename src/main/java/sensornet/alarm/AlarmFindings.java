@@ -25,7 +25,10 @@ import sensornet.internal.series.SilenceLimit;
  */
 record AlarmFindings(WatchList watched, HostPresence presence, Assessment result, AlarmBoard board) {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm z", Locale.ENGLISH);
-    /** The highest temperature that is assumed to be a freezer's. A warmer sensor may be in a garage in winter, with a summer limit. */
+    /**
+     * A sensor at or below this temperature is assumed to be in a freezer, where an upper limit far above zero is probably a typo. A warmer
+     * sensor may just be in a garage in winter, with an upper limit that is meant for summer.
+     */
     private static final double FREEZER_CELSIUS = -10;
 
     /** @param isThermometer tests whether a sensor id belongs to a thermometer */
@@ -67,7 +70,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
         return found;
     }
 
-    /** Returns whether a retired host is running and has a channel or a monitored sensor, unlike a laptop that only keeps a copy. */
+    /** Returns whether a retired host is still in use: it is running, and has a notification channel or a monitored sensor. */
     private boolean isInService(String host) {
         if (!presence.isMember(host)) {
             return false;
@@ -114,7 +117,10 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
                 .explainedBy(windows.size() == quiet.size() ? windows : List.of()));
     }
 
-    /** Returns advice if the sensor's learned silence limit is long. Such a limit avoids false alarms, but also delays real ones. */
+    /**
+     * Returns advice if the sensor must be silent for a long time before it raises an alarm. This timeout is learned from the pauses
+     * between its readings; a timeout that the user has set gets no advice.
+     */
     private Optional<Finding> longSilenceLimit(WatchedSensor sensor) {
         Stream<WatchedSeries> learning = sensor.series().stream()
                 .filter(series -> series.newest() != null && !series.rules().onValues().isEmpty())
@@ -147,9 +153,9 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     }
 
     /**
-     * Returns a finding if the column's limits, taken together, are unlikely ever to raise an alarm. A distant limit may be intended, like
-     * a frost limit in summer, so it is only advice. A probable typo is more severe, such as a freezer's upper limit without its minus
-     * sign.
+     * Returns a finding if the limits on this series, taken together, are unlikely ever to raise an alarm. A limit far from the current
+     * value may be intended, like a frost limit in summer, so its finding is only advice. A probable typo, such as a freezer's upper limit
+     * without its minus sign, gets a higher severity.
      */
     private Optional<Finding> farLimit(String name, WatchedSeries series) {
         List<Rule> rules = series.rules().onValues().stream().filter(rule -> rule.condition() instanceof Condition.Limits).toList();

@@ -5,9 +5,9 @@ import java.util.Objects;
 /**
  * Identifies one rule applied to one sensor or host. A key has one alarm at a time, unless both sides of a network partition raised one.
  *
- * @param rule the rule's text; for a built-in alarm, the silent quantity or an empty string
+ * @param rule the rule's text; for a built-in alarm, the quantity that is no longer being reported, or an empty string
  * @param sensor the sensor's name, so that an alarm continues when the sensor gets a new id
- * @param host the host or, if one probe of a pair is silent, that probe
+ * @param host the host or, if only one of a sensor's two probes is silent, the silent probe
  */
 record AlarmKey(Alarm.Kind kind, String rule, String sensor, String host) {
     static AlarmKey of(Alarm.Source source, SensorNames names) {

@@ -24,7 +24,8 @@ public final class AlarmRecords {
      * @param alarm the alarm as it was raised
      * @param raised when the alarm was raised, or 0 if its message was held back until the problem was over
      * @param ending the alarm as it cleared, with its worst value and its total duration in {@code lastedMs}; null while it is open
-     * @param outage a description of the network outage that caused the alarm, or empty; always empty in an outline
+     * @param outage a description of the network outage that caused the alarm; empty if there was none, or if {@link AlarmRecords#outlines}
+     *     did not read the alarm in full
      */
     public record PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending,
             @Internal String outage) {

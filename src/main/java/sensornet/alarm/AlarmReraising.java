@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 record AlarmReraising(SeriesReader reader, Assessment result, LogbookEntry<Alarm> open, List<Breach> all, Breach worst) {
     void review() {
         if (!result.isSnoozed(open.value())) {
-            // Try the worst probe first. If a milder one renewed the alarm, the worst would renew it again a moment later.
+            // Try the probe with the worst value first. If another probe raised the new alarm, the worst probe would raise yet another one
+            // a moment later.
             all.stream().sorted(Comparator.comparing(probe -> probe != worst))
                     .filter(probe -> probe.isDue() && !result.isEnding(open.value())).forEach(this::renewIfNew);
         }
@@ -38,7 +39,8 @@ record AlarmReraising(SeriesReader reader, Assessment result, LogbookEntry<Alarm
             result.renew(probe.alarm(since, result), "it has passed the other limit", 0);
         } else if (hasRelapsed(probe.judge(), ack) && hadOthersRecovered(probe)) {
             result.renew(probe.alarm(excursion.since(), result), "it had recovered, and is bad again", 0);
-            // The old alarm gets no all-clear to report its worst value, so LateCheck must search that span for an unreported peak.
+            // An all-clear normally reports the worst value, but the replaced alarm gets none. So have LateCheck search for an unreported
+            // peak between the acknowledged reading and the relapse.
             probe.series().spans.add(before.newest().time(), probe.judge().beforeRelapse().time(), result.now.steady(), 0);
         } else if (ack != null && joinsAnother(probe, ack)) {
             result.renew(worst.alarm(result.since(open), result), "another of its probes is bad too", 0);
@@ -81,7 +83,10 @@ record AlarmReraising(SeriesReader reader, Assessment result, LogbookEntry<Alarm
         return ack != null && judge.beforeRelapse() != null && ack.compare(judge.beforeRelapse(), ack.value().evidence().newest()) > 0;
     }
 
-    /** Returns whether the paired probes had also recovered before this one went bad again. If not, the same excursion continues. */
+    /**
+     * Returns whether the sensor's other probes had also recovered before this probe went bad again. If not, the sensor as a whole never
+     * recovered.
+     */
     private boolean hadOthersRecovered(Breach probe) {
         long lastGood = probe.judge().beforeRelapse().heard();
         Stream<WatchedSeries> partners = probe.series().owner.sensor().allSeries().filter(other -> other.owner != probe.series().owner)
@@ -101,7 +106,10 @@ record AlarmReraising(SeriesReader reader, Assessment result, LogbookEntry<Alarm
         return !probe.excursion().isIntermittent() && probe.rule().isWorseBy(1, probe.excursion().worst(), seen.value().evidence().worst());
     }
 
-    /** Replays the stored readings that follow what users last saw, so that a restart or takeover does not miss a worsening. */
+    /**
+     * Works out whether the value has become much worse since users last saw it, by replaying the stored readings from then on. This host
+     * may not have tracked those readings, for example if it has just restarted.
+     */
     private Worsening fromHistory(LogbookEntry<Alarm> seen, Breach probe) {
         WatchedSeries series = probe.series();
         Worsening worsening = new Worsening(seen, probe.rule(), Worsening.steps(open));

@@ -41,7 +41,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private final AtomicLong wakeAt = new AtomicLong();
     private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final AtomicBoolean hasTakenReading = new AtomicBoolean();
-    /** Whether readings are being passed to the watcher. It stays true if the watcher throws or hangs. */
+    /** Whether readings are being passed to the watcher. Stays true if the watcher throws or hangs, so that {@link #isFed} detects it. */
     private volatile boolean isTakingReading;
     /** The feed's position at the last call of {@link #isFed}. */
     private long positionBefore;
@@ -51,7 +51,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private volatile boolean isClosed;
     /** The reason why the last step failed, or null if it succeeded. */
     private volatile String lastFailure;
-    /** The readings buffered during the feed's current pass. Only the feed thread uses this field and the next two. */
+    /** The readings received from the feed but not yet passed to the watcher. Only the feed thread uses this field and the next two. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private Now passTime;
     private long passWake = Now.NEVER;
@@ -69,7 +69,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
         thread = Threads.start("alarm", this::run);
     }
 
-    /** Requests a step by the given steady time. Thread-safe, and never blocks. */
+    /** Requests that {@link AlarmWatcher#step} run no later than the given steady time. Thread-safe, and never blocks. */
     public void wake(long at) {
         if (at < wakeAt.getAndAccumulate(Math.max(0, at), Math::min)) {
             LockSupport.unpark(thread);
@@ -83,7 +83,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
         return stepped || isClosed;
     }
 
-    /** Returns whether readings have reached the watcher since the last call, or none were pending then. Call from one thread only. */
+    /**
+     * A health check that returns false if readings are stuck on their way from the feed to the watcher: some were pending at the previous
+     * call, and there has been no progress since. Call from one thread only.
+     */
     public boolean isFed(RecordFeed feed) {
         long position = feed.told();
         boolean moves = position != positionBefore || position >= deliveredBefore || deliveredBefore == 0;
@@ -146,8 +149,8 @@ public final class AlarmThread implements Follower, AutoCloseable {
     }
 
     /**
-     * Rewinds the watcher as after a merge, because the feed is about to deliver sequence numbers that the watcher has already passed.
-     * Taking the watcher's lock also waits for any step that still sees the undone rows.
+     * Handles an undone import. The feed will now redeliver earlier readings, so the watcher must forget which sequence numbers it has
+     * seen. Rewinding takes the watcher's lock, and so also waits for any running step that still sees the undone rows.
      */
     @Override
     public void undone(String sensor, boolean withValue) {
@@ -174,7 +177,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
         }
     }
 
-    /** Runs a step, and returns the steady time of the next. Failures are retried, because other members rely on the group's watcher. */
+    /**
+     * Runs the alarm checks once, and returns the steady time of the next run. A failed run is retried, because this host may be the one
+     * that raises alarms for the whole group.
+     */
     private long step() {
         try {
             synchronized (watcher) {

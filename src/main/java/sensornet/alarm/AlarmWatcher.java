@@ -24,15 +24,16 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
 /**
- * The alarm engine, which runs on every member. All members follow the readings and the logbook, so they detect the same alarms, and a
- * takeover needs no state transfer. Only one member, the view's watcher, writes the alarms; see {@link StandbyWatcher} for the others.
+ * The alarm engine, which runs on every member of the group. All members follow the readings and the logbook, so they detect the same
+ * alarms, and a takeover needs no state transfer. Only one member, called the watcher, writes the alarms to the logbook; see
+ * {@link StandbyWatcher} for the others.
  *
  * <p>Not thread-safe, except where a method says so.
  */
 public final class AlarmWatcher {
     /** If a step is late by more than this, the process is assumed to have been suspended. */
     private static final long PAUSE_MS = 5_000;
-    /** The longest time between steps while rules exist, so that rules with hours notice a change of the wall clock. */
+    /** The longest time between steps while rules exist, so that rules limited to certain hours notice when the wall clock is set. */
     private static final long MAX_IDLE_MS = Spans.MINUTE;
 
     final AlarmBook book = new AlarmBook();
@@ -75,7 +76,10 @@ public final class AlarmWatcher {
         this.recording = new RecordingCheck(presence, lookback, watched);
     }
 
-    /** Sets the lookup of channel delays, used to warn if a new rule notifies nobody immediately. Call before any thread starts. */
+    /**
+     * Sets the function that maps a rule's comma-separated channels to the milliseconds until the first of them is notified. It is used to
+     * warn if a new rule notifies nobody immediately. Call before any thread starts.
+     */
     @Internal
     public void setDelayLookup(ToLongFunction<String> lookup) {
         firstDelayMs = lookup;
@@ -95,7 +99,8 @@ public final class AlarmWatcher {
         if (arrival.kind() == Arrival.Kind.IMPORTED) {
             return Now.NEVER;
         }
-        // Treat an undated reading as taken now. Its sensor's clock is probably behind, which would make every timer expire at once.
+        // Treat an undated reading as taken now. Its sensor's clock is probably behind, and the old timestamp would make every alarm delay
+        // expire at once.
         Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
         boolean isAwaited = false;
         if (arrival.isPresent()) {
@@ -159,7 +164,10 @@ public final class AlarmWatcher {
         return edits;
     }
 
-    /** Returns the edits about an outage if there are any. All other alarms then wait for the next step. */
+    /**
+     * Returns the logbook edits that raise, update or end alarms. Edits about an outage of the whole group take priority: if there are any,
+     * all other alarms wait for the next step.
+     */
     private List<Edit> alarmEdits(Checked checked, AllClear allClear, boolean mayDecide) {
         Assessment result = checked.result();
         List<Edit> outageEdits = channels.get().isEmpty() ? List.of()
@@ -226,7 +234,7 @@ public final class AlarmWatcher {
         Set<String> silencedIds = new HashSet<>();
         for (LogbookEntry<Alarm> open : book.raised.all()) {
             endIfUnmonitored(open, result);
-            // A snooze or the rule's hours may hold back a decision, so check again when they no longer do.
+            // Check the alarm again when its snooze ends or its rule's active hours begin, because a message may be due then.
             result.lookAgainAt(result.snoozedUntil(open.value()));
             result.lookAgainAt(result.inForceFrom(open.value()));
             if (result.isSnoozed(open.value())) {
@@ -234,7 +242,8 @@ public final class AlarmWatcher {
             } else {
                 renewAfterSnooze(open.value(), result);
             }
-            // Each side of a network partition may have raised this alarm, and a button acknowledges only the copy in its message.
+            // After a network partition, a silence alarm may exist twice, and a message's button acknowledges only one copy. Treat all
+            // copies as acknowledged if any one is.
             if (open.value().source().isSilence() && result.acknowledgement(result.key(open.value())) != null) {
                 silencedIds.add(open.value().id());
             }
@@ -245,7 +254,10 @@ public final class AlarmWatcher {
         return new Checked(result, silence, missingHosts);
     }
 
-    /** Raises an acknowledged alarm anew when its snooze ends. Users expect a message then, but acknowledged alarms get no reminders. */
+    /**
+     * Raises a new alarm if this one was acknowledged and then snoozed, and its problem has outlasted the snooze. Users expect a message
+     * when a snooze ends, but an acknowledged alarm gets no regular reminders.
+     */
     private void renewAfterSnooze(Alarm alarm, Assessment result) {
         AlarmKey key = result.key(alarm);
         LogbookEntry<Alarm> ack = result.acknowledgement(key);
@@ -258,8 +270,9 @@ public final class AlarmWatcher {
     }
 
     /**
-     * Ends an alarm whose rule is gone or no longer selects its sensor. A rule that only a later release can parse does not count as gone.
-     * A rule removed during this step counts only from the next step, which also sees the rule's replacement.
+     * Ends an alarm whose rule was removed or no longer selects its sensor. The rule must be missing both from the live logbook, which also
+     * holds rules that this release cannot parse, and from the snapshot in {@code book}. A rule that is being edited right now is therefore
+     * handled in the next step, whose snapshot includes the replacement.
      */
     private void endIfUnmonitored(LogbookEntry<Alarm> open, Assessment result) {
         Alarm.Source source = open.value().source();
@@ -294,7 +307,10 @@ public final class AlarmWatcher {
         return !recording.isIdle(now);
     }
 
-    /** Returns the rules of each monitored id. A rule appears once per column that it monitors, with that column as its quantity. */
+    /**
+     * Returns the rules of each monitored sensor id. A rule that monitors several columns is listed once per column, as a copy whose
+     * quantity is that column's name.
+     */
     public Map<String, List<Rule>> watched(Now now) {
         refresh(now);
         Map<String, List<Rule>> rules = new LinkedHashMap<>();
@@ -325,7 +341,10 @@ public final class AlarmWatcher {
         return found;
     }
 
-    /** Returns the current rules and alarms. Includes alarms whose message is held back, but not those whose all-clear is held back. */
+    /**
+     * Returns the current rules and alarms, for display. The list does not wait for delayed notifications: an alarm appears even if its
+     * message is held back, and disappears on recovery even if its all-clear is held back.
+     */
     public AlarmBoard board(Now now) {
         Assessment result = check(now).result();
         return new BoardBuilder(watched, result).build(roster.self(), channels.get());

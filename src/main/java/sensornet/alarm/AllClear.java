@@ -11,7 +11,10 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
     /** How long the message that a host is back waits for the host's sensors to report. */
     private static final long WAIT_MS = 10_000;
 
-    /** Runs the action now, unless the alarm's host has just returned and its sensors have yet to report. Then schedules a recheck. */
+    /**
+     * Runs the action, unless the alarm's host has just returned and its sensors have yet to report. In that case, only schedules another
+     * check for when they report or {@link #WAIT_MS} has passed.
+     */
     void whenHostIsHeard(Alarm.Source source, Runnable action) {
         if (source.host().isEmpty() || hasHeardAllSensors(source)) {
             action.run();
@@ -25,7 +28,7 @@ record AllClear(WatchList watched, HostPresence presence, Assessment result) {
         return affected(source).noneMatch(series -> series.isQuiet(result.now));
     }
 
-    /** Makes the next reading of each affected sensor that is still silent trigger a step. */
+    /** Arranges for the alarm checks to run as soon as a silent sensor that this alarm affects reports again. */
     void awaitSensors(Alarm.Source source) {
         affected(source).filter(series -> series.isQuiet(result.now)).forEach(WatchedSeries::awaitNextValue);
     }

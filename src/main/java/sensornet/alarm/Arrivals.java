@@ -15,12 +15,12 @@ final class Arrivals {
     private static final long UPLOAD_MS = 5_000;
     /** A sensor that sends live readings for this long without a pause is streaming, not batching, even if a backlog came first. */
     private static final long STREAM_MS = 30_000;
-    /** A first upload with more readings than this is more likely a file than a regular batch. */
+    /** The most readings that a new sensor's first upload may have to count as a regular batch. A larger upload is probably a file. */
     private static final int MAX_FIRST_BATCH = 8;
 
     /** The peer process that took the last reading, or empty until the feed has delivered a reading. */
     private String origin = "";
-    /** The steady time at which the origin last changed. */
+    /** The steady time at which the readings last began to come from a different peer process. */
     private long originChanged = Now.LONG_AGO;
     /**
      * How far the sensor's clock is behind, in milliseconds, or 0 if it is about right. Without this correction, a rule that is added later
@@ -61,7 +61,11 @@ final class Arrivals {
         }
     }
 
-    /** @param mayHaveWaited whether the reading may have been delayed on another host, which makes its arrival time meaningless */
+    /**
+     * Records the arrival of a reading.
+     *
+     * @param mayHaveWaited whether the reading may have been delayed on another host, which makes its arrival time meaningless
+     */
     void take(String from, long time, Arrival arrival, boolean mayHaveWaited, Now now) {
         if (arrival.isPresent()) {
             clockError = Math.abs(arrival.heard() - time) > SensorClock.PUNCTUAL_MS ? arrival.heard() - time : 0;
@@ -78,7 +82,8 @@ final class Arrivals {
         if (mayHaveWaited) {
             return;
         }
-        // Only a current reading starts a new upload: a logger may send that reading first, and its older ones minutes later.
+        // After a pause, only a reading that becomes the sensor's current value starts a new upload. A data logger may send its newest
+        // reading first, and the older readings of the same upload minutes later.
         if (batch == null || (now.steady() - lastArrival > UPLOAD_MS && arrival.isPresent())) {
             pauses.pause(batch == null ? 0 : now.steady() - lastArrival, now.steady());
             olderSpanMs = previousSpanMs;
@@ -107,8 +112,10 @@ final class Arrivals {
     }
 
     /**
-     * Returns the time between the sensor's uploads, or 0 if it sends each reading at once. Takes the median of the last three uploads, so
-     * that one backlog has no effect. Two backlogs could still mislead, so unless all three agree, the observed pauses cap the result.
+     * Returns the time between the sensor's uploads, or 0 if it sends each reading at once.
+     *
+     * <p>The estimate is the median of the time spans that the last three uploads covered, so one long backlog has no effect. Two backlogs
+     * would inflate the median, so the observed pauses between uploads cap it, though never below the shortest of the three spans.
      *
      * @param remembered the stored interval, which substitutes for uploads that this process has not seen
      */
@@ -127,7 +134,11 @@ final class Arrivals {
         return isFirst && batch.longestStep <= 2 * batch.usualStep() ? uploadSpanMs() : 0;
     }
 
-    /** @param remembered the stored upload interval; see {@link #uploadMs} */
+    /**
+     * Returns how long the sensor may be silent, allowing for the time between its uploads.
+     *
+     * @param remembered the stored upload interval; see {@link #uploadMs}
+     */
     SilenceLimit silence(IntervalEstimator estimator, long remembered) {
         long uploadMs = uploadMs(remembered);
         return estimator.limit(uploadMs, uploadMs > 0 ? 0 : firstBatchMs());

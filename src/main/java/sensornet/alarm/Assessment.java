@@ -23,7 +23,8 @@ final class Assessment {
     /**
      * A new alarm that replaces the open alarms with the same key.
      *
-     * @param steps by how many {@link Worsening#steps} the value must worsen for another renewal; 0 unless a worse value caused this one
+     * @param steps how much further the value must worsen before the new alarm is replaced in turn (see {@link Worsening#steps}); 0 if the
+     *     reason for this replacement is not a worse value
      * @param unansweredMs how long the replaced alarms went unacknowledged; see {@link Notice#unansweredMs}
      */
     record Renewal(Alarm alarm, long steps, long unansweredMs) {
@@ -32,7 +33,7 @@ final class Assessment {
     /**
      * A problem that was already over when it was detected.
      *
-     * @param isFlapping whether it counts towards flapping, and so holds back the next message as an all-clear does
+     * @param isFlapping whether flapping suppression treats its end as a recent all-clear, which delays the sensor's next message
      */
     record Late(Alarm raised, Alarm ending, boolean isFlapping) {
     }
@@ -51,16 +52,16 @@ final class Assessment {
     final TemperatureScale scale;
     final ZoneId zone;
     final Map<AlarmKey, Alarm> alarms = new LinkedHashMap<>();
-    /** The open alarms that no check detected this time but that have a newer value, updated with that value and keyed by id. */
+    /** The open alarms whose problem this assessment did not detect, by id. Each is updated with its sensor's newest value. */
     final Map<String, Alarm> unsettled = new HashMap<>();
     final Map<AlarmKey, Renewal> reraising = new LinkedHashMap<>();
     /** The open alarms that are ending, by alarm id. */
     final Map<String, Ending> endings = new HashMap<>();
-    /** The keys of expired snoozes that still owe users a message about an acknowledged alarm, and so must not be removed yet. */
+    /** The keys of expired snoozes that must stay in the logbook, because their end may still have to re-raise an acknowledged alarm. */
     final Set<String> owedSnoozes = new HashSet<>();
     /** The defrosts (maintenance windows) that have not expired. */
     final List<Defrost> defrosts;
-    /** Whether a sensor is in a {@link RestartWait} that still has to be counted in the logbook. */
+    /** Whether a silent sensor is in a grace period after a restart ({@link RestartWait}) that the logbook has yet to record. */
     private boolean hasRestartWait;
     /** The open alarms by key. A key can have several, because each side of a network partition may have raised one. */
     private final Map<AlarmKey, List<LogbookEntry<Alarm>>> open = new HashMap<>();
@@ -89,7 +90,10 @@ final class Assessment {
         return key(alarm.source());
     }
 
-    /** Returns the alarm's key. Paired probes share a key, except for silence, so that the second probe to fail also raises an alarm. */
+    /**
+     * Returns the alarm's key. Two probes of one sensor normally share a key, and thus an alarm. Silence alarms have a key per probe, so
+     * that the second probe to fall silent raises its own alarm.
+     */
     AlarmKey key(Alarm.Source source) {
         AlarmKey key = AlarmKey.of(source, names);
         LogbookEntry<SensorMetadata> metadata = book.metadata.get(source.sensor());
@@ -194,18 +198,18 @@ final class Assessment {
         return !isDue(snoozedUntil(alarm));
     }
 
-    /** Returns the alarms that the defrost has held back, except those whose rule is gone or whose probe has left the sensor. */
+    /** Returns the alarms that the maintenance window has suppressed, as long as their rule and the window still apply to their probe. */
     Stream<LogbookEntry<Alarm>> heldBy(Defrost defrost) {
         return defrost.held().stream().filter(held -> book.ruleOf(held.value().source()).isPresent())
                 .filter(held -> !hasLeftItsRule(held.value().source()) && defrost.concerns(held.value().source(), names));
     }
 
-    /** Returns the sensor's running defrosts that have not held back any alarm yet. */
+    /** Returns the sensor's active maintenance windows that have not suppressed any alarm yet. */
     Stream<Defrost> coldDefrosts(Alarm.Source source) {
         return defrosts.stream().filter(defrost -> defrost.held().isEmpty() && defrost.concerns(source, names));
     }
 
-    /** Returns whether a recently cleared alarm with this key and sensor id ended on a newer reading than the sample. */
+    /** Returns whether the sample is older than the reading that recently ended an alarm with this key and sensor id. */
     boolean isOutdated(AlarmKey key, String id, Sample sample) {
         return cleared(key).anyMatch(last -> last.value().source().sensor().equals(id)
                 && last.compare(sample, last.value().evidence().newest()) < 0);
@@ -232,7 +236,7 @@ final class Assessment {
         return new Alarm(unusedId(id), source, wall(since, evidence), now.steady() - since, evidence, text);
     }
 
-    /** Rehashes the id until it is unused. Ids must not be reused, but the cause of a manually ended alarm may be detected again. */
+    /** Rehashes the id until it is unused. Ids are derived from an alarm's cause, and the same cause can raise a second alarm. */
     String unusedId(String wanted) {
         String id = wanted;
         while (book.cleared.has(id) || book.usedIds.has(id) || book.raised.has(id)) {
@@ -241,7 +245,7 @@ final class Assessment {
         return id;
     }
 
-    /** Converts an alarm's start to wall time. Prefers the first bad reading's own timestamp if the two differ by less than a second. */
+    /** Converts the steady time {@code since} to wall time, snapping to the first bad reading's timestamp if that is within a second. */
     private long wall(long since, Alarm.Evidence evidence) {
         return Math.abs(now.toWall(since) - evidence.from()) < 1_000 ? evidence.from() : now.toWall(since);
     }
@@ -338,8 +342,8 @@ final class Assessment {
     }
 
     /**
-     * Returns the steady time until which the alarm for a finished excursion is held back. The excursion counts as flapping only if its
-     * readings were taken soon after those of the previous alarm.
+     * Returns the steady time until which flapping suppression delays the alarm for an excursion that is already over. The delay applies
+     * only if the excursion began soon after the previous alarm ended, going by the readings' timestamps, and is not much worse.
      */
     long lateHeldUntil(Alarm.Source source, Alarm.Evidence evidence) {
         return recoveries(AlarmKey.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
@@ -363,7 +367,7 @@ final class Assessment {
         return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
     }
 
-    /** Returns the steady time at which the rule's current or next hours begin, or a time long ago if the rule always applies. */
+    /** Returns the steady time at which the rule's current or next daily window opens, or {@link Now#LONG_AGO} if it has no window. */
     long inForceFrom(Rule rule) {
         DailyWindow during = rule.during();
         if (during == null) {
@@ -378,7 +382,7 @@ final class Assessment {
         return book.ruleOf(alarm.source()).map(this::inForceFrom).orElse(Now.LONG_AGO);
     }
 
-    /** Returns false outside the hours of the alarm's rule. */
+    /** Returns whether the alarm's rule applies at this time of day. A built-in alarm always applies. */
     boolean isInForce(Alarm alarm) {
         return isDue(inForceFrom(alarm));
     }

@@ -61,7 +61,7 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         return shortest(series -> series.quietMs(now));
     }
 
-    /** Returns, for each id, the shortest limit among its series. */
+    /** Applies the function to each series, and returns the shortest resulting duration for each sensor id. */
     private Map<String, Long> shortest(ToLongFunction<WatchedSeries> limit) {
         Map<String, Long> limits = new LinkedHashMap<>();
         watched.sensors().forEach(sensor -> shown(sensor).forEach(one -> limits.merge(one.owner.id, limit.applyAsLong(one), Math::min)));

@@ -27,7 +27,10 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
                 since, evidence(since), text);
     }
 
-    /** Returns the excursion's evidence. For a pair, it is backdated to {@code since}, as the other probe may have gone bad first. */
+    /**
+     * Returns the readings behind the alarm. If the sensor has two probes, the time of the first bad reading is moved back to
+     * {@code since}, because the other probe may have gone out of range first.
+     */
     private Alarm.Evidence evidence(long since) {
         Alarm.Evidence own = excursion.evidence();
         long from = series.owner.sensor().isPair() ? Math.min(own.from(), series.toSensorTime(since)) : own.from();

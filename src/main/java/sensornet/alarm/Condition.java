@@ -5,8 +5,8 @@ import sensornet.base.Internal;
 /** The condition under which a rule raises an alarm. */
 public sealed interface Condition {
     /**
-     * Thresholds with hysteresis. A value outside {@code low..high} is bad, and one inside {@code goodLow..goodHigh} is good. A value
-     * between the two neither starts nor clears an alarm. A side without a limit is infinite.
+     * Thresholds with hysteresis. A value outside {@code low..high} is bad, and one inside {@code goodLow..goodHigh} is good. Any other
+     * value neither starts nor clears an alarm. A missing lower or upper limit is stored as negative or positive infinity.
      */
     record Limits(double low, double high, double goodLow, double goodHigh) implements Condition {
         /** A limit that is more than this many °C away from the measured temperature is probably a typo. */
@@ -22,8 +22,8 @@ public sealed interface Condition {
         }
 
         /**
-         * Returns whether the value is a converted limit after rounding. For example, 46 °F is a limit of 7.777... °C, but a reading of
-         * 46 °F is recorded as 7.78, and must not count as beyond that limit.
+         * Returns whether the value differs from the limit only because of rounding after a unit conversion. For example, a limit of 46 °F
+         * is 7.777... °C, but a reading of 46 °F is recorded as 7.78, and must not count as beyond that limit.
          */
         private static boolean isAt(double value, double limit) {
             return Double.compare(value, Math.rint(limit * 100) / 100) == 0 && value != 0
@@ -51,7 +51,7 @@ public sealed interface Condition {
             return isBad(0) != isBad(1);
         }
 
-        /** Returns whether these limits are nowhere wider than the others. The tolerance allows for a limit that was shown in °F. */
+        /** Returns whether these limits are at least as strict as {@code other}, ignoring rounding errors from a conversion to °F. */
         boolean liesWithin(Limits other) {
             boolean raisesNoLater = low >= other.low - TOLERANCE && high <= other.high + TOLERANCE;
             boolean clearsNoSooner = goodLow >= other.goodLow - TOLERANCE && goodHigh <= other.goodHigh + TOLERANCE;

@@ -12,7 +12,10 @@ import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.LogbookEvent;
 
-/** A snapshot of which sensors and hosts are monitored, and for what. Comparing two shows what a change turned off (guarantee A10). */
+/**
+ * A snapshot of which sensors and hosts are monitored, and for what. Snapshots from before and after a user's change are compared, to warn
+ * about any monitoring that the change turned off (A10 in docs/guarantees.md).
+ */
 @Internal
 public final class Coverage {
     enum Aspect {
@@ -27,7 +30,10 @@ public final class Coverage {
 
     /** One way in which a rule can raise an alarm for a sensor. The column is {@link Rule#ANY} for the silence of the whole sensor. */
     record Check(Rule rule, String column, Aspect aspect) {
-        /** Returns whether this check can replace the other. Any check on a column also detects silence of that column and its sensor. */
+        /**
+         * Returns whether this check detects the same kind of problem as {@code other}. Every check also detects silence: an upper limit on
+         * temperature, for example, raises an alarm if the temperature column or the whole sensor stops reporting.
+         */
         boolean covers(Check other) {
             if (other.aspect == Aspect.SILENCE) {
                 return column.equals(other.column) || other.column.equals(Rule.ANY);
@@ -43,7 +49,7 @@ public final class Coverage {
 
     /** An active snooze. The event identifies it across snapshots, and {@code until} is its end time, formatted for display. */
     record Snooze(LogbookEvent event, String until, boolean isOfOneAlarm) {
-        /** Describes the snooze. A pattern is included, because the user needs that exact pattern to end the snooze. */
+        /** Describes the snooze, such as "for Freezer*, until 14:00". A pattern is shown because the user needs it to end the snooze. */
         String words() {
             if (isOfOneAlarm) {
                 return "for one alarm, until " + until;
@@ -56,7 +62,11 @@ public final class Coverage {
         }
     }
 
-    /** @param probes the sensor's ids that are in service, which excludes replaced and abandoned probes */
+    /**
+     * How one sensor is monitored.
+     *
+     * @param probes the sensor's ids that are in service, which excludes replaced and abandoned probes
+     */
     record Sensor(String name, Set<String> probes, Set<String> rules, List<Check> checks, List<Snooze> snoozes, boolean isHidden,
             boolean isStopped) {
         static Sensor unmonitored(String name) {

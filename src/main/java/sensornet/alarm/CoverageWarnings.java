@@ -104,7 +104,8 @@ final class CoverageWarnings {
                 add(Effect.HIDDEN, rule, is);
             } else if (hasMoved(check, is, newlyLimited)) {
                 abandoned.add(check.column());
-                // The new rule may lack the old rule's upper or lower limit, or apply during fewer hours.
+                // The limit has moved to another column. Warn if the new rule there lacks the old rule's upper or lower limit, or applies
+                // during fewer hours.
                 warnUnlessCovered(new Check(check.rule(), newlyLimited.get(0), check.aspect()), is);
             } else {
                 warnUnlessCovered(check, is);
@@ -139,7 +140,7 @@ final class CoverageWarnings {
         }
     }
 
-    /** Returns whether, throughout the next week, one of these rules with {@code during} applies whenever the old rule did. */
+    /** Returns whether the daily windows of {@code rules} together cover every time in the next week at which {@code old} would apply. */
     private boolean coverAllHours(List<Rule> rules, Rule old) {
         long time = after.takenAt;
         while (time < after.takenAt + 7 * Spans.DAY) {

@@ -5,10 +5,12 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 
 /**
- * Chooses the logbook edits of one evaluation step. The stages are probe pairings, changed rules, current alarms, late excursions and
- * sensor metadata. A step writes only the first stage that has edits, because each stage depends on what the earlier ones have written.
+ * Chooses the logbook edits of one evaluation step. The stages are probe pairings, changed rules, current alarms, excursions found in late
+ * readings, and sensor metadata. A step writes only the first stage that has edits, because each stage depends on what the earlier ones
+ * have written.
  *
- * @param isWatcher false on a standby, which writes only what the watcher has left overdue
+ * @param isWatcher whether this host is the one that writes the group's alarms; a standby host writes only what the watcher has failed to
+ *     write in time
  */
 record DecisionStages(WatchList watched, HostPresence presence, StandbyWatcher standby, Logbook logbook, Assessment result,
         AllClear allClear, boolean isWatcher) {
@@ -46,7 +48,10 @@ record DecisionStages(WatchList watched, HostPresence presence, StandbyWatcher s
         return carriedOver.isEmpty() ? new Decisions(result, allClear).make(presence, missingHosts) : carriedOver;
     }
 
-    /** While this member is away from its group, and shortly afterwards, it cannot tell whether the other hosts have failed. */
+    /**
+     * Drops the alarms about absent hosts and their sensors while this host itself seems to have left the network, as a laptop does, and
+     * shortly after it returns. During that time it cannot tell whether those hosts have failed.
+     */
     private void ignoreAbsentHostsUntilSettled() {
         long settledAt = presence.isAway() ? Now.NEVER : presence.settledFrom();
         result.lookAgainAt(settledAt);

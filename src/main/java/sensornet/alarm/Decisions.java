@@ -19,7 +19,7 @@ import sensornet.logbook.Edit;
  * watcher raises the same alarm again. Its message has the same key, and so is sent only once.
  */
 final class Decisions {
-    /** How long a used alarm id is remembered. This exceeds the time for which a message is kept for a failing channel. */
+    /** How long an ended alarm's id is protected from reuse. This outlasts any message that is still queued for a failing channel. */
     private static final long USED_ID_TTL_MS = 8 * Spans.DAY;
     private static final int MAX_USED_IDS = 500;
     /** Limits the stored startups, because a peer without a fixed id appears as a new host after every restart. */
@@ -42,7 +42,11 @@ final class Decisions {
         this.now = result.now;
     }
 
-    /** @param missingHosts the missing hosts whose absence must be recorded in the logbook */
+    /**
+     * Returns the logbook edits that raise and clear the current alarms, send their reminders, and remove expired entries.
+     *
+     * @param missingHosts the missing hosts whose absence must be recorded in the logbook
+     */
     List<Edit> make(HostPresence presence, List<String> missingHosts) {
         for (String host : missingHosts) {
             if (!book.gone.has(host)) {
@@ -70,8 +74,9 @@ final class Decisions {
     }
 
     /**
-     * Raises and immediately clears an alarm for each problem that is already over. If the sensor has a defrost that has held back nothing
-     * yet, the alarm is only recorded as held back, which shows that the sensor has been warm.
+     * Raises and immediately clears an alarm for each problem that is already over. If the sensor is in a maintenance window that has not
+     * suppressed an alarm yet, the alarm is recorded as suppressed instead. That entry shows that the sensor has been out of range, so its
+     * recovery can end the window.
      */
     List<Edit> make(List<Assessment.Late> all) {
         for (Assessment.Late late : all) {
@@ -87,8 +92,8 @@ final class Decisions {
     }
 
     /**
-     * Raises a new alarm, which a user may have acknowledged while it was held back. An acknowledgement made during a snooze is discarded.
-     * One made while the sensor was only flapping is just minutes old, and stays valid.
+     * Raises a new alarm. If a snooze or flapping delayed the alarm, a user may already have seen and acknowledged it. That acknowledgement
+     * is kept only if flapping alone caused the delay, because it is then just minutes old.
      */
     private void raiseFirst(Alarm alarm) {
         boolean isOnlyFlapping = result.snoozedUntil(alarm) == Now.LONG_AGO && result.cleared(result.key(alarm)).findAny().isPresent();
@@ -129,7 +134,8 @@ final class Decisions {
 
     /** Returns whether a later alarm could get the same id. Ids are derived from an alarm's cause, and must not be reused. */
     private boolean mayRepeatId(Alarm.Source source, boolean isLate) {
-        // Later rows may show that the excursion continued intermittently, which raises an alarm with the same first reading.
+        // Later readings may show that the value kept going in and out of range. The resulting alarm would start at the same reading, and
+        // so get the same id.
         boolean mayGoOn = book.ruleOf(source).filter(Judge::canBeIntermittent).isPresent();
         boolean isPastOutage = isLate && source.sensor().isEmpty();
         boolean hasSeveralProbes = result.names.ids(source.sensor()).size() > 1;
@@ -163,8 +169,8 @@ final class Decisions {
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {
         boolean isFromPartition = partitionRecovery.isCausedByPartition(open);
-        // An isolated host's alarms about the others do not count as flapping, or they would delay the alarm for a real failure. Alarms
-        // about the isolated host itself do count.
+        // A host that is cut off from the network raises false alarms about the other hosts. These alarms do not count as flapping, which
+        // would delay the alarm for a real failure. The other hosts' alarms about the isolated host do count.
         boolean wasRaisedInIsolation = isFromPartition && open.event().field("alone").equals("true");
         boolean countsAsFlapping = ending.isRecovery() && !wasRaisedInIsolation;
         Map<String, String> more = new HashMap<>(Map.of("open", Long.toString(now.steady() - open.at(now)),
@@ -187,13 +193,17 @@ final class Decisions {
         if (snoozed > lastMessage.at(now)) {
             return snoozed;
         }
-        // Remind at once if the all-clear of an older excursion, whose rows arrived late, may have switched off this alarm's siren.
+        // Late readings can produce an all-clear for an older excursion while this alarm is still open. That all-clear may have switched
+        // off a siren, so send a reminder at once to switch it on again.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, lastMessage));
         return wasSirenStopped ? lastMessage.at(now) : lastMessage.at(now) + Reminders.EVERY_MS;
     }
 
-    /** Returns whether the entry may be the later one. Times count too, since logical clocks do not order events across a partition. */
+    /**
+     * Returns whether {@code entry} may have been written after {@code earlier}. Compares their times as well as their logical clocks,
+     * because logical clocks do not order events across a network partition.
+     */
     private boolean mayFollow(LogbookEntry<?> entry, LogbookEntry<?> earlier) {
         return entry.event().clock() > earlier.event().clock() || entry.at(now) > earlier.at(now);
     }
@@ -205,8 +215,9 @@ final class Decisions {
         Alarm current = result.current(open)
                 .withPrefix(result.isFound(alarm) ? "Reminder: " : "Not cleared yet, after " + result.lasted(open, now.steady()) + ": ");
         addNotice(current, Notice.State.REMINDER, number, false, false, 0, details(current, PartitionRecovery.missingHost(open), ""));
-        // Store the value that users are sure to have seen. They get only some of the later reminders, so a worse value in such a reminder
-        // still counts as unreported. A brief return within the limits does not change the stored value.
+        // The reminder stores the baseline for deciding later whether the value has got worse. Once an alarm is old, only every nth
+        // reminder reaches people, who may thus never see this value; from then on, only a better value replaces the baseline. A brief
+        // return within the limits leaves the baseline unchanged.
         Alarm before = book.lastReported(open).value();
         boolean isBetter = book.ruleOf(alarm.source())
                 .filter(rule -> rule.excess(current.evidence().value()) < rule.excess(before.evidence().value())).isPresent();

@@ -10,14 +10,17 @@ import sensornet.logbook.LogbookEvent;
 /**
  * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early. Releases before 0.9.0 treat it as a plain snooze.
  *
- * <p>Each alarm that it holds back is a separate logbook entry, because a watcher that rewrote the snooze could restore a snooze that a
- * user has just ended. A brief excursion, such as an opened door, must not get such an entry, or release 0.9.0 would end the snooze when
- * the door closes.
+ * <p>Each suppressed alarm is stored in its own logbook entry, not in the snooze's, because rewriting the snooze could restore it just
+ * after a user has ended it. A brief excursion, such as an opened door, must not get such an entry, or a host on release 0.9.0 would end
+ * the snooze when the door closes.
  *
- * @param held the limit alarms that this defrost has held back, one per rule
+ * @param held the limit alarms that this defrost has suppressed, one per rule
  */
 record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
-    /** Field names of the snooze event. The pattern is the selector that the user typed; the identity names the defrost being extended. */
+    /**
+     * The snooze field that marks a snooze as a defrost. {@link #PATTERN} holds the sensor name or pattern that the user typed. If the
+     * snooze extends an earlier defrost, {@link #IDENTITY} holds the id of that defrost.
+     */
     static final String UNTIL_RECOVERED = "until-recovered";
     static final String PATTERN = "pattern";
     static final String IDENTITY = "defrost";
@@ -38,7 +41,7 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
         return snooze.field(IDENTITY).isEmpty() ? snooze.id().toString() : snooze.field(IDENTITY);
     }
 
-    /** Returns the id that links this defrost to its held alarms. An extension keeps the id; the sensor's next defrost gets a new one. */
+    /** Returns the id that links this defrost to the alarms that it has suppressed. Extending the defrost does not change the id. */
     String identity() {
         return identity(snooze.event());
     }
@@ -62,8 +65,8 @@ record Defrost(LogbookEntry<Long> snooze, List<LogbookEntry<Alarm>> held) {
     }
 
     /**
-     * Returns whether the alarm is relevant to this defrost. Battery and signal alarms are not, because waiting for them to clear would
-     * leave a refilled freezer unmonitored.
+     * Returns whether the alarm is about this defrost's sensor, and so affects when the defrost ends. Battery and signal alarms are
+     * excluded: a weak battery would otherwise keep a freezer snoozed after it is cold again.
      */
     boolean concerns(Alarm.Source source, SensorNames names) {
         return !source.sensor().isEmpty() && !source.isBatteryOrSignal() && AlarmBook.concerns(new Selector(sensor()), source, names);

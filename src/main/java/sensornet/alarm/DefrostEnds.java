@@ -54,7 +54,7 @@ final class DefrostEnds {
             return;
         }
         if (alarmsOf(defrost).anyMatch(result::isEnding)) {
-            return; // Clear the alarm first. Otherwise ending the snooze would escalate that alarm.
+            return; // Wait until the ending alarm is cleared, or it could be escalated as soon as the snooze ends.
         }
         DefrostProgress progress = progress(defrost);
         if (progress.hasPassedOppositeLimit()) {
@@ -67,8 +67,8 @@ final class DefrostEnds {
     }
 
     /**
-     * Returns whether the suppressed alarms are over. Once a {@link #deciding} series has left its range and had an alarm suppressed, other
-     * quantities are ignored, because humidity may stay high after cleaning.
+     * Returns whether the alarms that the defrost suppressed are over. Once a {@link #deciding} series (usually the temperature) has left
+     * its range and had an alarm suppressed, alarms on other quantities are ignored. Humidity, for example, may stay high after cleaning.
      */
     private boolean hasRecovered(Defrost defrost, DefrostProgress progress) {
         List<WatchedSeries> live = live(defrost);
@@ -80,7 +80,8 @@ final class DefrostEnds {
         }
         Set<String> quantities = deciding(defrost).stream().map(series -> series.rules().quantity()).collect(Collectors.toSet());
         Predicate<LogbookEntry<Alarm>> isDeciding = held -> quantities.contains(held.value().source().quantity());
-        // If a probe failed while warm before the defrost, its alarm stays open. That alarm must not end the defrost at once.
+        // Until the sensor has left its range during this defrost, do not ignore failed probes. Otherwise the open alarm of a probe that
+        // failed earlier, while warm, would count as recovered and end the defrost at once.
         if (defrost.held().stream().noneMatch(isDeciding) || !progress.hasLeftRange()) {
             return result.heldBy(defrost).allMatch(held -> result.isEnding(held.value()));
         }
@@ -145,7 +146,10 @@ final class DefrostEnds {
         return DefrostProgress.of(deciding(defrost), defrost.began(result.now), allClear.watched().reader, result.now);
     }
 
-    /** Returns the series that decide whether the sensor is in range: its temperatures with limits, or else all but battery and signal. */
+    /**
+     * Returns the series that decide whether the sensor is back in range. These are its temperatures that have limits or, if it has none,
+     * all its monitored values except battery and signal.
+     */
     private List<WatchedSeries> deciding(Defrost defrost) {
         List<WatchedSeries> measured = allClear.watched().series(defrost.sensor()).stream()
                 .filter(series -> series.hasValueToJudge() && !ColumnMeaning.of(series.column).isHousekeeping()).toList();

@@ -39,7 +39,8 @@ record DefrostProgress(List<Run> runs, long began) {
             if (run.worst().side() != Side.WITHIN) {
                 settles = isFirstDisturbance ? run.to() + SETTLED_MS : Math.max(settles, run.to() + SETTLED_MS);
             } else if (wereAllSilent || (isFirstDisturbance && endsSilence(run))) {
-                // The return of one probe starts the two hours, but a loose cable must not restart them again and again.
+                // If other probes kept reporting, a probe's return from silence may start the two-hour wait but not restart it. Otherwise a
+                // loose cable would restart the wait again and again.
                 settles = run.from() + SETTLED_MS;
             }
             liveUntil = Math.max(liveUntil, run.to());
@@ -48,8 +49,10 @@ record DefrostProgress(List<Run> runs, long began) {
     }
 
     /**
-     * Returns whether a value has passed both limits. A silent fridge may have been switched off, so it counts as having been warm.
-     * Overcooling before the warm phase does not count, since it comes from the running compressor or is the reason for the defrost.
+     * Returns whether a value has crossed one limit and later the opposite limit, as when a defrosted fridge becomes too cold.
+     *
+     * <p>A silence counts as a warm phase, because the fridge may have been switched off. If a fridge is too cold before any warm phase,
+     * that is ignored: the compressor was still running, or the overcooling is the reason for the defrost.
      */
     boolean hasPassedOppositeLimit() {
         Map<String, Side> firstSides = new HashMap<>();

@@ -12,16 +12,20 @@ import sensornet.internal.series.SilenceLimit;
  * @param isIntermittent whether the excursion also contains good readings
  */
 record Excursion(Sample first, Sample last, double worst, long since, long end, long neededMs, boolean isIntermittent) {
-    /** Returns when this excursion breaks the rule if it continues, or {@link Now#NEVER} if the rule's hours are too short. */
+    /**
+     * Returns when this excursion breaks the rule if it continues, or {@link Now#NEVER} if the rule's {@code during} hours never last for
+     * {@code neededMs} without a break.
+     */
     long due(Rule rule, Now now) {
         return rule.due(since, neededMs, now);
     }
 
     /**
-     * Returns the steady time from which this excursion may be reported. If it is long enough only because its last value is carried across
-     * a gap in late rows, the missing rows may still arrive. The report then waits for up to the rule's delay.
+     * Returns the steady time from which this excursion may be reported. Rows that arrive late may have a gap after the last bad value. If
+     * the excursion is long enough only when that gap is counted, the report waits for up to the rule's delay, because the missing rows may
+     * still arrive and show a recovery.
      *
-     * @param gapEnd the steady time at which the gap after the last value ends
+     * @param gapEnd the steady time at which the gap after the last bad value ends
      * @param paceMs the shortest pause that counts as a gap
      */
     long reportableFrom(Rule rule, long gapEnd, long arrived, long paceMs) {

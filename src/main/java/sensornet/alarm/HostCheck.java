@@ -5,7 +5,10 @@ import java.util.List;
 
 /** Finds hosts that are missing, disks that are filling up, and entries of the logbook that a host has lost to a damaged disk. */
 record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boolean hasChannel) {
-    /** The source of the damaged-logbook alarm. It names no host, or release 0.5.0 would clear it as a resolved full-disk alarm. */
+    /**
+     * The source of the damaged-logbook alarm. Its host is left empty, because release 0.5.0 takes any disk alarm with a host to mean a
+     * full disk, and clears the alarm if that host's disk has room.
+     */
     static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
     /** How long to wait, after a host joins, for lost logbook events to be fetched from it. */
     private static final long FETCH_MS = 10_000;
@@ -31,7 +34,10 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         return missing;
     }
 
-    /** Raises one alarm for all logbook losses. It waits for absent hosts, which may have the events, until they count as missing. */
+    /**
+     * Raises a single alarm for all logbook events that hosts have lost. An absent host may still have copies of those events, so the alarm
+     * waits up to {@link RuleParser#MISSING_MS} for absent hosts to join.
+     */
     private void checkLosses() {
         long fetched = presence.absent().isEmpty() ? presence.viewChanged() + FETCH_MS : Now.NEVER;
         List<LogbookEntry<Alarm>> open = result.open(AlarmKey.of(LOSS, result.names));
@@ -110,7 +116,8 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
                         Wording.of("The disk of host " + host + " has room again after " + result.lasted(open, now)));
             }
         } else if (presence.isMember(host)) {
-            // If the other side of a partition raised the alarm, the host may never have left this member's view.
+            // If the alarm was raised on the other side of a network partition, this member may never have seen the host leave. The join
+            // time is then older than the alarm, so use the current time instead.
             long joinedAt = presence.joinedAt(host) > result.since(open) ? presence.joinedAt(host) : now;
             result.recovered(open, joinedAt, Alarm.Evidence.NONE,
                     Wording.of("Host " + host + " is back after " + result.lasted(open, joinedAt)));

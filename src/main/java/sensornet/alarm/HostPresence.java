@@ -38,7 +38,7 @@ final class HostPresence {
     private long unrecordedMs;
     private long lastBreakEnded;
     private long viewChanged;
-    /** When this member last stopped being {@linkplain #isAway away}. Other hosts and their rows may arrive a little later. */
+    /** When {@link #isAway} last became false, as when a laptop rejoins the network. Other hosts and their rows may arrive later. */
     private long returned = Now.LONG_AGO;
 
     HostPresence(AlarmBook book, Predicate<String> hasChannel) {
@@ -74,7 +74,7 @@ final class HostPresence {
                 viewChanged = now.steady();
             }
             LogbookEntry<Long> gone = book.gone.get(host);
-            if (gone != null) { // The logbook may show a longer absence, such as this member's own.
+            if (gone != null) { // The logbook may show a longer absence than this process saw, for example if this host itself was down.
                 away.merge(host, joinedAt(host) - gone.at(now) + gone.value(), Math::max);
             }
         }
@@ -105,7 +105,7 @@ final class HostPresence {
         return started;
     }
 
-    /** Returns the time from which this member may check other hosts again after being {@linkplain #isAway away}. */
+    /** Returns when this member may resume checking other hosts: a grace period after {@link #isAway} last became false. */
     long settledFrom() {
         return returned + START_GRACE_MS;
     }
@@ -161,16 +161,17 @@ final class HostPresence {
     }
 
     /**
-     * Returns whether this view has only {@linkplain #isObserver observers} while a regular host is absent. Most likely the observers have
-     * left the network. Their alarms could be sent only after their return, by the supposedly missing hosts, which are better informed.
+     * Returns whether all current members are {@linkplain #isObserver observers}, while a host that is not an observer is absent. This
+     * usually means that a laptop was taken off the network, and not that the absent host failed. Raising alarms would then be useless:
+     * observers cannot send notifications, and after reconnecting, the other hosts know better what happened.
      */
     boolean isAway() {
         return members.stream().allMatch(this::isObserver) && !absent().stream().allMatch(this::isObserver);
     }
 
     /**
-     * Returns the members if all are retired, or else an empty list. Retired hosts may leave the network, and cannot distinguish that from
-     * a failure of the other hosts.
+     * Returns the members if all are retired, or else an empty list. A retired host, such as a laptop, may be taken off the network, so the
+     * hosts that it reports as missing may in fact be running.
      */
     List<String> roamingMembers() {
         return members.stream().allMatch(book.retired::has) ? members.stream().sorted().toList() : List.of();
@@ -182,9 +183,11 @@ final class HostPresence {
     }
 
     /**
-     * Returns the time from which this member may act on its logbook. When power returns, each host is briefly a group of its own. A host
-     * that failed earlier would then send an alarm that was acknowledged long ago. So this member waits briefly for the permanent hosts
-     * that were members when it last ran or, until it has seen another host, for any permanent host.
+     * Returns the time from which this member may raise and clear alarms. After a power failure, each host is briefly alone, and its
+     * logbook may be out of date: it could send an alarm that was acknowledged on another host long ago.
+     *
+     * <p>So this member waits up to {@link #RECONNECT_MS} after startup for the permanent hosts to join. Once any other host has joined, it
+     * stops waiting for hosts that the logbook lists as gone.
      */
     long informedFrom() {
         boolean awaitsOthers = book.permanent.keys().stream().anyMatch(host -> !hasSeen(host)

@@ -50,7 +50,7 @@ final class Judge {
         private final Sample first;
         private final long from;
         private final long neededMs;
-        /** How long readings must stay good for a recovery: 1.5 times the longest good period when the excursion was detected. */
+        /** How long readings must stay good for a recovery: 1.5 times the longest good period between the initial bad runs. */
         private final long clearingMs;
         private BadRun newestRun;
         private double worst;
@@ -81,7 +81,7 @@ final class Judge {
     private final OutOfRangeRatio share;
     private final SeriesClock clock = new SeriesClock();
     private final FollowedAlarm alarm = new FollowedAlarm();
-    /** The judge's own time at {@link #previous}. The times of runs are on this scale too. */
+    /** The time of {@link #previous} on this judge's own clock, which starts at 0 with the first reading. Runs use this clock too. */
     private long elapsed;
     private Sample previous;
 
@@ -146,7 +146,7 @@ final class Judge {
         return endedIntermittent != null ? endedIntermittent : endedRun;
     }
 
-    /** Compares the newest value with the limits. A value between a limit and {@code until} ends any run, and starts none. */
+    /** Compares the newest value with the limits. A value in the hysteresis band (see {@code until}) is neither good nor bad. */
     private Excursion evaluateValue(Condition.Limits limits, Sample before, boolean hasRecovered) {
         double value = previous.value();
         if (!limits.isGood(value)) {
@@ -192,9 +192,11 @@ final class Judge {
     }
 
     /**
-     * Carries the last value forward for {@code ms}, but at most for the silence limit. The rest is reported as unknown, up to the steady
-     * time {@code until}. The limit does not apply to bad values at regular but longer intervals, as in a logger's backlog, because a short
-     * limit would then hide a thaw.
+     * Assumes that the last value held during a pause of {@code ms}, but at most for the silence limit {@code limitMs}. A longer pause is
+     * reported as an unknown episode that ends at the steady time {@code until}.
+     *
+     * <p>Exception: if bad values are regularly more than {@code limitMs} apart, as in a logger's backlog, each one holds for the whole
+     * pause. Otherwise a short silence limit would hide a thaw.
      */
     private void carryForward(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;
@@ -309,8 +311,8 @@ final class Judge {
     }
 
     /**
-     * Returns the judge to keep after a replay of the history up to the same reading. That is {@code replayed}, unless this judge saw the
-     * excursion begin earlier than the replay reached.
+     * Chooses between this judge and {@code replayed}, which was rebuilt from the history up to the same reading. Returns {@code replayed},
+     * unless the replay began in the middle of an excursion that this judge was already tracking.
      */
     Judge afterReplay(Judge replayed) {
         needsReplay = false;

@@ -12,11 +12,12 @@ import sensornet.internal.past.ValidityPeriod;
 import sensornet.logbook.Logbook;
 
 /**
- * Finds excursions that ended without being reported: their rows arrived late or out of order, the alarm was held back until the end, or
- * the watcher failed just then. This check compares the history with the logbook, so it does not matter how the rows arrived.
+ * Finds excursions that ended without being reported. That happens if rows arrive late or out of order, if an alarm is held back until the
+ * excursion is over, or if the host that should raise the alarm fails. This check compares the stored readings with the alarms in the
+ * logbook, so it does not matter how the rows arrived.
  */
 final class LateCheck {
-    /** After this many values, the remaining series wait for a later step, so that current alarms are not delayed. */
+    /** Once a step has replayed this many values, the remaining series wait for a later step, so that live alarms are not delayed. */
     private static final int VALUES_PER_STEP = 20_000;
     private static final int ALARMS_PER_STEP = 100;
     static final long REST_MS = 200;
@@ -71,8 +72,8 @@ final class LateCheck {
     }
 
     /**
-     * Replays the series' pending spans, and returns the earliest steady time for the next pass. A span stays pending until a pass finds
-     * nothing to report, so a failed logbook append loses nothing.
+     * Replays the time spans of the series that await a recheck, and returns the earliest steady time for the next replay. A span stays
+     * pending until a replay finds nothing left to report, so an alarm that could not be written to the logbook is found again.
      */
     private long replaySpans(WatchedSeries series) {
         List<Term> terms = terms(series);
@@ -95,7 +96,9 @@ final class LateCheck {
                 if (reachedNewest) {
                     adopt(series, trial.judge());
                 }
-            } else if (next == Now.NEVER) { // An edited or removed rule reports only what no other rule reports.
+            } else if (next == Now.NEVER) {
+                // An edited or removed rule waits until the rules before it have nothing left to report, so that no excursion is reported
+                // twice.
                 pass.finish(trial);
                 next = report(series, trial.term(), trial.ended());
             }
@@ -103,12 +106,16 @@ final class LateCheck {
         if (next != Now.NEVER) {
             return Math.min(next, now.steady() + Spans.MINUTE);
         }
-        // Give up if a pass covers at most ten minutes, or a very fast sensor would keep the watcher reading forever.
+        // If the pass stopped early, the next pass continues from there. But if it advanced by ten minutes or less, drop the remaining
+        // spans: replaying such a fast sensor would never finish.
         series.spans.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Now.NEVER);
         return now.steady() + Sample.SETTLE_MS;
     }
 
-    /** Finds excursions during a defrost. A buffering logger may upload the whole defrost at once, and the snooze must still end. */
+    /**
+     * Finds excursions that ended after a defrost's snooze began. A buffering logger may upload all readings of the defrost at once, and
+     * the snooze must then end just as it would with live readings.
+     */
     private void findDuringDefrost(WatchedSeries series, List<Term> terms, long snoozedFrom) {
         Pass pass = new Pass(series, terms);
         if (pass.from <= pass.to) {
@@ -122,7 +129,7 @@ final class LateCheck {
         }
     }
 
-    /** Returns the series' current value rules, followed by those edited or removed since its earliest pending span began. */
+    /** Returns the series' current value rules, followed by rules that were edited or removed after the oldest row to recheck. */
     private List<Term> terms(WatchedSeries series) {
         List<Term> terms = new ArrayList<>();
         series.rules().onValues()

@@ -16,7 +16,7 @@ import sensornet.internal.series.Episode;
 
 /**
  * Suggests a rule from the last month of one sensor's temperatures. The limit keeps a margin outside the usual range, and the delay
- * outlasts the usual peaks. The tightest rule that fits the past would raise an alarm on the first unusual day.
+ * outlasts the usual peaks. Without these margins, the rule would raise an alarm on the first slightly unusual day.
  */
 final class LimitSearch {
     private static final long PAST_MS = 30 * Spans.DAY;
@@ -51,7 +51,7 @@ final class LimitSearch {
         }
     }
 
-    /** One minute of readings, aggregated to bound memory. Using the worst value for the whole minute can only widen a limit. */
+    /** One minute of readings, aggregated to bound memory. Its worst value stands for the whole minute, which errs towards wider limits. */
     private record Slot(long from, long to, double min, double max, double last) {
     }
 
@@ -114,7 +114,8 @@ final class LimitSearch {
         double upper = sorted[sorted.length * 3 / 4];
         Place place = Stream.of(Place.values()).filter(each -> sorted[sorted.length / 2] < meaning.shown(each.belowC, scale))
                 .findFirst().orElseThrow();
-        // Treat about one long excursion a week as an appliance failure. Learning it as normal would hide the next failure.
+        // Leave about one long excursion a week out of the usual range, because it may have been an appliance failure. Limits wide enough
+        // to include that failure would miss the next one.
         long incidents = place == Place.ROOM ? 0 : 1 + historyMs / TRUSTED_MS;
         long top = smallest((long) Math.ceil(upper), max, high -> excursions(min, high, LONGEST_PEAK_MIN) <= incidents);
         long bottom = -smallest((long) -Math.floor(lower), -min, negated -> excursions(-negated, max, LONGEST_PEAK_MIN) <= incidents);

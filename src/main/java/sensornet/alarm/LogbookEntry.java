@@ -10,7 +10,7 @@ import sensornet.logbook.LogbookEvent;
  * @param wasWitnessed false if the event came from disk or from catching up, so that only its author's timestamp gives its age
  */
 record LogbookEntry<T>(T value, LogbookEvent event, long seen, boolean wasWitnessed) {
-    /** This long after an event arrives, every reading that its author had evaluated is assumed to have reached this host's feed. */
+    /** How far readings may lag behind the logbook. This long after an event, the readings that led to it should have arrived too. */
     private static final long FEED_LAG_MS = 2_000;
 
     /** Returns the steady time at which the event happened. */
@@ -19,12 +19,13 @@ record LogbookEntry<T>(T value, LogbookEvent event, long seen, boolean wasWitnes
     }
 
     /**
-     * Compares the sample with the reading that caused this event: positive if newer, 0 if the same. The logbook and the readings replicate
-     * separately, so a member can receive a decision first. Older readings must not undo that decision.
+     * Compares the sample with {@code mark}, the reading that caused this event. The result is positive if the sample is newer, and 0 if it
+     * is that reading. The logbook and the readings replicate separately, so an alarm can arrive before the readings that preceded it.
+     * Those older readings must not clear the alarm.
      */
     int compare(Sample sample, Alarm.Mark mark) {
         int order = Alarm.Mark.ORDER.compare(sample.mark(), mark);
-        // A live sample that arrives this late is newer despite its timestamp: the sensor's clock was set back.
+        // If a live sample arrives well after this event but has an older timestamp, the sensor's clock was set back: the sample is newer.
         return order < 0 && sample.isLive() && sample.arrived() > seen + FEED_LAG_MS ? 1 : order;
     }
 }

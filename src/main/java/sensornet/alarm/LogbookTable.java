@@ -26,7 +26,12 @@ final class LogbookTable<T> {
         this.parser = parser;
     }
 
-    /** Refreshes the table. Pass {@code isWitness} if this host stayed in sync since the last call, to date new events by arrival. */
+    /**
+     * Reloads the table from the logbook.
+     *
+     * @param isWitness whether this host has stayed in sync since the last call; if so, new events are dated by their arrival instead of by
+     *     their timestamps
+     */
     void read(Logbook logbook, Now now, boolean isWitness) {
         List<LogbookEvent> events = logbook.all(kind);
         if (events.equals(lastRead)) {

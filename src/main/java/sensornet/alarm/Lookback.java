@@ -43,7 +43,10 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         return Math.max(MIN_DEPTH, Math.min(MAX_DEPTH, ROW_BUDGET / Math.max(1, sensors)));
     }
 
-    /** Returns the rows leading up to the probe's current value, plus recently recorded late rows, by timestamp. Includes imports. */
+    /**
+     * Returns the probe's recent rows up to its current value, sorted by timestamp. Older rows that were stored only recently, such as a
+     * late upload or an import, are included.
+     */
     List<CommittedReading> recentRows(String id, int depth, Now now) {
         try {
             List<CommittedReading> recent = past.recent(id, depth, now.wall());
@@ -112,7 +115,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
                 continue;
             }
             rows.sort(Map.Entry.comparingByKey());
-            // Pass an oversized chunk on unsorted. No logger's file has that many rows in a minute.
+            // If even a minute has too many rows to sort, pass them on in log order. No imported logger file has that many rows a minute.
             if (!(fits ? rows.stream().map(Map.Entry::getValue).allMatch(sink) : between(id, start, end, sink))) {
                 return false;
             }
@@ -122,7 +125,10 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
         return true;
     }
 
-    /** Returns the column's value converted to the quantity, or NaN if the reading lacks it. Every reading has {@link Rule#ANY}. */
+    /**
+     * Returns the column's value in the quantity's unit, or NaN if the reading has no such value. The empty column name, {@link Rule#ANY},
+     * yields 0 for every reading.
+     */
     double value(CommittedReading reading, String quantity, String column) {
         double value = column.isEmpty() ? 0 : names.value(reading, column);
         return Double.isFinite(value) ? WatchedColumns.value(quantity, column, value) : Double.NaN;

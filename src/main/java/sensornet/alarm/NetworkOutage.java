@@ -18,7 +18,10 @@ public record NetworkOutage(long since, long until, String sentence) {
     /** How far apart the alarms of one partition may begin, because each host detects the partition independently. */
     private static final long MAX_SKEW_MS = Spans.MINUTE;
 
-    /** Returns one item per outage: the last to end, because the alarm for the last host to return states the true end. */
+    /**
+     * Returns one item per network partition, and drops items that describe none. Of several items about the same partition, it keeps the
+     * one that ends last, because the partition lasts until the last host returns.
+     */
     public static <T> List<T> oneOfEach(List<T> all, Function<T, NetworkOutage> outageOf) {
         List<T> chosen = new ArrayList<>();
         for (T item : all.stream().sorted(Comparator.comparingLong(each -> outageOf.apply(each).until)).toList()) {

@@ -87,7 +87,10 @@ public record Notice(String alarm, State state, long number, String rule, String
         this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, waitMs, unansweredMs, NoticeDetails.NONE);
     }
 
-    /** The message of {@code alarm test}. Every channel gets it at once, escalations too. Each test needs a new {@code id}. */
+    /**
+     * Returns the message for {@code alarm test}. Every channel gets it at once, even a channel with an escalation delay. Each test needs a
+     * new {@code id}.
+     */
     public static Notice test(String id, long now, String text) {
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
     }
@@ -164,8 +167,8 @@ public record Notice(String alarm, State state, long number, String rule, String
     }
 
     /**
-     * Returns this notice as worded for sending at the given time: a stale value gets its time and the past tense. A message may have
-     * waited for a delay, a round of reminders or the Internet connection.
+     * Returns this notice reworded for sending at the given time. If its value is stale by then, "is at 8 °C" becomes "was at 8 °C at
+     * 03:12". Sending can be late because of a channel's delay, the reminder schedule or an Internet outage.
      */
     @Internal
     public Notice asReadAt(long wallMs) {
@@ -173,12 +176,13 @@ public record Notice(String alarm, State state, long number, String rule, String
         if (!sentence.hasValue() || sentence.measured() == 0 || wallMs - sentence.measured() <= FRESH_MS) {
             return this;
         }
-        // The text may quote both a failed probe's last value and the other probe's value, which may still be current.
+        // The stale value may be a failed probe's last reading, quoted next to another probe's current value. So put the whole sentence in
+        // the past tense only if the rest of it is stale too.
         Wording dated = sentence.dated(Sentences.clock(sentence.measured(), wallMs, details.zone()));
         return with(wallMs - details.measured() > FRESH_MS ? dated.inThePast() : dated);
     }
 
-    /** Returns whether the value is at least one {@link Worsening} step worse than in an earlier message with the same subject. */
+    /** Returns whether the value is clearly worse, by at least {@link Rule#step}, than in an earlier message with the same subject. */
     @Internal
     public boolean isStepWorseThan(Notice earlier) {
         try {

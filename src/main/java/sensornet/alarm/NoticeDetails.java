@@ -13,8 +13,9 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param wholeSensor the id that represents all probes of the sensor, unless the problem concerns a single probe
  * @param missing the host whose absence caused the alarm
- * @param outage when a missing host's alarm ends, the sentence explaining that the cause was only a network partition
- * @param measured when the quoted current value was measured, or else the text was written, in milliseconds since 1970; 0 if unknown
+ * @param outage the sentence explaining that a missing host was only cut off by a network partition; set when that host's alarm ends
+ * @param measured when the current value in the text was measured, in milliseconds since 1970, or 0 if unknown. For a text without a
+ *     current value, this is when the text was written
  * @param zone the time zone of the times in the sentence
  * @param wording the sentence with its past-tense form, or null if only its text is known
  */

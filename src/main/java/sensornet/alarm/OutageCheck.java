@@ -51,9 +51,12 @@ final class OutageCheck {
         this.book = book;
     }
 
-    /** Detects a startup or long pause. Call it in every step; the first call must see the history as the previous process left it. */
+    /**
+     * Detects a startup or a long process pause, and remembers the last row before it. Call this in every alarm step, and for the first
+     * time before this process stores any new rows.
+     */
     void noteStart(Now now) {
-        // A short pause is not an outage. A slow host pauses while it boots, and such a pause must not replace the real startup.
+        // Ignore short process pauses. A slow host stalls while it boots, and that must not be recorded as a second startup.
         if (started != presence.started() && presence.started() - lastStep > RecordingCheck.MIN_OUTAGE_MS) {
             boolean interruptsStart = checkedStartWall == Now.LONG_AGO && lastStep - started < RecordingCheck.MIN_OUTAGE_MS;
             lastRow = interruptsStart ? lastRow : lastRow(now);
@@ -64,7 +67,10 @@ final class OutageCheck {
         }
     }
 
-    /** Records the time of a step. Do not call it for user requests: only a step detects a pause, and a request may run first. */
+    /**
+     * Records the time of an alarm step, from which {@link #noteStart} measures the length of a process pause. Do not call this for user
+     * requests: a request that ran just after a pause would hide the pause.
+     */
     void noteStep(Now now) {
         lastStep = now.steady();
     }
@@ -92,8 +98,8 @@ final class OutageCheck {
     }
 
     /**
-     * Returns the edits that report an outage, or that update its {@link OutageHold}. Every member that has just started runs this check,
-     * and they find the same alarm. The watcher reports it first.
+     * Returns the edits that report an outage, or that update its {@link OutageHold}. Every member that has just started runs this check
+     * and computes the same alarm id. The watcher gets a head start, so the other members report only as a fallback.
      *
      * @param report returns the edits that raise and clear an alarm
      */
@@ -163,7 +169,8 @@ final class OutageCheck {
         checkedStartWall = result.now.toWall(started);
         Optional<Outage> found = find(result, roster.members());
         found.ifPresent(outage -> presence.addOutage(outage.lengthMs()));
-        // A board often sets its clock and reconnects to the other hosts at the same moment, so this check too may refute the outage.
+        // This check runs again after a clock correction, which often coincides with reconnecting to other hosts. If it finds no outage
+        // this time, drop the earlier result only if a previously absent host has joined.
         boolean hasNewWitness = unreported != null && unreported.unheard().stream().anyMatch(presence::isMember);
         unreported = found.orElse(hasNewWitness ? null : unreported);
         noteMembers(roster, result.now);
@@ -227,8 +234,9 @@ final class OutageCheck {
     }
 
     /**
-     * Returns the probes whose missing readings can prove an outage. If a silence or host alarm was raised during the gap, hosts were still
-     * running then. In that case, only probes that should have raised an alarm, but did not, prove that the hosts stopped.
+     * Returns the probes whose missing readings can prove that no host ran between {@code from} and {@code to}. Normally any probe can. But
+     * if a silence or missing-host alarm was raised in that period, a host was still running, and the sensors may simply have failed. Then
+     * a probe counts only if its silence should have raised an alarm too, and did not.
      */
     private List<String> witnesses(long from, long to, Assessment result) {
         Now now = result.now;
@@ -251,7 +259,10 @@ final class OutageCheck {
                 .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady());
     }
 
-    /** Returns whether the gap exceeds an active sensor's silence limit. With slow sensors, a mere reboot looks like a long gap. */
+    /**
+     * Returns whether the gap in the history exceeds the silence limit of a sensor that was reporting before it. A long gap alone proves
+     * nothing: with hourly readings, the last row may be an hour old even after a quick reboot.
+     */
     private boolean hasMissedReadings(List<String> ids, long last, long gapMs, Now now) {
         return last != 0 && ids.stream().anyMatch(id -> {
             List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);

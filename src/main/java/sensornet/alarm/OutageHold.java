@@ -28,7 +28,7 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
         return areAllHeard ? Now.LONG_AGO : Math.min(outage.end(result.now), started) + MAX_HOLD_MS;
     }
 
-    /** Returns the oldest outage that this host was holding when it stopped, and still has to report. */
+    /** Returns the oldest outage that is still unreported because this host stopped while it was delaying the message. */
     Optional<Outage> interrupted() {
         return saved().stream().filter(this::isInterrupted).flatMap(entry -> unrefutedPart(entry.value()).stream()).findFirst();
     }
@@ -58,8 +58,11 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
     }
 
     /**
-     * Shortens a saved outage to the period in which the members that restarted before its end were also down. Those members can no longer
-     * report the outage themselves, because this host's new {@link HostStart} appears to refute it.
+     * Returns the part of a saved outage during which other members were down too, or empty if nothing is left to report. Only members that
+     * restarted before the outage's end are considered.
+     *
+     * <p>Those members cannot report the outage themselves: this host has restarted again since, and its new {@link HostStart} makes it
+     * look as if it had kept running.
      */
     private Optional<Outage> unrefutedPart(Outage outage) {
         long end = outage.end(result.now);
@@ -73,7 +76,7 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
                 unheard.remove(other.host());
             }
         }
-        // If its hold has expired, the member that restarted first has already reported any outage.
+        // If another member restarted at least MAX_HOLD_MS earlier, it has stopped waiting and has already reported any outage itself.
         boolean isOtherHoldOver = to + MAX_HOLD_MS <= end;
         if (isOtherHoldOver || to - from <= RecordingCheck.MIN_OUTAGE_MS) {
             return Optional.empty();

@@ -49,8 +49,8 @@ final class PairChanges {
     }
 
     /**
-     * Removes the probe from its pair. A given-up probe that has lost its name must not raise alarms as a separate sensor, but the last
-     * probe that still has the sensor's name must raise them.
+     * Updates a probe whose pair has broken up. Normally it becomes a single probe that raises its own alarms. But a probe that was given
+     * up and no longer has a sensor name is marked as gone, so that it does not raise alarms as a separate sensor.
      */
     private void separate(WatchedId id) {
         boolean isDiscarded = result.book.isDiscarded(id.id, result.names) && !hasReturned(id);
@@ -70,7 +70,10 @@ final class PairChanges {
         }
     }
 
-    /** Returns whether the probe reports again. A lost probe must report every quantity, since it may have kept sending battery levels. */
+    /**
+     * Returns whether a given-up probe is reporting again. A GONE probe needs a new value of any quantity. A LOST probe needs new values of
+     * all its quantities, because a broken probe may keep sending its battery level.
+     */
     private static boolean hasReturned(WatchedId id) {
         List<WatchedSeries> expected = id.series().stream().filter(series -> series.lastSign() != null).toList();
         long back = expected.stream().filter(series -> !id.hasGivenUp(series)).count();
@@ -103,15 +106,18 @@ final class PairChanges {
         return !source.host().isEmpty() && source.host().equals(id.host()) && source.kind() != Alarm.Kind.DISK;
     }
 
-    /** Returns the steady time from which other probes cover all these series. A failed probe's battery level needs no cover. */
+    /**
+     * Returns the steady time from which other probes stand in for all the stopped series. Housekeeping series, such as battery levels, are
+     * ignored unless nothing else has stopped.
+     */
     private long coveredFrom(List<WatchedSeries> stopped) {
         List<WatchedSeries> measured = stopped.stream().filter(series -> !ColumnMeaning.of(series.column).isHousekeeping()).toList();
         return (measured.isEmpty() ? stopped : measured).stream().mapToLong(this::coveredFrom).max().orElseThrow();
     }
 
     /**
-     * Returns the steady time from which a paired probe covers the stopped series, or {@link Now#NEVER}. Probes that fail together usually
-     * return together, so the stopped probe first gets three intervals after its partner resumes.
+     * Returns the steady time from which another probe of the pair stands in for the stopped series, or {@link Now#NEVER}. Probes that fail
+     * together usually return together. So after the other probe resumes, the stopped probe gets three reporting intervals to resume too.
      */
     private long coveredFrom(WatchedSeries stopped) {
         return silence.backupsFor(stopped).stream().filter(other -> other.owner.isPaired())
@@ -130,7 +136,7 @@ final class PairChanges {
     /** Adds a probe to the pair. It replaces a stopped probe, if any: preferably one on the same host, or else the last to stop. */
     private void admit(WatchedId newcomer, List<WatchedId> members) {
         if (members.stream().anyMatch(id -> reportsAll(id) && !id.isHeardSinceNaming())) {
-            return; // A probe that has not reported since the last name or rule change may just have been unplugged.
+            return; // Wait: a member with no reading since the last name or rule change may be the probe that was just unplugged.
         }
         members.stream().filter(id -> !reportsAll(id) && newcomer.canReplace(id))
                 .max(Comparator.comparing((WatchedId id) -> id.role(now) != ProbeRole.GONE)

@@ -3,7 +3,7 @@ package sensornet.alarm;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Builds the text that a message about one probe of a pair adds about the other probes. It is empty for single probes. */
+/** Builds the part of an alarm message that describes the other probes of a redundant pair. That part is empty for a single probe. */
 final class PairMessageText {
     private PairMessageText() {
     }

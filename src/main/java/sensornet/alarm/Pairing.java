@@ -35,7 +35,10 @@ public record Pairing(State state, long lastTime) {
         return metadata.field("twin").equals("true") ? new Pairing(State.PAIRED, Alarm.longField(metadata, "after")) : NONE;
     }
 
-    /** Release 0.7.0 reads only the {@code twin} field. It treats a given-up probe as replaced, and so raises no alarm either. */
+    /**
+     * Returns the logbook fields that store this pairing. Release 0.7.0 reads only {@code twin}. That field is false for a LOST or GONE
+     * probe, so 0.7.0 treats the probe as replaced and, like this release, raises no alarm for it.
+     */
     Map<String, String> fields() {
         return switch (state) {
             case NONE -> Map.of("twin", "false");
@@ -45,12 +48,12 @@ public record Pairing(State state, long lastTime) {
         };
     }
 
-    /** Whether the probe has a place in a pair, even if it was given up. */
+    /** Returns whether the probe belongs to a redundant pair. A LOST or GONE probe still belongs to its pair. */
     public boolean isMember() {
         return state != State.NONE;
     }
 
-    /** Returns whether the probe was given up and has lost its sensor's name. Such a probe is hidden until it reports again. */
+    /** Returns whether the probe is LOST or GONE and no longer has a sensor name. Such a probe is hidden until it reports again. */
     public boolean isDiscarded(boolean hasName) {
         return isGivenUp() && !hasName;
     }

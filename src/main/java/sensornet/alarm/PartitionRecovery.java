@@ -15,7 +15,7 @@ import sensornet.logbook.Edit;
 final class PartitionRecovery {
     /** How long to wait for more hosts after the first one reconnects, before the partition is reported. */
     private static final long HOST_WAIT_MS = 15_000;
-    /** How long to wait for a reconnected host's report. A host that runs release 0.8.0 never sends one. */
+    /** How long to wait for a reconnected host's {@link #report} of its recording time. Release 0.8.0 never writes that report. */
     private static final long REPORT_WAIT_MS = 10_000;
     /** The time allowed for the other side's rows to arrive after reconnecting. A longer silence is attributed to the sensor. */
     private static final long ROW_WAIT_MS = Spans.MINUTE;
@@ -36,7 +36,7 @@ final class PartitionRecovery {
         cutOff = absences.stream().filter(open -> result.isEnding(open.value()) && wasOnlyCutOff(open)).toList();
     }
 
-    /** Returns the absent host that causes a new alarm, or an empty string. This includes silence alarms for that host's sensors. */
+    /** Returns the host whose absence causes a new alarm, or an empty string. For a silence alarm, this is the sensor's host, if absent. */
     String causeOf(Alarm.Source source) {
         if (!source.isSilence()) {
             return source.kind() == Alarm.Kind.DISK ? "" : source.host();
@@ -54,14 +54,17 @@ final class PartitionRecovery {
         List<String> raisedBy = absences.stream().filter(open -> missingHost(open).equals(self) && isFresh(open)
                 && reportOn(open).isEmpty())
                 .map(open -> open.event().host()).toList();
-        // A board without a real-time clock may mistake an old alarm for a recent one. But unless it saw the other hosts leave, it was not
-        // running at the time.
+        // This host was running when the alarm began only if it saw the host that raised the alarm leave. Timestamps cannot prove that,
+        // because a board without a real-time clock may mistake an old alarm for a recent one.
         boolean ranThen = raisedBy.stream().anyMatch(presence::hasSeenLeave);
         long recordedMs = ranThen ? result.now.steady() - presence.recordingWithoutBreakSince(result.now) : 0;
         return raisedBy.isEmpty() ? List.of() : List.of(result.book.recorded.put(self, Map.of("for", Long.toString(recordedMs))));
     }
 
-    /** Returns the missing host's report if it is newer than the alarm. After an older report, the host may have lost power. */
+    /**
+     * Returns the missing host's report of how long it has been recording, if the report was written after the alarm. An older report
+     * proves nothing, because the host may have lost power since.
+     */
     private Optional<LogbookEntry<Long>> reportOn(LogbookEntry<Alarm> open) {
         return Optional.ofNullable(result.book.recorded.get(missingHost(open)))
                 .filter(report -> report.event().clock() > open.event().clock());
@@ -87,8 +90,9 @@ final class PartitionRecovery {
     }
 
     /**
-     * Returns the steady time until which to delay an alarm that is based only on a value from before a long partition. The other side may
-     * have cleared that alarm so long ago that the logbook has dropped it, and only that side's rows show the recovery.
+     * Returns the steady time until which to delay a new alarm if the probe's newest value predates a long network partition. The sensor
+     * may have recovered meanwhile, and its cleared alarm may already have expired from the logbook. Only the rows that are still to arrive
+     * from the other side would then show the recovery.
      */
     long awaitsRowsUntil(Alarm alarm) {
         WatchedId probe = allClear.watched().id(alarm.source().sensor());
@@ -120,7 +124,7 @@ final class PartitionRecovery {
         List<String> isolated = hosts.stream().filter(host -> cutOff.stream().allMatch(open -> bothSides(open).anyMatch(host::equals)))
                 .toList();
         String who = isolated.size() == 1 ? isolated.get(0) + " and the other hosts" : Sentences.some(hosts);
-        // Prefer alarms that this member witnessed, because the age of the other side's alarms depends on another host's clock.
+        // For the start time, prefer alarms that this member received live. The other alarms are dated by another host's clock.
         Comparator<LogbookEntry<Alarm>> ownFirst = Comparator.comparing(open -> !open.wasWitnessed());
         LogbookEntry<Alarm> first = cutOff.stream().min(ownFirst.thenComparingLong(result::since)).orElseThrow();
         long to = cutOff.stream().mapToLong(this::reconnectedAt).max().orElseThrow();

@@ -57,7 +57,7 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         return hasSameScope && own.forMs() <= pattern.forMs() && inner.liesWithin(outer);
     }
 
-    /** Rejects the split if another sensor has an open alarm under the pattern. Only the changed sensor's rule inherits alarms. */
+    /** Refuses to split the pattern rule while it has an open alarm for any sensor but the named one. The split would end that alarm. */
     private void requireNoOtherAlarm(Rule pattern, String name) throws RuleException {
         List<String> others = watcher.board(changes.now()).alarms().stream()
                 .filter(open -> open.alarm().source().rule().equals(pattern.text()))
@@ -68,7 +68,10 @@ record PatternSplit(RuleChanges changes, AlarmWatcher watcher) {
         }
     }
 
-    /** Replaces the pattern with the sensor's rule. A new rule inherits the open alarm; an existing rule keeps its own alarms. */
+    /**
+     * Replaces the pattern rule with the sensor's own rule, which inherits the sensor's open alarm. If an equivalent rule already exists,
+     * that rule keeps its own alarms, and the pattern rule is simply removed.
+     */
     private Accepted replace(Rule pattern, Rule own, TemperatureScale seen) throws RuleException {
         if (changes.sameAs(own) == null) {
             return changes.put(pattern.text(), own.text(), seen);

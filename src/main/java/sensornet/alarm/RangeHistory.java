@@ -44,7 +44,10 @@ final class RangeHistory {
     private final long from;
     private final Deque<Run> runs = new ArrayDeque<>();
     private final long earliestRebuild;
-    /** Whether this history was built before a live reading could reveal a slow sensor clock. Such a reading triggers a rebuild. */
+    /**
+     * Whether this history was built without a live reading, and so had to trust the sensor's timestamps. The sensor's clock may be behind,
+     * so the next live reading triggers a rebuild.
+     */
     private final boolean trustsSensorClock;
     private boolean lacksRows;
 
@@ -82,7 +85,10 @@ final class RangeHistory {
         return true;
     }
 
-    /** Uses the limits in force at the sample's time, or else all limits, so that a daytime defrost ends before a night rule begins. */
+    /**
+     * Pairs the sample's value with the limit rule that it exceeds most or comes closest to, among the rules in force at the sample's time.
+     * If none is in force, all limit rules count, so that a daytime defrost can also end for a sensor that has only a night rule.
+     */
     private Level level(Sample sample, Now now) {
         List<Rule> limits = rules.limits();
         List<Rule> inForce = limits.stream().filter(rule -> rule.appliesAt(now.toWall(sample.heard()))).toList();

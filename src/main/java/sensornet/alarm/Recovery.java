@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Ends an open value alarm when all reporting probes of the sensor are good. A probe that fails while bad keeps it open. */
+/**
+ * Ends an open limit or {@code unchanged} alarm when all reporting probes of the sensor have good values again. If a probe stops reporting
+ * while its value is bad, the alarm stays open.
+ */
 record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, Rule rule) {
     /** How long to wait, after a partition, for the rows of a probe that was given up. */
     private static final long MERGE_MS = Spans.MINUTE;
@@ -23,7 +26,7 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
             return;
         }
         if (left.stream().anyMatch(this::lacksRows) && !result.isDue(open.seen() + MERGE_MS)) {
-            return; // Wait: once its rows arrive, the given-up probe counts again and keeps the alarm open.
+            return; // A probe that left the pair has rows still to arrive. They may reinstate the probe and keep the alarm open.
         }
         long goodSince = all.stream().filter(this::isGood).mapToLong(series -> judge(series).goodSince()).max().orElse(Now.LONG_AGO);
         List<WatchedSeries> active = probes.stream().filter(series -> !series.isCovered(result.now)).toList();
@@ -42,7 +45,10 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
                 .allMatch(series -> judge(series) != null && result.isDue(releasesAt(series)));
     }
 
-    /** Returns the probes that have left the sensor's pair since the excursion began, or that have left and still lack rows. */
+    /**
+     * Returns the probes that no longer count for the sensor but still matter to this alarm: those that left the pair after the excursion
+     * began, and any for which {@link #lacksRows} is true.
+     */
     private List<WatchedSeries> leftMeanwhile(List<WatchedSeries> counting) {
         return Stream.ofNullable(watched.id(open.value().source().sensor())).flatMap(id -> id.sensor().allSeries())
                 .filter(series -> series.isUnder(rule) && !counting.contains(series))
@@ -50,8 +56,8 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
     }
 
     /**
-     * Returns whether the alarm's reading from this probe of a pair has not arrived yet. After a partition, the other side's alarm can
-     * arrive before its rows, and the probe then appears to have failed while in range.
+     * Returns whether this probe of a pair caused the alarm with a reading that has not reached this host yet. After a network partition,
+     * the other side's alarm can arrive before its rows. The probe then wrongly appears to have stopped while in range.
      */
     private boolean lacksRows(WatchedSeries series) {
         return series.owner.pairing().isMember() && series.owner.id.equals(open.value().source().sensor())
@@ -81,7 +87,10 @@ record Recovery(WatchList watched, Assessment result, LogbookEntry<Alarm> open, 
         }
     }
 
-    /** With an {@code unchanged} rule, a probe is good if its value changed after the alarm, even if it is stuck again. */
+    /**
+     * Returns whether the probe's readings are good. Under an {@code unchanged} rule, one change of value after the alarm is enough, even
+     * if the value is stuck again.
+     */
     private boolean isGood(WatchedSeries series) {
         Judge judge = judge(series);
         if (judge.firstGood() == null || judge.isIntermittent()) {

@@ -40,7 +40,10 @@ final class ReportedExcursions {
      * @param recoveredAt for a defrost that ended early, the time of its newest reading on the sensor's clock; otherwise 0
      */
     private record Snoozed(String subject, long from, long to, long recoveredAt) {
-        /** Returns whether this defrost ended after the excursion by the sensor's clock. Host clocks may get that order wrong. */
+        /**
+         * Returns whether this snooze is a defrost that ended early and covered the excursion, from the wall time {@code due} to its last
+         * reading. The two ends are compared on the sensor's clock, because by a host's clock the defrost may seem to have ended first.
+         */
         boolean endedWith(Excursion excursion, long due) {
             return recoveredAt != 0 && from <= due && due <= to && excursion.last().time() <= recoveredAt;
         }
@@ -99,7 +102,10 @@ final class ReportedExcursions {
         return spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(excursion.first().time(), span.to()));
     }
 
-    /** Returns whether a short excursion lies between two alarms of a flapping sensor. The delayed second alarm covers it. */
+    /**
+     * Returns whether a short excursion lies between two alarms of a flapping sensor. Such an excursion needs no message of its own,
+     * because the second alarm, which was delayed for flapping, stands for it too.
+     */
     private boolean isBetweenTwo(Alarm.Source source, Excursion excursion) {
         return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && isFlapping(source, excursion)
                 && spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(span.from(), excursion.last().time()));

@@ -41,7 +41,8 @@ record RestartWait(HostPresence presence, Assessment result) {
     /** Returns the running grace period, if any, after the host or the group returned at the steady time {@code returnedAt}. */
     private Optional<Wait> after(long returnedAt, long awayMs, WatchedSeries series, long due, long limitMs) {
         long usual = series.silence().usualMs();
-        // An absence this long had its own alarm, and a reading was missed. The next reading may take a whole interval.
+        // The host or group was down long enough to raise its own alarm and to miss a reading. The sensor's next reading may be a whole
+        // interval away, so allow a longer wait.
         if (awayMs >= Math.max(RuleParser.MISSING_MS, usual)) {
             long until = returnedAt + Math.min(limitMs, Math.max(SilenceLimit.MIN_MS, usual * 3 / 2));
             return result.isDue(until) ? Optional.empty() : Optional.of(new Wait(until, Now.NEVER));

@@ -24,7 +24,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     /** Bounds in °C on a temperature's {@link #step}, the change that counts as clearly worse: 5 suits a freezer, and 2 a fridge. */
     private static final double MAX_STEP_C = 5;
     private static final double MIN_STEP_C = 2;
-    /** These two weights are lower than the {@link #weight} of any temperature. */
+    /** The sorting {@link #weight} of limits that are not temperatures. Both are negative, so that every temperature ranks higher. */
     private static final double WEIGHT_OF_OTHER_LIMITS = -1;
     private static final double WEIGHT_OF_A_BATTERY = -3;
 
@@ -77,8 +77,8 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     }
 
     /**
-     * Returns the first steady time at which the rule has applied continuously for {@code lengthMs}, counting from {@code since}, or
-     * {@link Long#MAX_VALUE} if its hours are too short.
+     * Returns the first steady time at which the rule has applied continuously for {@code lengthMs}, counting from {@code since}. Returns
+     * {@link Long#MAX_VALUE} if the daily {@code during} window is too short for that.
      */
     long due(long since, long lengthMs, Now now) {
         long wall = during == null ? now.toWall(since) + lengthMs : during.firstAfter(now.toWall(since), lengthMs);
@@ -131,7 +131,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return value == 0 || value == 1;
     }
 
-    /** Returns the change that counts as clearly worse, in the quantity's unit. It scales with the range, or with a single limit. */
+    /**
+     * Returns the change that counts as clearly worse, in the quantity's unit. It is normally a third of the allowed range, such as 2 °C
+     * for {@code outside 2..8}. For a rule with only one limit, it depends on that limit's magnitude.
+     */
     private double step(Condition.Limits limits, double value, double other) {
         ColumnMeaning meaning = ColumnMeaning.of(quantity);
         double limit = value > limits.high() ? limits.high() : limits.low();
@@ -158,16 +161,16 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     }
 
     /**
-     * Returns whether naming this column in a limit counts as choosing one of a device's fields. It does not for an alias such as
-     * {@code temperature}, which never means an extra column. Nor does it for the main humidity and pressure columns, because every
-     * ordinary humidity or pressure limit names them.
+     * Returns whether a user can name this column in a limit to choose among a device's ambiguous fields, such as two temperatures. That
+     * fails for a column named like an alias, such as {@code temperature}, because in a rule the alias means the main column. It also fails
+     * for {@code humidity_pct} and {@code pressure_hpa}, because every ordinary humidity or pressure limit names them.
      */
     @Internal
     public static boolean canChoose(String column) {
         return column.equals(TEMPERATURE) || !(RuleParser.COLUMNS.containsKey(column) || RuleParser.COLUMNS.containsValue(column));
     }
 
-    /** Returns false if the rule is about the temperature only because that is the default. */
+    /** Returns false if the rule's text names no quantity and so defaults to the temperature, as in {@code Fridge above 8}. */
     @Internal
     public boolean namesQuantity() {
         try {
@@ -178,8 +181,8 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     }
 
     /**
-     * Returns whether this limit explicitly selects one of a device's fields. A pattern rule on the main temperature does not, because it
-     * fits any device.
+     * Returns whether this is a limit rule that names its column, and so chooses among a device's ambiguous fields. A pattern rule on the
+     * main temperature, such as {@code Fridge* temperature above 8}, does not count, because it fits any device.
      */
     @Internal
     public boolean choosesField() {
@@ -214,7 +217,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return new Selector(name) + " " + new RuleTokenizer(text).after(subject.text());
     }
 
-    /** Returns this rule with its limits converted for a column that substitutes for its quantity. See {@link WatchedColumns}. */
+    /** Returns this rule for an equivalent column, with converted limits, such as in °F for {@code probe_f}. See {@link WatchedColumns}. */
     public Rule onColumn(String column) {
         Condition own = condition;
         if (!column.equals(quantity) && condition instanceof Condition.Limits limits) {

@@ -67,7 +67,10 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
                 + farLimitWarning(rule, values);
     }
 
-    /** Keeps the newest row per sensor name and column, because a replaced probe has the same name but an outdated value. */
+    /**
+     * Keeps the newest row per sensor name and column. A replaced probe shares its sensor name with its replacement, and its outdated value
+     * must not be shown.
+     */
     private void keepNewest(Map<Probe, CommittedReading> newest, CommittedReading row, String column) {
         if (Double.isFinite(names.value(row, column))) {
             newest.merge(new Probe(names.name(row.sensor()), column), row, (old, other) -> other.millis() < old.millis() ? old : other);
@@ -88,7 +91,10 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         }).toList();
     }
 
-    /** Returns the column's label. An extra temperature is shown with its column name, which a rule needs in order to select it. */
+    /**
+     * Returns the column's label for a message. A temperature other than the sensor's main one includes its column name, as in
+     * {@code temperature 'probe_c'}, because the user must type that name in a rule.
+     */
     private static String label(String column) {
         ColumnMeaning meaning = ColumnMeaning.of(column);
         boolean isExtra = meaning.isTemperature() && !meaning.topic().isEmpty();
@@ -122,7 +128,8 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
     /** Returns warnings that apply whatever the sensor, such as a rule that can never raise an alarm or that notifies nobody. */
     String general(Rule rule) {
         boolean hasChannel = !watcher.channels.get().isEmpty();
-        // Hosts publish their --keep-data setting only once a channel exists, so it may still be unknown.
+        // Hosts publish their --keep-data setting only once the group has a notification channel. Until then, this host cannot tell whether
+        // another host has --keep-data.
         String who = hasChannel || watcher.logbook.roster().members().size() < 2 ? "no host has --keep-data, so"
                 : "unless another host has --keep-data,";
         return (rule.due(now.steady(), rule.forMs(), now) == Long.MAX_VALUE
@@ -145,7 +152,8 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
     }
 
     /**
-     * Returns a warning if the changed rule's sensors lack a limit of the same quantity and direction during some hours, or else "".
+     * Returns a warning if "during" clauses leave one of the changed rule's sensors without a limit for part of the week, or else "". Only
+     * rules that limit the same quantity on the same side (upper or lower) as the changed rule count.
      *
      * @param all the group's rules after the change
      */

@@ -47,7 +47,12 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
     }
 
-    /** Returns whether the rule replaces an equivalent one because it names its field explicitly, which resolves an ambiguity. */
+    /**
+     * Returns whether {@code rule} should replace the equivalent existing rule {@code same}. For example,
+     * {@code fridge temperature above 8} replaces {@code fridge above 8}, which is ambiguous if the sensor has several temperatures.
+     *
+     * @param old the rule that the user is editing, or null if the user is adding a rule
+     */
     private boolean replacesDuplicate(Rule old, Rule rule, Rule same) throws RuleException {
         if (old != null && !old.means(rule) && !shown(old).means(rule)) {
             throw new RuleException("the rule '" + rule.text() + "' already exists: remove the rule that you are editing instead");
@@ -142,7 +147,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                 rule.channel());
     }
 
-    /** @param which a rule in any spelling, or its number in the list */
+    /** Returns the stored rules that {@code which} refers to: either a number in the rule list, or the text of an equivalent rule. */
     List<Rule> find(String which) throws RuleException {
         List<Rule> rules = book.ruleList();
         if (which.strip().matches("\\d{1,9}")) {

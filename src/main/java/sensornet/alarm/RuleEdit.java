@@ -28,7 +28,7 @@ final class RuleEdit {
                 .map(LogbookEntry::value).findFirst();
     }
 
-    /** Moves open alarms to their rule's successor. They keep their id, and so their acknowledgement. */
+    /** Returns the edits that move open alarms to the edited version of their rule. An alarm keeps its id and acknowledgement. */
     static List<Edit> carryOver(WatchList watched, Assessment result) {
         AlarmBook book = result.book;
         List<Edit> edits = new ArrayList<>();
@@ -50,14 +50,19 @@ final class RuleEdit {
         return edits;
     }
 
-    /** Returns whether the alarm carries over to the edited rule. If the channels changed, a new alarm is needed to notify them. */
+    /**
+     * Returns whether an open alarm carries over to the edited rule. It does not if the rule's channels changed, because only a new alarm
+     * would notify the new channels.
+     */
     private static boolean stillBreaks(Rule rule, Alarm.Source old, WatchList watched, Assessment result) {
         Alarm.Source source = rule.source(old.sensor(), old.host());
         if (source.kind() != old.kind() || !source.quantity().equals(old.quantity()) || !source.channel().equals(old.channel())) {
             return false;
         }
         if (isSameLimit(rule, old.rule()) && !result.hasLeftItsRule(source)) {
-            return true; // The value may be in the hysteresis band ("until"), where a new rule would raise no alarm.
+            // Keep the alarm without checking the value. A value between the limit and the "until" value keeps an alarm open, but the check
+            // below would not count it as breaking the new rule.
+            return true;
         }
         return result.alarms.containsKey(result.key(source)) || watched.series(old.sensor()).stream()
                 .map(series -> series.judges.of(rule)).anyMatch(judge -> judge != null && judge.current() != null);

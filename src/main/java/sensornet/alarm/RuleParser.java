@@ -66,7 +66,7 @@ public final class RuleParser {
         return read(text, "");
     }
 
-    /** Parses a rule, reading temperatures without a unit in the given scale, and adds that unit to the rule's text. */
+    /** Parses a rule, and gives each temperature without a unit the scale {@code bare}: with °F, "above 38" becomes "above 38F". */
     public static Rule parse(String text, TemperatureScale bare) throws RuleException {
         return parse(read(text, bare.name()).text());
     }
@@ -227,7 +227,7 @@ public final class RuleParser {
         if (unit.isEmpty() || quantity.endsWith("_" + unit.toLowerCase(Locale.ROOT))) {
             return value;
         }
-        // Convert a value such as 38F for any column whose name ends in _c, because stored rules rely on that.
+        // Treat any column whose name ends in _c as Celsius when the value is in °F, as in 38F. Existing stored rules rely on this.
         String column = unit.equalsIgnoreCase("f") && quantity.endsWith("_c") ? Rule.TEMPERATURE : quantity;
         return ColumnMeaning.of(column).typed(value, unit).orElseThrow(() -> new RuleException("the unit of " + text + " does not match "
                 + quantity + ": name the quantity, or leave the unit out"));
@@ -283,7 +283,10 @@ public final class RuleParser {
         return new DailyWindow(from, to, zone(zone), days);
     }
 
-    /** Tries Java's zone ids first, because stored rules use them. Java's CET has summer time, unlike CET in {@link ZoneNames}. */
+    /**
+     * Parses a time zone. Java's zone ids take precedence over fixed-offset abbreviations, so that stored rules keep their meaning: CET,
+     * for example, includes summer time.
+     */
     private static ZoneId zone(String text) throws RuleException {
         try {
             return ZoneId.of(text);

@@ -42,7 +42,11 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
                 .map(RuleSet::of).toList();
     }
 
-    /** Returns the {@code silent} rules, among the sensor's sets, that define this quantity's silence limit at the given wall time. */
+    /**
+     * Returns the {@code silent} rules that determine how long this quantity may go unreported at the given wall time.
+     *
+     * @param sets all rule sets of the sensor
+     */
     Stream<Rule> silenceLimitRules(List<RuleSet> sets, long time) {
         return sets.stream().filter(set -> set.quantity.equals(quantity) || set.quantity.equals(Rule.ANY))
                 .flatMap(set -> set.onSilence.stream()).filter(rule -> rule.setsSilenceLimit(onValues, time));
@@ -53,8 +57,8 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
     }
 
     /**
-     * Returns the inputs for a learned silence limit, ignoring {@code silent} rules. For the silence of a whole sensor, they use the
-     * shortest delay among all its quantities.
+     * Returns the settings for the silence limit that applies without a {@code silent} rule. They hold the shortest "for" delay of this
+     * set's limit rules. If this set is for the whole sensor ({@link Rule#ANY}), they hold the shortest delay in {@code sets} instead.
      */
     SilenceLimit.Terms defaultTerms(List<RuleSet> sets) {
         return new SilenceLimit.Terms(0, !quantity.equals(Rule.ANY) ? shortestForMs

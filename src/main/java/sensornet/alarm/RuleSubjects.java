@@ -26,7 +26,11 @@ record RuleSubjects(Lookback lookback) {
         return isName ? RuleParser.parse(whole + rule.text().substring(end)) : rule;
     }
 
-    /** Returns this probe's columns that the rule would monitor. {@code probeCount} is the number of probes that share the read budget. */
+    /**
+     * Returns this probe's columns that the rule would monitor.
+     *
+     * @param probeCount how many probes the caller examines; the more there are, the fewer rows are read for each
+     */
     List<String> columns(Rule rule, String id, int probeCount, Now now) {
         return WatchedColumns.of(rule.quantity(), lookback.columns(id, Lookback.depth(probeCount), now));
     }
@@ -53,7 +57,10 @@ record RuleSubjects(Lookback lookback) {
                 + (quantities.size() > 1 ? " Available: " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
     }
 
-    /** Falls back to retired probes if no active one matches. Adding a rule for a retired probe returns it to service. */
+    /**
+     * Returns the active probes that match the selector or, if there are none, the retired probes that match. Retired probes are accepted
+     * because adding a rule for one returns it to service.
+     */
     private List<String> selected(Selector subject, List<String> all) {
         List<String> matching = all.stream().filter(id -> lookback.names().selectsEvenIfRetired(subject, id)).toList();
         List<String> inService = matching.stream().filter(id -> !lookback.names().isRetired(id)).toList();
@@ -61,8 +68,8 @@ record RuleSubjects(Lookback lookback) {
     }
 
     /**
-     * Returns the probe id that a new rule follows through renames, or an empty string for a host or pattern rule. A rule that names a
-     * retired probe by its id returns that probe to service.
+     * Returns the probe id to store with a new rule, so that the rule still applies after the sensor is renamed. Returns "" for a host or
+     * pattern rule. If the user typed a probe's id, that exact id is stored, which returns the probe to service if it was retired.
      */
     String bearer(Rule rule, List<String> ids) {
         if (rule.isAboutHosts() || rule.subject().isPattern()) {

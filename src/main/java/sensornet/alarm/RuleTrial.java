@@ -144,7 +144,8 @@ public final class RuleTrial {
             this.from = from;
             this.to = to;
             state = new HeldState(ColumnMeaning.of(column));
-            // A silence rule is tested with its own delay, ignoring other silence rules. If it has none, the learned limit applies.
+            // A "silent" rule is tested with its own "for" delay as the silence limit, ignoring the sensor's other "silent" rules. Without
+            // a "for" delay, the limit learned from the readings applies.
             SilenceLimit.Terms own = new SilenceLimit.Terms(rule.forMs(), terms(rules, rule.quantity()).apply(0).forMs());
             judge = judge(rule, rule.condition() instanceof Condition.Silent ? time -> own : terms(rules, rule.quantity()),
                     episode -> add(name, episode));

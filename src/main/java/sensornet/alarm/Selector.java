@@ -31,7 +31,7 @@ public record Selector(String text, String bearer) {
         return SensorPattern.matches(text, name);
     }
 
-    /** Returns the current name of the selected sensor, or the selector's own text for a pattern or a host. */
+    /** Returns the selected sensor's current name, following any rename. For a pattern or a host, returns the selector's text. */
     String currentName(SensorNames names) {
         if (bearer.isEmpty()) {
             return text;

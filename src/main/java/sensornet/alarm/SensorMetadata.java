@@ -10,15 +10,19 @@ import java.util.stream.Collectors;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Facts about a monitored probe that its CSV file lacks, kept in the logbook across restarts: mainly which host reads the probe and whether
- * it uploads in batches. Without them, its silence cannot be attributed to a failed host or a slow upload, and raises its own alarm.
+ * Facts about a monitored probe that its CSV file lacks: mainly which host reads the probe, and whether the probe uploads in batches. They
+ * are kept in the logbook so that, even after a restart, a silence caused by a failed host or a pending upload is not mistaken for a failed
+ * probe.
  *
  * @param columns the monitored columns in which the probe has reported values
  * @param watchedMs how long the probe had been monitored when this entry was written
  */
 record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing pairing, long watchedMs) {
     static final SensorMetadata NONE = new SensorMetadata("", 0, Set.of(), Pairing.NONE, 0);
-    /** Limits the entries because the logbook holds them in memory. Paired probes need an entry, so they are exempt. */
+    /**
+     * The maximum number of probes with a metadata entry, because the logbook holds the entries in memory. Probes in a redundant pair get
+     * an entry even beyond this limit, since the entry stores their pairing.
+     */
     static final int MAX_ENTRIES = 500;
 
     private static final int MAX_COLUMNS = 16;
@@ -39,8 +43,8 @@ record SensorMetadata(String host, long uploadMs, Set<String> columns, Pairing p
     }
 
     /**
-     * Returns whether {@code next} differs enough to replace this entry. Updates are rate-limited so that they do not fill the logbook: a
-     * shared sensor changes hosts constantly, and some devices vary their upload interval.
+     * Returns whether {@code next} differs enough to replace this entry. Updates are rate-limited so that they do not fill the logbook: the
+     * host changes constantly if several hosts receive the same sensor, and some devices vary their upload interval.
      */
     boolean isOutdatedBy(SensorMetadata next, long ageMs, Predicate<String> isInService) {
         boolean hasMoved = !next.host.equals(host) && (!isInService.test(host) || ageMs >= Spans.DAY);

@@ -36,7 +36,7 @@ public interface SensorNames {
         return ids(id).stream().map(Stint::always).toList();
     }
 
-    /** A hidden sensor matches no pattern; a rule that names it still applies. */
+    /** Returns whether the sensor is hidden. Patterns such as {@code freezer*} then skip it, but a rule that names it still applies. */
     default boolean isHidden(String id) {
         return false;
     }
@@ -63,12 +63,18 @@ public interface SensorNames {
         return reading.values().stream().map(CommittedReading.Value::quantity).toList();
     }
 
-    /** Returns the probe's other columns that fit the quantity as well as the chosen column does. Rules monitor them too. */
+    /**
+     * Returns the probe's additional columns that could equally be meant by the quantity, such as a second temperature that appeared after
+     * the main temperature column was chosen. Rules monitor these columns too.
+     */
     default List<String> rivals(String id, String quantity) {
         return List.of();
     }
 
-    /** Returns the column that stores this probe's values for {@code name}, which may be an alias of a main column. */
+    /**
+     * Returns the column that stores the probe's field {@code name}. This is usually the name itself, but a field such as
+     * {@code freezer_temp} may be stored in {@code temperature_c}.
+     */
     default String column(String id, String name) {
         return name;
     }
@@ -78,7 +84,10 @@ public interface SensorNames {
         return 0;
     }
 
-    /** Returns whether the probe is not retired, and the selector matches its sensor by name, any id, or an unused former name. */
+    /**
+     * Returns whether the selector matches this probe's sensor, by its name or by any of its ids. A rule's selector keeps matching after
+     * the sensor is renamed, unless another sensor takes the old name. A retired probe never matches.
+     */
     default boolean selects(Selector selector, String id) {
         return !isRetired(id) && selectsEvenIfRetired(selector, id);
     }

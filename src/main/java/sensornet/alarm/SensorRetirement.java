@@ -23,7 +23,10 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         this(watcher, watcher.book, watcher.lookback.names(), id, watcher.lookback.names().name(id));
     }
 
-    /** Returns the edits that retire the sensor. Its rules are removed last, so that a crash between edits does not lose them. */
+    /**
+     * Returns the edits that retire the sensor. The entries that hide the sensor hold a copy of its rules, and are written before the rules
+     * are removed, so that a crash in between does not lose the rules.
+     */
     AlarmDesk.Accepted retire() {
         List<String> inService = names.ids(id).stream().filter(each -> !names.isRetired(each)).toList();
         List<String> probes = inService.isEmpty() ? hiddenLast() : inService;
@@ -73,7 +76,10 @@ record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names,
         return hidings.stream().filter(hiding -> hiding.timeMs() == last || !names.isRetired(hiding.key())).map(LogbookEvent::key).toList();
     }
 
-    /** Returns the rule text to restore. If the rule uses a former name that another sensor has taken, it gets the current name. */
+    /**
+     * Returns the text with which to restore a removed rule. If another sensor has since taken the name in the rule, the text is changed to
+     * use this sensor's current name.
+     */
     private String restored(String text) {
         try {
             Rule rule = book.rules.has(text) ? book.rules.get(text).value() : RuleParser.parse(text).withBearer(id);

@@ -14,7 +14,12 @@ import sensornet.internal.health.Finding;
  * @param alarms the open alarms, as listed in the {@link AlarmBoard}
  */
 record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> alarms) {
-    /** @param raiseAt the steady time at which the alarm is due, or {@link Now#NEVER} if unknown or after the rule's hours end */
+    /**
+     * A series whose newest value is beyond a rule's limit.
+     *
+     * @param raiseAt the steady time at which the alarm is due, or {@link Now#NEVER} if that time is unknown or the rule's "during" hours
+     *     end first
+     */
     private record PastLimit(WatchedSeries series, Rule rule, long since, long raiseAt) {
         double weight() {
             return rule.weight(series.newest().value());
@@ -63,8 +68,8 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     }
 
     /**
-     * Returns a finding for each lost probe, as advice only, because the user already knows. The suggested command removes the probe's
-     * name, because retiring or hiding the id would affect the whole sensor.
+     * Returns a finding for each lost probe of a redundant pair. The finding is only advice, because the user has already acknowledged the
+     * probe's silence. It suggests removing the probe's name, because retiring or hiding the probe's id would affect the whole sensor.
      */
     List<Finding> lostProbes() {
         return watched.ids().stream().filter(id -> id.pairing().state() == Pairing.State.LOST)
@@ -84,7 +89,8 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     private PastLimit timed(WatchedSeries series, Rule rule) {
         Judge judge = series.judges.of(rule);
-        if (judge == null || judge.current() == null) { // This happens when the maximum number of judges is reached.
+        // The excursion is not being timed, because the cap on the number of Judge objects was reached.
+        if (judge == null || judge.current() == null) {
             return new PastLimit(series, rule, series.newest().heard(), Now.NEVER);
         }
         Excursion excursion = new PairThaw(watched.reader, rule, result.now).of(series, judge.current());

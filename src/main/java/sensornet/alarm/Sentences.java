@@ -87,7 +87,7 @@ public final class Sentences {
         return below + (below.isEmpty() || above.isEmpty() ? "" : " or ") + above;
     }
 
-    /** Returns the state that breaks the rule, such as "open", or empty unless the limit separates the two values of a state. */
+    /** Returns the state that breaks an on/off rule, such as "open" for {@code door open}, or empty for any other kind of rule. */
     private static Optional<String> badState(Rule rule) {
         if (rule.condition() instanceof Condition.Limits limits && limits.separateZeroFromOne()) {
             return state(limits.isBad(0) ? 0 : 1, rule.quantity());
@@ -168,8 +168,8 @@ public final class Sentences {
     }
 
     /**
-     * Returns the name with its quantity, such as "tank (level)". The quantity is omitted for the temperature, and for a state that the
-     * rest of the sentence names.
+     * Returns the sensor name with its quantity, such as "tank (level)". The quantity is omitted for the main temperature, and where the
+     * sentence will make it obvious, as in "door is open".
      */
     static String subject(String name, String quantity) {
         String topic = ColumnMeaning.of(quantity).topic();

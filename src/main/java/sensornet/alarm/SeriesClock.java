@@ -10,13 +10,18 @@ final class SeriesClock {
     /** A larger jump between two timestamps of one upload is taken to mean that the sensor's clock was set. */
     private static final long MAX_STEP_MS = 6 * Spans.HOUR;
 
-    /** How far the current burst's arrivals are ahead of its timestamps. A running total cancels out timestamp rounding. */
+    /**
+     * The elapsed steady time minus the elapsed sensor time, summed over the current burst of readings. Summing cancels out the rounding
+     * errors of individual timestamps.
+     */
     private long lagMs;
 
     /**
-     * Returns the milliseconds between two samples. Live samples use steady time, since the sensor's clock may stop or be set. Live samples
-     * close together may be an upload from a clock that is ahead, so they use whichever clock advances faster. Other samples use their
-     * timestamps.
+     * Returns the milliseconds between two samples. If both are live, steady time is used, since the sensor's clock may stop or be set.
+     * Otherwise their timestamps are used.
+     *
+     * <p>Live samples in quick succession are an exception: they may be a batch of old readings that only look live because the sensor's
+     * clock is ahead. For these, whichever of the two clocks has advanced more is used.
      */
     long step(Sample before, Sample sample) {
         long measured = Math.max(0, sample.time() - before.time());

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The judges of one series, at most one per rule. To save memory, a limit rule gets a judge only when a value is out of range, and the
- * judge is removed once it is idle again.
+ * Holds the {@link Judge} objects of one series, each of which evaluates one rule. To save memory, a limit rule gets a judge only when a
+ * value is out of range, and the judge is removed once it is idle again.
  */
 final class SeriesJudges {
     /** Counts the judges of all series, to bound memory when many sensors break many rules. */
@@ -71,7 +71,8 @@ final class SeriesJudges {
         long next = Now.NEVER;
         for (Judge judge : judges) {
             Excursion ended = judge.take(sample, validForMs);
-            // Recheck the excursion, which may be unreported if it was brief or held back, or if the watcher has just failed.
+            // Schedule a recheck of an excursion that has ended. It may still be unreported: it was brief, its alarm was held back, or the
+            // host that raises alarms has just failed.
             if (ended != null) {
                 spans.add(Math.min(ended.first().time(), sample.time()), sample.time(), sample.arrived(),
                         sample.isLive() ? 0 : Sample.SETTLE_MS);

@@ -24,7 +24,7 @@ final class SeriesReader {
     private static final int MAX_WIDENINGS = 5;
     private static final int WIDENING_FACTOR = 8;
     private static final int MAX_REPLAYED_ROWS = 500_000;
-    /** This constant and the next two set how many rows are read to learn silence limits. The minimum is per series. */
+    /** These three constants limit the rows read to learn silence limits: per step, in total, and as a minimum per series. */
     private static final long LEARN_ROWS_PER_STEP = IntervalEstimator.MAX_ROWS;
     private static final long LEARN_ROWS_TOTAL = 2_000_000;
     private static final long MIN_LEARN_ROWS = 1_000;
@@ -32,7 +32,9 @@ final class SeriesReader {
     final Lookback lookback;
     /** The series that wait for {@link #learn} to read a week of history, each with the mean time between its rows in ms. */
     private final Map<WatchedSeries, Long> unlearned = new LinkedHashMap<>();
-    /** The failed read to retry, by probe id. Startup skips old rows, so these reads are often the first to find damage. */
+    /**
+     * The failed read to retry, by probe id. The peer does not check old rows at startup, so a damaged file is often first noticed here.
+     */
     private final Map<String, Supplier<?>> failed = new LinkedHashMap<>();
     private long retryAt = Now.NEVER;
     private String warning;
@@ -54,7 +56,10 @@ final class SeriesReader {
         }
     }
 
-    /** Runs a read with a fallback. If the read fails, {@link #repaired} retries it, so it must have no side effects. */
+    /**
+     * Returns the result of {@code read}, or of {@code fallback} if the history cannot be read. {@code read} must have no side effects,
+     * because {@link #repaired} runs it again after a failure.
+     */
     private <T> T orElse(String id, Supplier<T> read, Supplier<T> fallback, Now now) {
         return orElse(read, () -> {
             failed.putIfAbsent(id, read);

@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * Batches the alarms of sensors that fall silent together into one message. When a radio receiver fails, its sensors raise their alarms,
- * and later recover, at different times. This class decides how long each message may wait for the others. The last message does not wait,
- * and the others are sent with it.
+ * and later recover, at different times. This class decides how long each message may wait for the other sensors. The last sensor's message
+ * has nothing to wait for, so it is sent at once, together with the waiting messages.
  */
 final class SilenceBatching {
     private static final long MAX_WAIT_MS = 10 * Spans.MINUTE;
@@ -48,7 +48,10 @@ final class SilenceBatching {
                 .mapToLong(SilenceBatching::batchWaitMs).max().orElse(0);
     }
 
-    /** Returns a wait of at least one reporting interval, up to a maximum. A silence alarm is raised after two or three intervals. */
+    /**
+     * Returns how long to wait for other sensors: half as long as the silence before the alarm, up to {@link #MAX_WAIT_MS}. An alarm is
+     * raised after two or three reporting intervals, so half of the silence covers at least one interval.
+     */
     private static long batchWaitMs(Alarm raised) {
         return Math.min(MAX_WAIT_MS, raised.lastedMs() / 2);
     }

@@ -18,7 +18,10 @@ import sensornet.internal.quantity.ColumnMeaning;
  * missing host are normally reported in that host's alarm instead.
  */
 final class SilenceCheck {
-    /** How early the exact silence limit is computed. Without this lead, a sensor reporting every minute costs a step per reading. */
+    /**
+     * A series' exact silence limit is computed only from this long before its shortest possible limit (normally a minute) expires. Without
+     * this margin, a sensor that reports every minute would trigger an alarm check for every reading.
+     */
     private static final long LOOKAHEAD_MS = 15_000;
 
     /** The time allowed to switch off a host that was retired while running. Sensors that report later are still in service. */
@@ -150,7 +153,10 @@ final class SilenceCheck {
         return gone != null && presence.isMember(id.host()) && result.book.metadata.get(id.id).event().clock() > gone.event().clock();
     }
 
-    /** Reports a silence without a {@code silent} rule. Columns that stop together share an alarm; one that stops later gets its own. */
+    /**
+     * Reports a series that has exceeded its learned silence limit, rather than that of a {@code silent} rule. A probe's columns that stop
+     * together share one alarm. A column that stops later gets its own alarm.
+     */
     private void foundWithoutRule(WatchedSeries series) {
         WatchedId id = series.owner;
         List<WatchedSeries> inAlarm = id.series().stream()
@@ -210,7 +216,8 @@ final class SilenceCheck {
                 .then(PairMessageText.coverageNote(series, backupsFor(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),
                 new Alarm.Evidence(value, Double.NaN, last.time(), last.mark()), text);
-        // The absent host may raise its own alarm for this sensor. Keep the ids distinct, since a network outage explains only ours.
+        // If the sensor's host is unreachable, it may be raising the same alarm on its side of a network partition. Use a different id
+        // here, because this alarm may be due to the partition alone, while that host's alarm means that the sensor really is silent.
         if (!presence.isMember(series.owner.host())) {
             alarm = alarm.withId(result.unusedId(Notice.idForAbsentHost(alarm.id())));
         }
@@ -247,7 +254,8 @@ final class SilenceCheck {
         } else if (id.hasGivenUp(own)) {
             result.endUnmonitored(open, "it goes on without " + id.id);
         } else {
-            // If several probes could end a replaced probe's alarm, the one that was named last wins.
+            // A reading from a replacement probe also ends the alarm. If several probes qualify, the all-clear uses the probe that was
+            // given the sensor's name last.
             id.sensor().series().stream().filter(series -> series == own || succeeds(series, own))
                     .sorted(Comparator.comparingInt(series -> result.names.ids(id.id).indexOf(series.owner.id)))
                     .forEach(series -> recoverIfHeard(open, series));

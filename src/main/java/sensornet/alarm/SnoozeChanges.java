@@ -61,7 +61,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
         }
     }
 
-    /** Warns about the snoozes that will be replaced. There is one snooze per key, and a host and a sensor with the same id share a key. */
+    /**
+     * Returns a warning that lists the running snoozes that new snoozes with these keys would replace, or "" if there are none. A sensor's
+     * snooze can replace a host's snooze, because a host and a sensor with the same id have the same key.
+     */
     private String warnOfReplaced(Collection<String> keys) {
         List<String> replaced = book.runningSnoozes(now).stream().map(old -> old.event().key()).filter(keys::contains)
                 .map(this::snoozedWithHost).toList();
@@ -79,7 +82,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
                 + Sentences.many(hosts) + " too, and raises no alarm if that host fails.";
     }
 
-    /** Starts a maintenance window ({@link Defrost}) per matching sensor, since each recovers separately. A length of 0 ends them. */
+    /**
+     * Starts a separate maintenance window ({@link Defrost}) for each matching sensor, since each sensor recovers at its own time. If
+     * {@code ms} is 0, ends the windows instead.
+     */
     Accepted defrost(String subject, long ms, String comment) throws RuleException {
         watcher.refresh(now);
         Selector selector = AlarmDesk.selector(subject);
@@ -104,7 +110,10 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
                 + warnOfReplaced(keys.values()) + warnOfOlderMembers(keys.values()), keys.keySet());
     }
 
-    /** Returns a defrost's logbook fields. An extended defrost keeps its progress, so the freezer need not warm up again to end it. */
+    /**
+     * Returns the logbook fields for a maintenance window, which ends once the sensor has exceeded a limit and recovered. Extending a
+     * running window keeps its progress, so that a freezer need not warm up a second time for the window to end.
+     */
     private Map<String, String> defrostFields(String key, Selector selector) {
         Map<String, String> fields = new HashMap<>(Map.of(Defrost.UNTIL_RECOVERED, "true", Defrost.PATTERN, selector.text()));
         Defrost.all(book).stream().filter(before -> before.sensor().equals(key) && before.isRunning(now))
@@ -132,8 +141,8 @@ record SnoozeChanges(AlarmWatcher watcher, AlarmBook book, SensorNames names, No
     }
 
     /**
-     * Ends the snooze with the selector's exact key, and the defrosts that were started with this selector. If no snooze has that key, it
-     * also ends the defrosts of all matching sensors.
+     * Ends the snooze that is stored under the selector's {@link #key}, or, if there is none, the maintenance windows of all matching
+     * sensors. In either case, also ends the maintenance windows that were started with the same selector text.
      */
     private Accepted end(Selector selector) throws RuleException {
         Set<String> keys = new LinkedHashSet<>(List.of(key(selector)));

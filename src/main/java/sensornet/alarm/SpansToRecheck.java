@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The time spans of one series that may contain an unreported excursion, and so must be read again from the history. */
 final class SpansToRecheck {
-    /** How long a member that is not deciding alarms keeps a span, in case the watcher fails and this member takes over. */
+    /** How long a host that does not raise alarms keeps a span, in case it must take over from the host that does. */
     private static final long KEPT_MS = 3 * Alarm.FLAPPING_MS;
     /** The longest wait for an upload to finish. After this time, its rows are evaluated even if more keep arriving. */
     private static final long MAX_WAIT_MS = Spans.MINUTE;

@@ -14,15 +14,18 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
 /**
- * Lets a member take over from a watcher that is running but raises no alarms. Every member computes which alarms are due. If a due alarm
- * is still missing from the logbook after a minute or more, another member writes it.
+ * Lets this member take over if the watcher, the member responsible for raising alarms, is running but raises none. Every member computes
+ * which alarms are due. If a due alarm is still missing from the logbook after a minute or more, a standby member writes it.
  *
  * <p>The wait restarts for each message. Otherwise two members that disagree could raise and end an alarm in a tight loop.
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;
     private final StallDetector pendingEdits = new StallDetector();
-    /** A takeover timer for each series with spans to recheck. Keys are weak, because a discarded series never empties its spans. */
+    /**
+     * For each series, times how long the watcher has left past excursions unreported. An entry is removed once its series has nothing left
+     * to recheck. That never happens to a discarded series, so the keys are weak.
+     */
     private final Map<WatchedSeries, StallDetector> late = new WeakHashMap<>();
     private Roster roster;
 
@@ -36,14 +39,15 @@ final class StandbyWatcher {
         late.keySet().removeIf(series -> series.spans.isEmpty());
         if (!takesPart(roster) || roster.isWatcher()) {
             pendingEdits.clear();
-            late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO)); // A new watcher must recheck these spans at once.
+            // Cancel any postponement, so that this member rechecks the spans at once if it has become the watcher.
+            late.keySet().forEach(series -> series.spans.postpone(Now.LONG_AGO));
             late.clear();
         }
     }
 
     /** Returns whether this member may decide alarms in the view, either as the watcher or as a standby. */
     boolean takesPart(Roster view) {
-        // A stalled feed makes every sensor look silent, so this member stands back if a healthy member can take over.
+        // If this member's feed of readings has stalled, every sensor looks silent. Leave alarms to a healthy member, if there is one.
         boolean isBlind = degraded.isStalled(view.self(), Part.FEED)
                 && view.deputies().stream().anyMatch(host -> !degraded.isStalled(host, Part.FEED) && !degraded.isStalled(host, Part.ALARM));
         if (isBlind || view.keepers().isEmpty()) {
@@ -54,8 +58,9 @@ final class StandbyWatcher {
     }
 
     /**
-     * Drops the silence decisions that a watcher running release 0.4.0 would undo. That release counts a gateway's repeated row as a sign
-     * of life, and does not count other readings from a contact sensor's device.
+     * Discards this member's decisions to raise or end a silence alarm where a watcher running release 0.4.0 would undo them. That release
+     * differs in two ways: a row that a gateway merely repeats ends a silence, and a contact sensor counts as silent even while its device
+     * reports other values.
      */
     void yieldSilences(WatchList watched, Assessment result) {
         if (!roster.isWatcher() && !roster.deputies().contains(watcher())) {
@@ -85,7 +90,8 @@ final class StandbyWatcher {
     long noteOwed(List<Edit> edits, Assessment result) {
         List<Object> owed = new ArrayList<>(edits.stream().filter(StandbyWatcher::affectsMessages)
                 .map(edit -> edit.kind() + " " + edit.key()).toList());
-        // A run of short alarms could each end before its timeout, so also time how long no alarm has been raised or cleared.
+        // Short alarms may each end before the takeover wait is over, which would hide a stalled watcher. So also track the logical clock
+        // of the last raised or cleared alarm as a pending item: it stays the same for as long as the watcher is stalled.
         if (!owed.isEmpty()) {
             owed.add(Stream.concat(result.book.raised.all().stream(), result.book.cleared.all().stream())
                     .mapToLong(alarm -> alarm.event().clock()).max().orElse(0));
@@ -93,7 +99,10 @@ final class StandbyWatcher {
         return pendingEdits.overdueAt(owed, waitMs(), result.now.steady());
     }
 
-    /** Clears the list of excursions that {@link LateCheck} found in the series, if the watcher still has time to report them. */
+    /**
+     * Empties {@code unreported}, the past excursions that {@link LateCheck} found, while the watcher still has time to report them. A
+     * standby member therefore reports them only after the takeover wait.
+     */
     void leaveToWatcher(WatchedSeries series, List<Assessment.Late> unreported, Now now) {
         if (roster.isWatcher()) {
             return;
@@ -107,7 +116,8 @@ final class StandbyWatcher {
 
     /** Returns the edits, plus an entry that says this member wrote them in place of the stalled watcher. */
     List<Edit> withTakeoverNote(List<Edit> edits) {
-        // Release 0.9.0 ends a defrost in fewer cases, which does not mean that its host has stalled.
+        // A watcher running release 0.9.0 ends maintenance windows early in fewer cases. If this member ends one in its place, do not
+        // report the watcher as stalled.
         boolean isExcused = roster.withoutCoverage().contains(watcher()) && edits.stream().anyMatch(Defrost::isEarlyEnd);
         return edits.isEmpty() || isExcused ? edits
                 : Stream.concat(edits.stream(), Stream.of(DegradedHosts.relieved(watcher(), roster.self(), "an alarm"))).toList();

@@ -16,7 +16,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         for (Alarm.Kind kind : List.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED)) {
             result.open(kind).forEach(this::reviewRecovery);
         }
-        // An alarm that a defrost has suppressed recovers in the same way as an open alarm.
+        // Also check for recovery of the alarms that a maintenance window has suppressed, as if they were open.
         List<LogbookEntry<Alarm>> held = result.defrosts.stream().flatMap(result::heldBy).toList();
         held.stream().filter(alarm -> !result.book.raised.has(alarm.value().id())).forEach(this::reviewRecovery);
         Set<AlarmKey> heldKeys = held.stream().map(alarm -> result.key(alarm.value())).collect(Collectors.toSet());
@@ -53,7 +53,8 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
-            // Ignore a backlog that predates the rule. A newer backlog counts, because a returning member catches up that way.
+            // Ignore readings that arrived late and were measured before the rule was added. Late readings measured after that do count,
+            // because a host that reconnects receives the readings it missed as a backlog.
             return Optional.empty();
         }
         current = isOpen ? current : new PairThaw(watched.reader, rule, now).of(series, current);

@@ -39,7 +39,10 @@ final class WatchList {
     private Map<String, WatchedId> byId = new LinkedHashMap<>();
     private List<Rule> rules = List.of();
     private long namesVersion;
-    /** The steady time of startup. It is the arrival time of rows loaded from files, since only at startup may newer rows be pending. */
+    /**
+     * The steady time of startup. Rows loaded from files use it as their arrival time, so that alarms wait for possible newer rows only
+     * just after startup, and not when rows are loaded later.
+     */
     private long started = Now.LONG_AGO;
 
     WatchList(Lookback lookback, AlarmBook book) {
@@ -62,7 +65,10 @@ final class WatchList {
         reader.learn(byId, now);
     }
 
-    /** Rebuilds a probe's series once its history is readable again. Timers that began without the history would raise alarms late. */
+    /**
+     * Rebuilds a probe's series once its history is readable again. Without the history, alarm delays started over, so the existing series
+     * would raise alarms late.
+     */
     private void reload(WatchedId id, Now now) {
         id.dropSeries();
         initSeries(id, Long.MAX_VALUE, Lookback.depth(byId.size()), now);
@@ -70,8 +76,8 @@ final class WatchList {
     }
 
     /**
-     * Rebuilds the list for new rules or names. Readings wait while this runs, so unless names have changed, a known id is matched only
-     * against its previous rules and the added rules.
+     * Rebuilds the list for new rules or names. This must be fast, because it blocks new readings. So if only rules have changed, a known
+     * probe is matched against just its previous rules and the added rules.
      */
     private void rebuild(List<Rule> next, boolean hasNewNames, Now now) {
         Set<String> ids = new TreeSet<>(next.isEmpty() ? List.of() : reader.ids(now));
@@ -168,7 +174,9 @@ final class WatchList {
         }
         if (id == null) {
             arrivals(reading.sensor()).take(reading.origin(), WatchedId.time(reading.millis(), arrival), arrival, false, now);
-            return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER; // A discarded probe that reports again needs a step.
+            // An unmonitored probe with metadata may be hidden because it was given up as lost. It is reporting again, so request an
+            // immediate step, which removes that metadata.
+            return book.metadata.has(reading.sensor()) ? now.steady() : Now.NEVER;
         }
         boolean needsMetadata = id.series().isEmpty() && book.metadata.keys().size() < SensorMetadata.MAX_ENTRIES;
         return Math.min(id.take(reading, arrival, isCatchingUp, now), needsMetadata ? now.steady() : Now.NEVER);
@@ -189,7 +197,10 @@ final class WatchList {
         return edits;
     }
 
-    /** Returns whether a discarded probe is still silent. Its metadata must then stay, to keep the probe off the dashboard. */
+    /**
+     * Returns whether the probe was given up as lost or gone, has no sensor name, and has not reported since. Its metadata must then be
+     * kept, because the metadata hides the probe from the dashboard.
+     */
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
         return book.isDiscarded(id, names) && reader.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
@@ -224,7 +235,10 @@ final class WatchList {
         return sensors().stream().flatMap(sensor -> sensor.series().stream()).toList();
     }
 
-    /** Returns the silence limit learned from these rows, or a {@code silent} rule's delay if longer. The probe may be unmonitored. */
+    /**
+     * Returns how long the probe may be silent: the limit learned from these rows, or a {@code silent} rule's delay if that is longer. Also
+     * works for an unmonitored probe.
+     */
     long allowedSilenceMs(String id, List<CommittedReading> rows) {
         IntervalEstimator estimator = new IntervalEstimator();
         rows.forEach(row -> estimator.take(row.millis()));

@@ -18,7 +18,10 @@ import sensornet.internal.series.SilenceLimit;
  * Each has its own timers, so that one probe's good values do not reset the other's alarm delay.
  */
 final class WatchedId {
-    /** How often a probe must alternate with another probe of its sensor to count as a partner rather than a replacement. */
+    /**
+     * How many times a probe's readings must alternate with those of another probe of the same sensor before the two count as a redundant
+     * pair, rather than as an old probe and its replacement.
+     */
     private static final int TURNS_TO_PAIR = 3;
     private static final int MAX_SERIES = 64;
 
@@ -34,7 +37,10 @@ final class WatchedId {
     private int turns;
     /** Whether the probe has reported more than battery and radio status. Only kept up to date while a monitored column is missing. */
     private boolean hasMeasurements;
-    /** The steady times of the probe's newest reading when monitoring began, and when a rename last put it under another rule. */
+    /**
+     * The value that {@link #heard} had when monitoring of this probe began. {@code renamedAfter} is its value when a rename last made an
+     * existing rule apply to the probe.
+     */
     private long foundAfter = Now.LONG_AGO;
     private long renamedAfter = Now.LONG_AGO;
     /** The probe's logbook entry, or null if it has none. */
@@ -75,7 +81,7 @@ final class WatchedId {
         return sequence;
     }
 
-    /** Accepts sequence numbers after {@code last} again, because a merge has renumbered those readings. */
+    /** Accepts sequence numbers after {@code last} again, because merging the logs after a network partition has reassigned them. */
     void rewindTo(long last) {
         sequence = Math.min(sequence, last);
     }
@@ -109,7 +115,9 @@ final class WatchedId {
         }
         if (!rows.isEmpty()) {
             repeats.take(rows.get(rows.size() - 1), rows.get(rows.size() - 1).millis());
-        } else if (hasMetadata()) { // The probe has reported before, but its rows have expired or are buried under imported rows.
+        } else if (hasMetadata()) {
+            // Metadata proves that the probe has reported, but its rows have expired or all recent rows are imported. Add a sample without
+            // a value, so that its silence can still be detected.
             own.recall(new Sample(0, metadata.event().timeMs(), Double.NaN, now.steady(), arrived, false), now);
         }
     }
@@ -188,14 +196,17 @@ final class WatchedId {
     }
 
     /**
-     * Returns the steady time after which readings count as monitored. Earlier readings arrived before a rule applied, or were evaluated by
-     * a release that did not report late excursions.
+     * Returns the steady time after which this probe's readings count as monitored. Earlier readings either arrived before any rule
+     * applied, or were handled by an older release that did not report excursions found after the fact.
      */
     long watchedAfter(Now now) {
         return Math.max(renamedAfter, hasMetadata() ? metadata.at(now) - metadata.value().watchedMs() : foundAfter);
     }
 
-    /** Returns the probe's host, or "" if unknown. It is never guessed, since a missing host suppresses its probes' silence alarms. */
+    /**
+     * Returns the host that reads this probe, or "" if unknown. The host is never guessed: a missing host suppresses its probes' silence
+     * alarms, so a wrong guess could hide an alarm.
+     */
     String host() {
         return arrivals.host(remembered().host());
     }
@@ -261,19 +272,29 @@ final class WatchedId {
         return sensor.isPair() ? sensor.name + " (" + id + ")" : sensor.name;
     }
 
-    /** Returns whether the probe should report this column, so that missing values mean a failure and not another type of sensor. */
+    /**
+     * Returns whether a lack of values in this column means that the probe has failed. That is so if the probe has reported the column
+     * before, or if the column is a measurement and the probe has sent only device status, such as its battery level.
+     */
     boolean shouldReport(String column) {
         return remembered().columns().contains(column) || (!hasMeasurements && !ColumnMeaning.of(column).isHousekeeping());
     }
 
-    /** Returns whether any column is more than device status. With a battery column, a voltage is the battery's, as in Zigbee. */
+    /**
+     * Returns whether any column is a measurement, rather than device status such as the battery level. If there is a battery column, a
+     * voltage also counts as status, because Zigbee devices report their battery's voltage that way.
+     */
     static boolean hasMeasurements(Collection<String> columns) {
         boolean hasBattery = columns.stream().anyMatch(column -> ColumnMeaning.of(column).isBattery());
         return columns.stream().map(ColumnMeaning::of)
                 .anyMatch(meaning -> !meaning.isHousekeeping() && !(hasBattery && meaning.label().equals("voltage")));
     }
 
-    /** Gives each rule set a series for each column that it monitors, choosing from the known columns and {@code more}. */
+    /**
+     * Updates the list of series to one per rule set and monitored column, reusing existing series.
+     *
+     * @param more columns to consider in addition to those that the probe is known to report
+     */
     void updateSeries(Collection<String> more) {
         Set<String> columns = new TreeSet<>(more);
         columns.addAll(reportedColumns());
@@ -297,14 +318,17 @@ final class WatchedId {
     }
 
     /**
-     * Drops each series whose quantity has moved to another column, so that it is rebuilt. After a merge, rows can arrive before the
-     * logbook entry that says which column holds the quantity.
+     * Drops each series whose values turn out to be stored in a different column, so that the series is rebuilt. When hosts reconnect after
+     * a network partition, rows can arrive before the logbook entry that says which column holds the quantity.
      */
     void dropSeriesOfMovedColumns() {
         series = series.stream().filter(own -> own.recordedIn.equals(lookback.names().column(id, own.column))).toList();
     }
 
-    /** Returns whether every series has a value in exactly the column that its rules name, so no reading can change the series list. */
+    /**
+     * Returns whether no future reading can change which columns are monitored. That is so once every series has a value in the exact
+     * column that its rules name, such as {@code temperature_c}, rather than in a substitute such as {@code probe_f}.
+     */
     private boolean hasFinalSeries() {
         for (WatchedSeries own : series) {
             if (own.newest() == null || !own.column.equals(own.rules().quantity())) {

@@ -73,7 +73,10 @@ final class WatchedSensor {
         return series.newest() == null || next.newest().heard() > series.newest().heard();
     }
 
-    /** Returns whether more values are expected. For an unpaired probe, that ends once another probe has a newer value of the quantity. */
+    /**
+     * Returns whether the series is expected to keep reporting. A probe that is not in a redundant pair is no longer expected to report
+     * once another probe of the sensor has a newer value of the same quantity.
+     */
     boolean expects(WatchedSeries series) {
         if (series.owner.pairing().isMember()) {
             return isActive(series);

@@ -23,7 +23,10 @@ final class WatchedSeries {
     final WatchedId owner;
     /** The monitored column: the quantity that the rules name, or a column that substitutes for it. */
     final String column;
-    /** The CSV column that held these values when the series was created. It differs from {@link #column} if that is an alias. */
+    /**
+     * The CSV column that held these values when the series was created. It differs from {@link #column} if a rule uses a device's own
+     * field name, such as {@code freezer_temp} for {@code temperature_c}.
+     */
     final String recordedIn;
     final SeriesJudges judges;
     final SpansToRecheck spans = new SpansToRecheck();
@@ -36,7 +39,7 @@ final class WatchedSeries {
     private RuleSet rules;
     private IntervalEstimator estimator = new IntervalEstimator();
     private Sample newest;
-    /** The reading without a value from which silence is timed until the first value arrives, or null. */
+    /** A reading of the probe that lacked this column, or null. Until the first value arrives, silence is timed from this reading. */
     private Sample lacking;
     /** Whether the newest value has the same timestamp as the previous value. */
     private boolean repeatsTime;
@@ -46,7 +49,10 @@ final class WatchedSeries {
     private boolean isAwaited;
     /** Whether the recent history had only imported values for this series. */
     private boolean isImportedOnly;
-    /** The steady time until which an upload may continue. Its last rows count as live, so they are recognized by their lag. */
+    /**
+     * The steady time until which more rows of a batch upload may arrive. The last rows of an upload are recent enough to look live, so
+     * {@link Sample#lags} is used to recognize them.
+     */
     private long uploadEnds = Now.LONG_AGO;
 
     WatchedSeries(WatchedId owner, String column, String recordedIn, SeriesJudges judges) {
@@ -79,7 +85,10 @@ final class WatchedSeries {
         return newest != null && rules.onValues().contains(rule);
     }
 
-    /** Returns whether there is a value to evaluate. A lost probe's last value does not count again when its host returns. */
+    /**
+     * Returns whether there is a value to evaluate. If a probe was given up as lost and its host then returns, the probe's old value is
+     * ignored until a new one arrives.
+     */
     boolean hasValueToJudge() {
         return newest != null && !owner.isExpectedAgain(this);
     }
@@ -121,7 +130,7 @@ final class WatchedSeries {
     long take(Sample reading, boolean isCurrent, boolean followsSkip, boolean mayHaveWaited, Now now) {
         Sample sample = isCurrent ? reading.withValue(state.next(reading.time(), reading.value())) : reading;
         recheckIfLate(sample, followsSkip);
-        // A device may report its current battery level first, and then upload the temperatures of the last hour.
+        // An old reading can still be this column's newest: a device may send its battery level, then the last hour's temperatures.
         boolean isNewest = isCurrent || (newest == null ? owner.heard() - sample.heard() < Spans.DAY : sample.time() > newest.time());
         if (rangeHistory != null && (followsSkip || !isNewest)) {
             rangeHistory.noteMissedRows();
@@ -133,7 +142,8 @@ final class WatchedSeries {
     private void recheckIfLate(Sample sample, boolean followsSkip) {
         long known = newest == null ? sample.time() : newest.time();
         if (followsSkip && !rules.onValues().isEmpty()) {
-            // An overloaded feed skips rows constantly, so avoid replaying each open alarm from its start every time.
+            // Only judges without an open alarm are replayed. An overloaded feed skips rows constantly, and replaying an open alarm from
+            // its start after every skip would be too costly.
             judges.all().stream().filter(judge -> !judge.hasAlarm()).forEach(Judge::requestReplay);
             spans.add(newest != null && known <= sample.time() ? known : sample.time() - SKIPPED_MS, Math.max(known, sample.time()),
                     sample.arrived(), 2 * Sample.SETTLE_MS);
@@ -143,7 +153,10 @@ final class WatchedSeries {
         }
     }
 
-    /** Returns false for a late row that is in range during a period without excursions, unless older rules may have applied to it. */
+    /**
+     * Returns whether a late row could affect an alarm. It can if it is out of range, if an excursion or a recheck is in progress, or if it
+     * predates the current rules.
+     */
     private boolean mayChangeAVerdict(Sample late) {
         return !rules.isCalm(late.value()) || !judges.isEmpty() || !spans.isEmpty() || late.heard() < owner.sensor().rulesSince;
     }
@@ -188,7 +201,9 @@ final class WatchedSeries {
         if (!sample.lags()) {
             uploadEnds = Now.LONG_AGO;
         } else if (newest == null || !newest.lags() || sample.arrived() - newest.arrived() > Sample.SETTLE_MS) {
-            uploadEnds = sample.arrived() + UPLOAD_MS; // Set only once per burst, because a clock that is slightly behind always lags.
+            // Only the first delayed row of a burst starts the wait. If the sensor's clock is slightly behind, every row looks delayed, and
+            // the wait might otherwise never end.
+            uploadEnds = sample.arrived() + UPLOAD_MS;
         }
         repeatsTime = newest != null && sample.time() == newest.time();
         newest = sample;
@@ -196,7 +211,7 @@ final class WatchedSeries {
         worsenings.values().forEach(worsening -> worsening.take(sample));
     }
 
-    /** Makes the next value trigger a step immediately, because it may raise or end an alarm. */
+    /** Makes the alarm engine run as soon as the next value arrives, because that value may raise or end an alarm. */
     void awaitNextValue() {
         isAwaited = true;
     }
@@ -210,7 +225,7 @@ final class WatchedSeries {
         worsenings.keySet().retainAll(alarms);
     }
 
-    /** Returns the range history since the given steady time. New readings extend it until {@link #dropRangeHistory} is called. */
+    /** Returns when the series was in range since the given steady time. New readings are added until {@link #dropRangeHistory}. */
     RangeHistory rangeHistory(long since, SeriesReader reader, Now now) {
         if (rangeHistory == null || rangeHistory.needsRebuild(this, since, now)) {
             rangeHistory = new RangeHistory(this, since, reader, now);
@@ -241,20 +256,24 @@ final class WatchedSeries {
         return lastSign() != null || isImportedOnly;
     }
 
-    /** Returns whether this is a change-only contact, or a gateway is repeating rows. Release 0.4.0 times such silences differently. */
+    /**
+     * Returns whether this is a contact that reports only changes, or the probe's last reading merely repeated an earlier one. In both
+     * cases, a host running release 0.4.0 may disagree with this host about whether the sensor is silent.
+     */
     boolean isHeldOrRepeated() {
         return state.isHeld() || owner.isRepeating();
     }
 
     /**
-     * Returns whether the newest value is a different reading from {@code last}. After a merge, the same reading may arrive with a new
-     * sequence number and look live. An equal timestamp therefore counts as new only if this host has seen the sensor repeat timestamps.
+     * Returns whether the newest value is a different reading from {@code last}. When hosts reconnect after a network partition, the same
+     * reading may arrive again with a new sequence number and look live. A reading with an equal timestamp therefore counts as different
+     * only if this host received that timestamp twice in a row.
      */
     boolean hasOtherThan(Alarm.Mark last) {
         return newest != null && (newest.time() != last.time() || (newest.isLive() && repeatsTime));
     }
 
-    /** Returns the learned silence limit, allowing for the delays of limit rules but ignoring {@code silent} rules. */
+    /** Returns the learned silence limit, which a threshold rule's {@code for} delay may extend. Ignores {@code silent} rules. */
     SilenceLimit silence() {
         return owner.silence(estimator).under(rules.defaultTerms(owner.sensor().sets));
     }
@@ -274,7 +293,10 @@ final class WatchedSeries {
         return owner.silence(estimator).under(rules.terms(owner.sensor().sets, now.wall())).millis();
     }
 
-    /** Returns the steady time at which a silence since {@code from} is overdue, allowing for a late value or a clock that is behind. */
+    /**
+     * Returns the steady time at which a silence that began at {@code from} is overdue. A value can already look old on arrival, if it was
+     * delayed or the sensor's clock is behind. The sensor therefore always gets time for another report after each delivery.
+     */
     long overdueAt(long from, long limitMs) {
         return Math.max(from + limitMs, delivered + Math.min(limitMs, silence().paceMs()));
     }
@@ -288,7 +310,10 @@ final class WatchedSeries {
         return isExpected() && now.steady() - lastSign().heard() > quietMs(now);
     }
 
-    /** Returns whether the series has no usual interval: a contact that reports only changes, or the battery or status of one. */
+    /**
+     * Returns whether the series has no usual interval. That is true of a contact that reports only changes, such as a door switch, and of
+     * the battery and status series of the same device.
+     */
     private boolean hasNoPace() {
         return state.isHeld() || ((column.isEmpty() || ColumnMeaning.of(column).isHousekeeping())
                 && owner.series().stream().anyMatch(other -> other.state.isHeld()));

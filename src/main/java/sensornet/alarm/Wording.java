@@ -74,7 +74,7 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return valueEnd > 0 && valueEnd <= past.length();
     }
 
-    /** Returns whether the text states its value in the present tense. A failed probe's value is in the past tense. */
+    /** Returns whether the text has a value in the present tense: true for "is at 8 °C", false for a failed probe's "was at 8 °C". */
     boolean hasCurrentValue() {
         return hasValue() && !text.regionMatches(0, past, 0, valueEnd);
     }
@@ -83,12 +83,12 @@ public record Wording(String text, String past, int valueEnd, long measured) {
         return new Wording(past, past, valueEnd, measured);
     }
 
-    /** Returns the sentence of an open alarm whose value is no longer the newest. */
+    /** Returns the wording to use once its value is out of date: "is at 8 °C" becomes "was at 8 °C". */
     Wording outdated() {
         return hasValue() ? of(past) : this;
     }
 
-    /** Adds the time to the value, as in "was at 8 °C at 03:12". A current value moves to the past tense. */
+    /** Inserts the time of the measurement after the value: "is at 8 °C" becomes "was at 8 °C at 03:12". */
     Wording dated(String clock) {
         String start = past.substring(0, valueEnd) + " at " + clock;
         return of(start + (hasCurrentValue() ? past : text).substring(valueEnd), start + past.substring(valueEnd));

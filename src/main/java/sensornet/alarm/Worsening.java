@@ -14,7 +14,7 @@ import sensornet.internal.quantity.TemperatureScale;
 final class Worsening {
     /** The logbook field for the value at the time of an acknowledgement, which may be better than the value that the person saw. */
     static final String VALUE_AT_ACK = "present";
-    /** The factor by which the number of steps is multiplied in the logbook, because release 0.4.0 reads that field as °C. */
+    /** The logbook stores the result of {@link #steps} multiplied by this factor, because release 0.4.0 reads the number as °C. */
     static final long STEP = 5;
     private static final long MAX_STEPS = 1_024;
 
@@ -27,7 +27,10 @@ final class Worsening {
             this.neededMs = neededMs;
         }
 
-        /** Extends or ends the run. A run that has lasted long enough stays due, because it may begin and end within one upload. */
+        /**
+         * Extends the run with a worse reading, or ends it with any other. A run that has already lasted long enough stays due. Otherwise a
+         * run that begins and ends within one batch upload would go unnoticed.
+         */
         void take(boolean isWorse, Sample sample) {
             if (isWorse) {
                 due = Math.min(due, sample.heard() + neededMs);
@@ -43,7 +46,10 @@ final class Worsening {
     private final double seen;
     private final WorseRun beyondSeen = new WorseRun(0);
     private final WorseRun beyondBest;
-    /** Catches a slow thaw after the required steps have doubled: one step worse is enough if it outlasts any defrost. */
+    /**
+     * Detects a slow thaw. Each repeat of the alarm doubles the {@link #steps} by which the value must worsen. For this run, a single step
+     * is enough if it lasts at least an hour per required step (up to a day), which rules out a brief defrost.
+     */
     private final WorseRun lasting;
     private double best;
     private double newest = Double.NaN;

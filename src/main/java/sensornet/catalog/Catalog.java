@@ -143,7 +143,7 @@ public final class Catalog {
         return hidings;
     }
 
-    /** Returns whether the {@code retire} command created the hiding. */
+    /** Returns whether this hide entry stems from {@code peer retire}, rather than only from {@code peer hide}. */
     @Internal
     public boolean isRetirement(Hiding hiding) {
         return retirement(hiding.pattern().text()).isPresent();
@@ -195,7 +195,10 @@ public final class Catalog {
         return notes.stream().filter(note -> ids.stream().anyMatch(each -> matches(note.selector(), each))).toList();
     }
 
-    /** Returns the selection of the sensor's rows, treating the current names as if they had always applied. */
+    /**
+     * Returns what a query needs to read the sensor's history: its ids, excluded periods and computed columns. It covers all rows of the
+     * ids that currently share the sensor's name, even rows from before they were named.
+     */
     public Selection selection(String id) {
         Map<String, DoubleBinaryOperator> derived = new HashMap<>();
         for (Derived each : Derived.values()) {
@@ -205,13 +208,16 @@ public final class Catalog {
                 titles(ids(id)), List.of());
     }
 
-    /** Returns the input fields of these ids that are stored in a main column with a different name, keyed by field name. */
+    /**
+     * Returns the device fields that are stored under another name, such as {@code freezer_temp} in the column {@code temperature_c}. The
+     * keys are the field names.
+     */
     public Map<String, ChosenTitle> titles(List<String> ids) {
         return ids.stream().flatMap(id -> titles(id).stream()).filter(each -> !each.name().equals(each.column()))
                 .collect(Collectors.toMap(ChosenTitle::name, each -> each, (a, b) -> a));
     }
 
-    /** Returns the input fields that fill the id's main columns, such as its temperature. */
+    /** Returns which device fields were chosen for the id's main columns, such as {@code freezer_temp} for {@code temperature_c}. */
     public List<ChosenTitle> titles(String id) {
         return titles.getOrDefault(id, List.of());
     }

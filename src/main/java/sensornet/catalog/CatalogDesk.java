@@ -75,13 +75,13 @@ public final class CatalogDesk {
         this.recorded = recorded;
     }
 
-    /** Renames all probes of a sensor that is given by name. Given an id, renames only that probe, so that it can be split off. */
+    /** Renames all probes of a sensor if {@code sensor} is a name. If it is an id, renames only that probe, which splits it off. */
     public Decision name(String sensor, String typed) {
         String name = validText("the name", typed, MAX_NAME);
         if (name.contains("*")) {
             throw new IllegalArgumentException("the name '" + name + "' contains *, which is a wildcard in rules: leave it out");
         }
-        // When an unnamed probe is replaced, its id becomes its successor's name, so both probes must be renamed.
+        // An unnamed probe's id may also be the name of the probe that replaced it. In that case, rename both probes.
         List<String> ids = catalog.name(sensor).equals(sensor) ? requireIds(sensor) : selectedIds(sensor);
         if (recorded.contains(name) && !ids.contains(name) && !catalog.name(name).equals(name)) {
             throw new IllegalArgumentException("'" + name + "' is the id of " + catalog.name(name) + ": choose another name");
@@ -129,7 +129,7 @@ public final class CatalogDesk {
                 keys.stream().map(key -> hiding(key, stopRecording, label(key) + " is " + what)).toList());
     }
 
-    /** Returns the ids to hide or show. A retired probe whose name was taken over is included only if given by its own id. */
+    /** Returns the sensor's ids to hide or show. A probe that was retired and replaced is included only if the user typed its id. */
     private List<String> currentIds(String sensor) {
         if (isEarlierProbe(sensor)) {
             return List.of(sensor);
@@ -159,7 +159,10 @@ public final class CatalogDesk {
         return isStopped(keys) ? "hidden, but its readings are recorded again" : "hidden";
     }
 
-    /** Returns the rules removed by retiring the sensor, or "". Only the hide entry stores them, so no other command may drop it. */
+    /**
+     * Returns the rules that {@code peer retire} removed from the sensor, or "". The sensor's hide entry holds the only copy, so while it
+     * has rules, only {@code peer retire --undo} may delete it.
+     */
     private String retiredRules(String key) {
         return catalog.retirement(key).map(hiding -> hiding.field(Hiding.RULES)).orElse("");
     }
@@ -174,7 +177,10 @@ public final class CatalogDesk {
         return matching.isEmpty() ? "; it matches no sensor yet" : ": " + listed(matching);
     }
 
-    /** Assigns a place. A null place removes the pattern's own assignment or, if it has none, assigns "no place" to its sensors. */
+    /**
+     * Assigns a place to a sensor or pattern. A null place removes the assignment made for exactly that sensor or pattern. If there is no
+     * such assignment, an empty place is stored, which overrides any place inherited from another pattern.
+     */
     public Decision place(String typed, String typedPlace) {
         SensorPattern pattern = new SensorPattern(validText("the pattern", typed, MAX_NAME));
         List<String> keys = keys(pattern);
@@ -272,6 +278,8 @@ public final class CatalogDesk {
     }
 
     /**
+     * Adds a note to a sensor's history. With {@code exclude}, the period's readings are left out of charts and averages.
+     *
      * @param from the start of the note's period, or null for now
      * @param to the end of the period; null means a single moment, or "until now" with {@code exclude}
      */

@@ -20,7 +20,7 @@ public record Hiding(Selector pattern, boolean stopsRecording, String author, lo
         return new Hiding(new Selector(event.key()), event.field(STOPS).equals("true"), event.author(), event.timeMs());
     }
 
-    /** Creates a hiding without an author or time. */
+    /** Creates an entry that hides the matching sensors, with an empty author and a time of 0. */
     public static Hiding of(String pattern, boolean stopsRecording) {
         return new Hiding(new Selector(pattern), stopsRecording, "", 0);
     }

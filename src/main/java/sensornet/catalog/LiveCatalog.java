@@ -38,12 +38,17 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         this.stopRecording = stopRecording;
     }
 
-    /** @param stopRecording receives a predicate for the ids to refuse, immediately and whenever they may have changed */
+    /**
+     * Creates a catalog that stays up to date with the logbook.
+     *
+     * @param stopRecording receives a predicate that is true for ids whose readings must not be recorded. It is called immediately, and
+     *     after every change to the catalog
+     */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording) {
         return following(logbook, stopRecording, null);
     }
 
-    /** @param stints implements {@link #stints}, which needs the history; null if no history is available */
+    /** @param stints looks up which probes belonged to a sensor during which periods; null if no history is available */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
         LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
         logbook.addListener(new Logbook.Listener() {
@@ -65,7 +70,10 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
         return live;
     }
 
-    /** Returns whether a new event of this kind requires {@link #changed}. A rule event does if it changes which probes are retired. */
+    /**
+     * Returns whether a new logbook event of this kind invalidates the cached catalog. Changes to alarm rules matter only if they affect
+     * which probes are retired.
+     */
     @Internal
     public boolean isOutdatedBy(String kind) {
         return KINDS.contains(kind) || (kind.equals(RetiredProbes.RULE) && hasOutdatedRetirements());

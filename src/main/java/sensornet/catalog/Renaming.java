@@ -23,7 +23,10 @@ record Renaming(Catalog catalog, List<String> renamed, List<String> others, Stri
         return Edit.put(Catalog.NAME, id, fields);
     }
 
-    /** A retired probe stays retired when renamed with its successor, whose history it shares. Naming it alone reactivates it. */
+    /**
+     * Returns whether a retired probe stays retired after this rename. Renaming only retired probes puts them back in service. A probe that
+     * is merely renamed along with its replacement stays retired.
+     */
     private boolean staysRetired(String id) {
         boolean isNamedItself = renamed.contains(id) && renamed.stream().allMatch(catalog::isRetired);
         return catalog.isRetired(id) && !isNamedItself;

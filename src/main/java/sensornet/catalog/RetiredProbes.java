@@ -17,24 +17,32 @@ import sensornet.logbook.LogbookEvent;
  */
 record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<String, List<String>> idsOf) {
     static final String RULE = "rule";
-    /** The field that marks a hiding as a retirement. In a name entry, it means that the probe stays retired despite the rename. */
+    /**
+     * A logbook field that is "true" in a hide entry written by {@code peer retire}. It is also set in a name entry if the renamed probe
+     * must stay retired.
+     */
     static final String RETIRED = "retired";
     /** The field that preserves a retirement's original logical time when {@code hide} overwrites its entry. */
     private static final String SINCE = "retired-since";
 
-    /** Returns whether {@code retire} wrote the hiding. Entries from before release 0.9.0 are recognized by their removed rules. */
+    /**
+     * Returns whether a hide entry stems from {@code peer retire}. Releases before 0.9.0 did not set {@link #RETIRED}, so an entry also
+     * counts if it lists removed alarm rules.
+     */
     static boolean isRetirement(LogbookEvent hiding) {
         return hiding.field(RETIRED).equals("true") || !hiding.field(Hiding.RULES).isEmpty();
     }
 
-    /** Returns the fields to preserve when hiding overwrites a retired probe's logbook entry, so that the probe stays retired. */
+    /** Returns the fields that {@code peer hide} must copy when it overwrites a retired probe's entry, to keep the probe retired. */
     static Map<String, String> fieldsToKeep(LogbookEvent retirement) {
         return Map.of(RETIRED, "true", SINCE, Long.toString(clock(retirement, SINCE)), Hiding.RULES, retirement.field(Hiding.RULES));
     }
 
     Set<String> all() {
         if (!logbook.roster().withoutCoverage().isEmpty()) {
-            return Set.of(); // Ignore retirements: an older release would keep raising the alarms that this host ends.
+            // A member runs a release before 0.10.0, which may still monitor retired probes. This host must do the same, or that member
+            // would keep raising the alarms that this host ends.
+            return Set.of();
         }
         Map<String, Long> since = retiredAndNotRenamed();
         Set<String> retired = new HashSet<>(since.keySet());
@@ -47,7 +55,10 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return retired;
     }
 
-    /** Maps each retired probe that no rename has reactivated to the last logical time at which it was known to be retired. */
+    /**
+     * Returns the retired probes, except those that a later rename put back in service. Each id maps to the logical time of its retirement
+     * or of its last rename, whichever is later.
+     */
     private Map<String, Long> retiredAndNotRenamed() {
         Map<String, Long> since = new HashMap<>();
         for (LogbookEvent hiding : logbook.all(Hiding.KIND).stream().filter(RetiredProbes::isRetirement).toList()) {
@@ -62,8 +73,10 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
     }
 
     /**
-     * Returns the ids that a rule added after the retirement puts back in service. If the probe already had a successor, the rule must name
-     * the probe's id, since release 0.9.0 could attach a successor's rule to the retired probe.
+     * Returns the ids that go back in service because a rule was added for a retired probe: normally all ids with the probe's name.
+     *
+     * <p>If the probe had already been replaced, the rule may be meant for the replacement, since release 0.9.0 could store such a rule
+     * under the retired id. In that case, the probe goes back in service only if the rule's text selects it by id.
      */
     private List<String> revivedBy(LogbookEvent rule, String probe, Set<String> retired) {
         List<String> sameName = idsOf.apply(probe);
@@ -81,7 +94,7 @@ record RetiredProbes(Logbook logbook, UnaryOperator<String> nameOf, Function<Str
         return logbook.get(Catalog.NAME, id).map(LogbookEvent::clock).orElse(0L);
     }
 
-    /** Returns the original logical time that a rewritten entry stores in {@code field}, or else the event's own logical time. */
+    /** Returns when an entry was first written, in logical time. An entry that was rewritten keeps this time in {@code field}. */
     private static long clock(LogbookEvent event, String field) {
         return event.field(field).matches("\\d{1,18}") ? Long.parseLong(event.field(field)) : event.clock();
     }

@@ -43,7 +43,7 @@ public final class SensorProbes {
         return withSameName(listed).filter(probe -> pairing(probe).isMember() || !isOutlived(probe)).toList();
     }
 
-    /** Returns the probes from {@link #of} whose role is not {@code GONE}, or just {@code listed} if none remains. */
+    /** Returns the sensor's current probes, without those that are permanently gone. Falls back to {@code listed} if none remains. */
     public List<Last> expected(Last listed) {
         List<Last> expected = of(listed).stream().filter(probe -> role(probe) != ProbeRole.GONE).toList();
         return expected.isEmpty() ? List.of(listed) : expected;

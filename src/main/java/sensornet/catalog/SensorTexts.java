@@ -16,7 +16,7 @@ import sensornet.logbook.LogbookEvent;
  * so the latest command always takes effect. Immutable.
  */
 final class SensorTexts {
-    /** This constant and {@code INSTRUCTION} each name both a logbook kind and the field that holds its text. */
+    /** The logbook entry kind for places, and also the name of the entry's text field. {@code INSTRUCTION} is used the same way. */
     static final String PLACE = "place";
     static final String INSTRUCTION = "instruction";
     static final SensorTexts NONE = new SensorTexts(List.of());

@@ -17,7 +17,10 @@ public final class Successions {
     private static final long MAX_GAP_MS = 30 * 24 * 3_600_000L;
     /** The longest overlap of the old and the new id, which allows for clock skew between two receivers. */
     private static final long MAX_OVERLAP_MS = 60_000;
-    /** Nothing is suggested if a model has more unnamed ids than this. Each costs a file read, and passing cars add thousands. */
+    /**
+     * Nothing is suggested for a device model with more unnamed ids than this. Checking an id costs a file read, and a radio receiver can
+     * pick up thousands of ids from the tyre sensors of passing cars.
+     */
     private static final int MAX_CANDIDATES = 8;
 
     /** A suggestion that {@code id} is the new id of the sensor {@code name}, whose previous id is {@code before}. */
@@ -28,6 +31,8 @@ public final class Successions {
     }
 
     /**
+     * Pairs each named sensor that has gone silent with the unnamed ids that may be the same device.
+     *
      * @param sensors one entry per sensor, with the id that reported last
      * @param firstHeard returns the time of an id's first reading, in milliseconds since the epoch
      */

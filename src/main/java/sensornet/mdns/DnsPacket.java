@@ -72,7 +72,10 @@ sealed interface DnsPacket {
         }
     }
 
-    /** Returns the host that the DNS records give for the name, if any. Skips {@code skipped} records first: a query's known answers. */
+    /**
+     * Reads DNS records, and returns the host that they give for the name, if any. The first {@code skipped} records are ignored: in a
+     * query, they are the sender's cached answers and not a claim to the name.
+     */
     private static Optional<Claimant> readClaimant(ByteBuffer in, String name, int skipped, int records) {
         Integer address = null;
         String mark = "";
@@ -143,7 +146,10 @@ sealed interface DnsPacket {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** Encodes a probe. It requests a multicast answer, because Avahi shares the port and might get a unicast answer instead. */
+    /**
+     * Encodes a probe, the query that checks whether the name is free. It requests a multicast answer, because the system's mDNS daemon
+     * (Avahi) shares the port, and a unicast answer might be delivered only to that daemon.
+     */
     static byte[] probe(String name, Claimant self) {
         ByteBuffer out = ByteBuffer.allocate(6 * MAX_NAME);
         byte[] labels = labels(name);

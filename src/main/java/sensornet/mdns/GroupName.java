@@ -51,7 +51,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
     private final GroupView group;
     private final Supplier<InetAddress> address;
     private final Selector selector = Selector.open();
-    /** This peer's rank after a view change that the mDNS thread has not processed yet, or null if there is no such change. */
+    /** This peer's position in a new membership view (0 for the leader, -1 without a view), or null once the mDNS thread has taken it. */
     private final AtomicReference<Integer> newRank = new AtomicReference<>();
     private final ResponseScheduler scheduler = new ResponseScheduler();
     private final Map<OneShot, Boolean> oneShots = BoundedMap.of(MAX_ONE_SHOTS);
@@ -86,7 +86,7 @@ public final class GroupName implements ViewListener, AutoCloseable {
         return KeptName.read(directory, group).name();
     }
 
-    /** Starts a responder that does not save its name. Call this before the first view is installed. */
+    /** Starts a responder that does not save a name chosen after a conflict. Call this before the first membership view is installed. */
     public static GroupName start(String groupName, GroupView group, Supplier<InetAddress> address) throws IOException {
         return new GroupName(KeptName.plain(groupName), group, address, List.of(""), name -> { }).begin();
     }
@@ -197,7 +197,8 @@ public final class GroupName implements ViewListener, AutoCloseable {
         if (changed != null) {
             rank = changed;
             scheduler.onView(rank, now());
-            // A rival that has joined the view was not a real conflict: it ran an earlier release, or had no key yet.
+            // If the host that took GROUP.local turns out to be a member, go back to that name. The host only looked like an outsider
+            // because it ran an earlier release, or had no group key yet.
             if (members.contains(wanted.rival())) {
                 wanted = KeptName.plain(wanted.group());
                 claim.probe(wanted.number(), now());
@@ -258,7 +259,10 @@ public final class GroupName implements ViewListener, AutoCloseable {
         return other.address() != self.address() && !marks.contains(other.mark()) && !members.contains(other.host());
     }
 
-    /** Sends the answer. It is multicast even if only simple resolvers asked, so that the other members suppress their answers. */
+    /**
+     * Multicasts the answer, and sends a copy to each client that needs a unicast reply. The multicast is always sent, so that the other
+     * members see it and cancel their own answers.
+     */
     private void answer(DatagramChannel channel, Claimant self) throws IOException {
         channel.send(ByteBuffer.wrap(DnsPacket.answer(held.name(), self, null)), MDNS);
         for (OneShot asker : oneShots.keySet()) {

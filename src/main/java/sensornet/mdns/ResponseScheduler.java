@@ -29,7 +29,10 @@ final class ResponseScheduler {
         }
     }
 
-    /** Schedules an answer without the rank delay, which could be longer than the probing host waits. */
+    /**
+     * Schedules an immediate answer to a host that is checking whether the name is free. If this member waited its turn, as it does for
+     * ordinary queries, that host might take the name in the meantime.
+     */
     void onProbe(long now) {
         due = Math.min(due, Math.max(nextAllowed, now));
     }

@@ -1,16 +1,21 @@
 package sensornet.internal.series;
 
 /**
- * Converts a counter's readings, in time order, into increases: a rain gauge that reads 10, 12 and 15 has gained 2 and 3. After a reset,
- * growth counts from 0 if the counter's known rate makes that plausible. A restart at a higher level is treated as a replaced meter or a
- * dropout, and that step does not count. A sudden leap counts only if the next reading continues at a similar rate.
+ * Converts a counter's readings, in time order, into increases: a rain gauge that reads 10, 12 and 15 has gained 2 and 3.
+ *
+ * <p>If the counter drops from 100 to 1, it was reset and has since gained 1. If it drops to a level that it cannot plausibly have reached
+ * from 0, the meter was replaced or misread, and nothing is counted. A sudden leap counts only if the next reading continues at a similar
+ * rate.
  */
 public final class CounterGrowth {
     /** A drop below this fraction of the previous level may be a reset. A smaller drop is jitter. */
     private static final double RESET_RATIO = 0.9;
-    /** Around a drop, growth is plausible up to this multiple of the fastest rate seen so far. */
+    /** After the counter drops, an increase is accepted only up to this multiple of the fastest rate seen so far. */
     private static final double MAX_SPEEDUP = 10;
-    /** Growth above this multiple of the fastest rate seen is suspect. The factor is large because a storm can follow drizzle. */
+    /**
+     * Growth above this multiple of the fastest rate seen is suspect. The factor is large because a rain gauge may see a storm after
+     * nothing but drizzle.
+     */
     private static final double LEAP_FACTOR = 1_000;
 
     private double reached = Double.NaN;
@@ -92,7 +97,10 @@ public final class CounterGrowth {
         return isPlausible(amount, ms) ? amount : 0;
     }
 
-    /** Returns whether this much growth is plausible in {@code ms}. If no rate is known yet, a tenth of the old level is allowed. */
+    /**
+     * Returns whether the counter can plausibly grow by {@code amount} within {@code ms}. If no growth rate is known yet, the limit is a
+     * tenth of the level before the counter dropped.
+     */
     private boolean isPlausible(double amount, long ms) {
         return amount <= (fastest > 0 ? MAX_SPEEDUP * fastest * ms : (1 - RESET_RATIO) * fellFrom);
     }

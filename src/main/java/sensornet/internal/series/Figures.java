@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /** Accumulates the statistics of one quantity over a period. Times are in milliseconds, and an unknown statistic is NaN. */
 public final class Figures {
     private static final double KELVIN = 273.15;
-    /** The activation energy of 83.144 kJ/mol, divided by the gas constant. */
+    /** The conventional activation energy for the mean kinetic temperature (83.144 kJ/mol), divided by the gas constant. */
     private static final double ACTIVATION_K = 83_144 / 8.3144;
 
     private final long length;
@@ -74,7 +74,7 @@ public final class Figures {
         return readings() == 0 ? Double.NaN : values.getAverage();
     }
 
-    /** Returns the time-weighted mean. A period without readings has one only if an earlier value covers the whole period. */
+    /** Returns the time-weighted mean. For a period without readings, returns NaN unless an earlier value was in effect throughout. */
     public double timeMean() {
         return readings() == 0 && countedMs < length ? Double.NaN : weightedSum / countedMs;
     }

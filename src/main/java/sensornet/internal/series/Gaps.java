@@ -6,9 +6,11 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Finds the gaps in past readings, for charts, means and reports. As in {@link UsualInterval}, a long pause is normal if it recurs, with
- * less time between the occurrences than each one lasts. This class also sees the readings after a pause, so it can require more
- * recurrences: two outages in a row are not mistaken for a new reporting interval.
+ * Finds the gaps in past readings, for charts, means and reports. A long pause is not a gap if it is part of a pattern, as with a sensor
+ * that sends a short burst every ten minutes.
+ *
+ * <p>{@link UsualInterval} makes a similar decision for live readings. This class also sees the readings after a pause, so it can require
+ * more repetitions: two outages in a row are not mistaken for a new reporting interval.
  */
 public final class Gaps {
     /** The number of readings that are examined on each side of a pause. */
@@ -19,7 +21,7 @@ public final class Gaps {
     private static final int RECURRENCES = 4;
     /** This many long pauses in a row indicate a slower reporting interval rather than lost radio packets. */
     private static final int SLOW_RUN = 6;
-    /** A chart line with several holes counts as dense only if it has at least this many filled time buckets per hole. */
+    /** A chart line with several empty stretches is treated as continuous data only if it has this many filled buckets per stretch. */
     private static final int DENSE_RUN = 30;
 
     /** A run of empty time buckets in a chart. {@code end} is exclusive. */
@@ -27,9 +29,11 @@ public final class Gaps {
     }
 
     /**
-     * How often a similarly long pause recurs on one side of a pause, either before or after it.
+     * The result of searching in one direction from a pause, backwards or forwards, for other long pauses.
      *
-     * @param busyMs the total length of the much shorter pauses, or {@link Integer#MAX_VALUE} if the pattern ends on this side
+     * @param recurrences the number of pauses found that are at least a third as long
+     * @param busyMs the total time spent in shorter pauses, or {@link Integer#MAX_VALUE} if the search stopped because two long pauses were
+     *     too far apart to form a pattern
      */
     private record Side(int recurrences, long busyMs) {
     }
@@ -57,7 +61,8 @@ public final class Gaps {
         if (!allFollowPattern) {
             return recurrences < RECURRENCES;
         }
-        // All available readings follow the pattern, so there is no more evidence to find and fewer recurrences suffice.
+        // The nearby history consists almost entirely of such long pauses. It may be too short to contain the full number of recurrences,
+        // so fewer are enough to make this pause normal.
         boolean isYoung = before + after < NEIGHBOURS && length <= UsualInterval.MISSED * HOUR;
         return recurrences < (isYoung ? Math.min(1, before + after) : 2);
     }
@@ -124,8 +129,8 @@ public final class Gaps {
         int[] at = IntStream.rangeClosed(-1, counts.length).filter(i -> i < 0 || i == counts.length || counts[i] > 0).toArray();
         int filled = at.length - 2;
         long holes = IntStream.range(1, filled).filter(i -> at[i + 1] - at[i] > 1).count();
-        // In a dense line, even one empty bucket is a gap, because it is longer than three intervals. A line with many holes is not dense,
-        // because each bucket's readings may be a single burst.
+        // If buckets average more than three readings, even one empty bucket means three missed readings, and so is a gap. This does not
+        // hold for a line with many holes, where each bucket's readings may be a single burst.
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)

@@ -39,7 +39,7 @@ public final class HeldValues {
             high = Math.max(high, value);
         }
 
-        /** Includes each earlier value of another probe that stays in effect for as long as this reading. */
+        /** Adds the other probes' last values to this reading's mean, low and high, if those values are still valid at {@code until}. */
         private void includeOtherProbes(long until) {
             for (Standing other : standing) {
                 if (other.time() < time && other.countsUpTo(until)) {
@@ -96,7 +96,10 @@ public final class HeldValues {
     private final HeldState state;
     private long taken;
     private long passed;
-    /** The longest recent pause that was not a gap. {@link #sinceInterval} sums the shorter pauses since then. */
+    /**
+     * The estimated reporting interval in ms: the longest recent pause that was not a gap. It is replaced once the later pauses, summed in
+     * {@link #sinceInterval}, add up to the same length.
+     */
     private long interval;
     private long sinceInterval;
     private boolean awaitsUpload;
@@ -119,7 +122,7 @@ public final class HeldValues {
         add(time, value, List.of());
     }
 
-    /** Adds a reading of a sensor that may have several probes. {@code standing} is the result of {@link LatestProbeValues#take}. */
+    /** Adds a reading of a sensor that may have several probes. {@code standing} holds the newest valid value of each probe. */
     public void add(long time, double value, List<Standing> standing) {
         double confirmed = state.next(time, value);
         if (Double.isNaN(value)) {
@@ -213,8 +216,8 @@ public final class HeldValues {
     }
 
     /**
-     * Returns whether {@link #interval} is outdated because the sensor has since reported more often. For example, it may still be 15
-     * minutes after a logger's rows, and holding a reading for that long would hide a 4-minute gap.
+     * Returns whether {@link #interval} is outdated because the sensor has since reported more often. For example, when frequent live
+     * readings follow a logger's 15-minute rows, holding each value for 15 minutes would hide a 4-minute gap.
      */
     private boolean isIntervalOfSlowerPace(IntToLongFunction pauses, int before, int after) {
         if (before == 0 || interval <= UsualInterval.MISSED * pause(-1)) {

@@ -19,29 +19,32 @@ public final class IntervalEstimator {
     /** The maximum number of past rows that callers read to train an estimator: about a week at one reading per ten seconds. */
     public static final long MAX_ROWS = 70_000;
 
-    /** A learned limit is capped at this duration, or at {@link #MAX_INTERVALS} proven intervals if that is longer. */
+    /** A learned silence limit is capped at this duration, or at {@link #MAX_INTERVALS} reporting intervals if that is longer. */
     static final long MAX_MS = 4 * HOUR;
     private static final int MAX_INTERVALS = 6;
-    /** The cap until an interval is proven. It allows for a daily sensor, but not for two readings that are a month apart. */
+    /**
+     * The cap on the silence limit until the sensor has shown a stable interval. It lets a daily sensor miss three readings, but keeps two
+     * readings that are a month apart from setting a limit of months.
+     */
     private static final long MAX_UNPROVEN_MS = 78 * HOUR;
     /** A gap longer than both this duration and {@link #LONGEST_ROUTINE_INTERVALS} intervals is an outage, not a routine gap. */
     private static final long LONGEST_ROUTINE_MS = HOUR / 2;
     private static final int LONGEST_ROUTINE_INTERVALS = 24;
-    /** A longer interval replaces the proven one after this many readings, provided that they span a week. */
+    /** A slower reporting interval is accepted as {@link #proven} only after it has lasted for this many readings and for a week. */
     private static final int PROOF_READINGS = 24;
     private static final long PROOF_MS = 7 * 24 * HOUR;
 
     private final UsualInterval interval = new UsualInterval();
     private long previous = Long.MIN_VALUE;
 
-    /** The usual interval once it has held for an hour; 0 until then. */
+    /** The reporting interval, in ms, that the sensor has kept up for at least an hour, or 0 if there is none yet. */
     private long proven;
     /** The candidate for {@link #proven}. The next two fields measure how long the usual interval has stayed near it. */
     private long pace;
     private long paceMs;
     private long pacePauses;
 
-    /** The number of clock hours observed. Outages are not counted, so that the gap history survives them. */
+    /** The number of clock hours observed. The count pauses during an outage, so that a long outage does not expire the gap history. */
     private long hour;
     /** A ring buffer of each hour's longest routine gap, in ms. It is null until the first gap, which most wired sensors never have. */
     private int[] longest;
@@ -65,7 +68,8 @@ public final class IntervalEstimator {
         long usual = interval.millis();
         prove(usual, length);
         if (length <= Math.max(LONGEST_ROUTINE_MS, LONGEST_ROUTINE_INTERVALS * (proven > 0 ? proven : usual))) {
-            // A short gap is recorded as 0: even when doubled, it is within the three usual intervals that are allowed anyway.
+            // The silence limit allows for twice the routine gap, and always for three usual intervals. A pause of up to half of those
+            // three intervals therefore cannot raise the limit, and is recorded as 0.
             recordGap(Math.floorDiv(end, HOUR) - Math.floorDiv(end - length, HOUR),
                     2 * length > UsualInterval.quietAfter(usual) ? (int) Math.min(length, Integer.MAX_VALUE) : 0);
         }
@@ -102,7 +106,10 @@ public final class IntervalEstimator {
         return Math.floorMod(of, HOURS);
     }
 
-    /** Returns twice the median of each day's longest gap. During the first three days, thirds of the history replace the days. */
+    /**
+     * Returns how much silence to tolerate for routine gaps: twice the median of each day's longest gap. A history shorter than three days
+     * is split into three equal periods instead of days.
+     */
     private long routine() {
         if (routine < 0) {
             int period = (int) Math.min(HOURS / DAYS, hour / MIN_PERIODS + 1);
@@ -122,6 +129,8 @@ public final class IntervalEstimator {
     }
 
     /**
+     * Returns the learned silence limit, extended for a sensor that uploads its readings in batches.
+     *
      * @param uploadMs the time between the sensor's batch uploads, which timestamps do not show, or 0 if it sends each reading at once
      * @param extraMs an additional allowance for a new sensor that may turn out to upload in batches
      */

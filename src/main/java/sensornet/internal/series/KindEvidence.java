@@ -22,7 +22,7 @@ public final class KindEvidence {
         this.meaning = meaning;
     }
 
-    /** Whether values of 0 and 1 would make the column a state. */
+    /** Returns whether the column could hold an on/off state: it has no unit, and is neither a counter nor a temperature. */
     static boolean canBeState(ColumnMeaning meaning) {
         return meaning.unit() == UnitOfMeasure.NONE && meaning.kind() != ValueKind.COUNTER && !meaning.isTemperature();
     }

@@ -16,12 +16,12 @@ public final class LatestProbeValues {
     /**
      * The newest value of one probe.
      *
-     * @param until from then on the probe is silent, or no longer part of this sensor
+     * @param until the time at which the value expires, because the probe then counts as silent or has left this sensor
      */
     public record Standing(Probe probe, long time, double value, long until) {
         /**
-         * Returns whether this value is still in effect at {@code end}. The last value of a replaced probe never is. Call this as late as
-         * possible, because only later readings show that two probes run side by side.
+         * Returns whether this value is still valid at {@code end}, and its probe runs alongside another probe instead of being replaced by
+         * it. Call this as late as possible, because only the probe's later readings show that it was not replaced.
          */
         boolean countsUpTo(long end) {
             return probe.alternates && end <= until;
@@ -43,7 +43,7 @@ public final class LatestProbeValues {
 
     /** @param ids the number of probe ids that the sensor has */
     public LatestProbeValues(ColumnMeaning meaning, int ids) {
-        // Only gauges are paired, because the values of two meters or two doors cannot be combined.
+        // Only measured levels, such as temperatures, are combined across probes. The values of two counters or two doors cannot be.
         mayBePair = ids > 1 && meaning.kind() == ValueKind.GAUGE;
     }
 

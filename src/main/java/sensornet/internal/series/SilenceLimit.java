@@ -15,14 +15,18 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long max
      * not raise an alarm for every sensor.
      */
     public static final long MIN_MS = 60_000;
-    /** A rule's {@code for} delay extends the silence limit to at most this. A longer learned limit is pointed out to the user. */
+    /**
+     * The longest silence limit that a rule's {@code for} delay can produce. It is also the default limit while the reporting interval is
+     * unknown, and the user is informed if a learned limit exceeds it.
+     */
     public static final long LONG_MS = 3_600_000;
 
     /**
      * The settings in a sensor's rules that affect its silence limit.
      *
      * @param setMs the limit set by a {@code silent} rule, or 0 if there is none
-     * @param forMs the shortest {@code for} delay of the sensor's threshold rules; silence need not raise an alarm sooner than a thaw
+     * @param forMs the shortest {@code for} delay of the sensor's threshold rules. If a freezer may be too warm for 30 minutes without an
+     *     alarm, it may also be silent for that long
      */
     public record Terms(long setMs, long forMs) {
         public static final Terms NONE = new Terms(0, 0);
@@ -41,12 +45,12 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long max
         return terms.setMs() > 0 ? terms.setMs() : Math.max(Math.max(paceMs(), routineMs), Math.min(terms.forMs(), LONG_MS));
     }
 
-    /** Returns the time after which the sensor is displayed as silent. It omits the allowances that only prevent nuisance alarms. */
+    /** Returns the length of silence after which the sensor is displayed as silent. The alarm may come later: see {@link #millis}. */
     public long quietMs() {
         return terms.setMs() > 0 ? terms.setMs() : missedMs;
     }
 
-    /** Returns the limit based on the reporting interval alone: the time after a reading within which another can be expected. */
+    /** Returns the silence limit from the reporting interval alone: the time for three missed readings, but at least a minute. */
     public long paceMs() {
         return Math.max(MIN_MS, missedMs);
     }
@@ -54,7 +58,8 @@ public record SilenceLimit(long usualMs, long missedMs, long routineMs, long max
     /**
      * Returns whether a past pause was a gap.
      *
-     * @param missedThree whether three readings were missed according to {@link Gaps}, which detects a new interval from its first pause
+     * @param missedThree whether {@link Gaps} found that three readings were missed. It is used instead of {@link #missedMs} because it
+     *     also sees later readings, and so recognizes a changed reporting interval at once
      */
     boolean isGap(long lengthMs, boolean missedThree) {
         return terms.setMs() > 0 ? lengthMs > terms.setMs() : lengthMs > maxMs || missedThree;

@@ -9,7 +9,7 @@ public record UndoneImports(Map<String, List<Rows>> bySensor) {
     public static final UndoneImports NONE = new UndoneImports(Map.of());
 
     /**
-     * The rows that one peer process (the origin) recorded for one sensor in one import.
+     * The rows that one peer process (the origin) recorded for one sensor in one import. Each origin numbers its rows with a counter.
      *
      * @param from the start of the rows' time range, in milliseconds since 1970
      * @param to the end of that range, inclusive
@@ -29,10 +29,15 @@ public record UndoneImports(Map<String, List<Rows>> bySensor) {
 
     /** Supplies the undone imports to a peer's feed. Thread-safe. */
     public interface Source {
-        /** Returns the current snapshot, which is the same object until an import changes. File readers already skip its rows. */
+        /**
+         * Returns the undone imports, whose rows are already skipped when files are read. It is the same object until an import changes.
+         */
         UndoneImports now();
 
-        /** Called once the feed's followers know of these undos, so that other rows in those time ranges stop counting as imported. */
+        /**
+         * Stops treating rows in the time ranges of these undone imports as imported. Call it only after the feed's listeners were notified
+         * of the undo, or they could mistake the undone rows for measured readings.
+         */
         default void release(UndoneImports undone) {
         }
     }

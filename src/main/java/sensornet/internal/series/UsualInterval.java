@@ -20,14 +20,18 @@ public final class UsualInterval {
     /** Pauses whose lengths differ by at most this factor count as similar. */
     private static final int ALIKE = 3;
     /**
-     * Each usual pause extends the time for which the usual interval is remembered by this many intervals. The total is capped at
-     * {@link #MEMORY} intervals or hours, whichever is shorter, but the cap is at least {@link #ALIKE} intervals.
+     * Each pause of the usual length keeps the learned interval valid for this many more intervals, even if the sensor speeds up. This
+     * credit accumulates up to {@link #MEMORY} intervals. For an interval above an hour, the cap is {@link #MEMORY} hours or {@link #ALIKE}
+     * intervals, whichever is longer.
      */
     private static final int CREDIT = 4;
     private static final int MEMORY = 24;
     private static final long NONE = Long.MIN_VALUE;
 
-    /** A run of similar pauses. It links to a run of pauses at least {@link #ALIKE} times longer, which keeps the chain short. */
+    /**
+     * A run of pauses of similar length. Runs form a stack, such as the 1 s pauses within a burst on top of the 10 min pauses between
+     * bursts. Each level's pauses are over {@link #ALIKE} times longer than those above it, so the stack stays small.
+     */
     private static final class Pauses {
         private final Pauses longer;
         private long last;
@@ -83,7 +87,10 @@ public final class UsualInterval {
         remember(length);
     }
 
-    /** Guesses the interval until a pause recurs. The longer pause wins, unless it exceeds an hour and so may be an outage. */
+    /**
+     * Guesses the interval while no pause length has repeated yet. Returns the longer of this pause and the previous guess, or the shorter
+     * if the longer exceeds an hour and so may be an outage.
+     */
     private long firstGuess(long length) {
         if (usual == UNKNOWN) {
             return length;
@@ -106,7 +113,11 @@ public final class UsualInterval {
         }
     }
 
-    /** Adds a pause to its run of similar pauses. Returns the shortest of the run's last two or three, or 0 if there are too few. */
+    /**
+     * Records a pause, and returns the interval that it confirms, or 0 if similar pauses have not occurred often enough. The result is the
+     * shortest of the last three similar pauses. Two are enough for a new sensor's pauses of up to an hour, or for pauses of up to 1.5
+     * usual intervals.
+     */
     private long recurring(long length) {
         while (pauses != null && endsRun(pauses, length)) {
             pauses = pauses.longer;
@@ -124,7 +135,10 @@ public final class UsualInterval {
         return recurring;
     }
 
-    /** Returns whether a new pause ends the run: it is much longer, comes too late, or belongs to the run of next longer pauses. */
+    /**
+     * Returns whether a new pause ends a run of similar pauses. It does if it is much longer than the run's last pause, begins too long
+     * after that pause, or is long enough to belong to {@code run.longer}.
+     */
     private boolean endsRun(Pauses run, long length) {
         boolean isMuchLonger = length > ALIKE * run.last;
         boolean comesTooLate = elapsed - run.end > Math.min(run.last, HOUR);

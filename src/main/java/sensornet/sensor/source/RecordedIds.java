@@ -19,7 +19,7 @@ import sensornet.payload.QuantityNames;
  */
 public record RecordedIds(Path directory) {
     private static final String SUFFIX = ".csv";
-    /** The suffix that the store uses while the normal file name is taken, as can happen on a case-insensitive file system. */
+    /** The suffix of a sensor's file if {@code ID.csv} is already taken, as can happen on a case-insensitive file system. */
     private static final String FALLBACK_SUFFIX = SUFFIX + LiveFiles.BESIDE;
     /** The number of recent rows to inspect. One row is not enough, because some devices send each quantity separately. */
     private static final int RECENT_ROWS = 200;
@@ -34,7 +34,7 @@ public record RecordedIds(Path directory) {
         return read(id, file -> file.columns().stream().filter(QuantityNames::isName).collect(Collectors.toSet()));
     }
 
-    /** Returns the main quantities that have values in the sensor's newest rows. */
+    /** Returns which of temperature, humidity and pressure have values in the sensor's newest rows. */
     Set<Quantity> measured(String id) {
         return read(id, file -> file.newestRows(RECENT_ROWS, -1).stream().flatMap(row -> Stream.of(Quantity.values())
                 .filter(each -> !row.values().get(each.ordinal()).isEmpty())).collect(Collectors.toSet()));
@@ -51,7 +51,7 @@ public record RecordedIds(Path directory) {
         try (SensorFile file = new SensorFile(directory.resolve(id + SUFFIX))) {
             return query.ask(file);
         } catch (IOException e) {
-            return Set.of(); // The file has just expired, or there is a disk error that the store will report.
+            return Set.of(); // Either the retention policy has just deleted the file, or there is a disk error that the store will report.
         }
     }
 

@@ -15,7 +15,11 @@ public enum TemperatureUnit {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** @throws IllegalArgumentException if the word is unknown; the caller prefixes the message with the rejected value */
+    /**
+     * Parses an option value such as {@code milli-celsius}.
+     *
+     * @throws IllegalArgumentException if the word is unknown; the caller prefixes the message with the rejected value
+     */
     static TemperatureUnit named(String word) {
         return Arrays.stream(values()).filter(unit -> unit.word().equals(word)).findFirst().orElseThrow(() ->
                 new IllegalArgumentException("must be one of "
@@ -23,9 +27,9 @@ public enum TemperatureUnit {
     }
 
     /**
-     * Returns how many places to move the decimal point to the right to get degrees.
+     * Returns the power of ten that converts a raw value to °C, such as -3 for millidegrees.
      *
-     * @param ofDriver the shift known for the driver, which {@link #AUTO} uses
+     * @param ofDriver the power of ten known for the kernel driver, which {@link #AUTO} uses
      */
     public int shift(int ofDriver) {
         return switch (this) {

@@ -25,7 +25,10 @@ final class ColumnOffers {
     /** Matches JSON objects whose temperature is a limit or the device's internal one. Tasmota calls a relay's thermistor ANALOG. */
     private static final Pattern ELECTRONICS = Pattern.compile("(?i)(?:^|\\.)(?:switch|relay|cover|light|rgbw?|dimmer|sys|system|board"
             + "|device|internal|chip|mcu|battery|analog|min|max|range)[:_]?\\d*\\.");
-    /** Matches names that stay extra fields: numbered probes after the first, and names documented as separate columns. */
+    /**
+     * Matches field names that get an extra column instead of a main column: numbered probes after the first, such as {@code temp2}, and
+     * names that are documented as separate columns.
+     */
     private static final Pattern ALWAYS_EXTRA = Pattern.compile("(?:.*_)?(?:temp|temperature|hum|humidity|pressure)_?(?:[2-9]|\\d\\d)"
             + "(?:_[a-z]+)?|.*_temp\\d+_[a-z_]{3,}|water_temperature_c|temperature_object_c|temp_soil_c|device_temperature|.*_id");
     /** The range of outdoor temperatures in kelvin, equal to -43 to 57 °C. */
@@ -42,10 +45,11 @@ final class ColumnOffers {
 
     /** Decides between fields that have the same reason, from the weakest to the strongest. */
     enum Rank {
-        /** The rank of fields in nested objects and of internal temperatures. Among these, the first field wins. */
+        /** The rank of a field in a nested JSON object, or of a device's internal temperature. In a tie, the first field wins. */
         NONE,
         /**
-         * The ranks of titles, such as (in order) {@code t} beside a humidity, {@code Box temp}, {@code Temperatur}, {@code current_temp}.
+         * The ranks of freely worded names. LETTER is {@code t} in a line with a humidity, PLACED is a name like {@code Box temp}, PLAIN is
+         * like {@code Temperatur}, and CURRENT is like {@code current_temp}.
          */
         LETTER, PLACED, PLAIN, CURRENT,
         /** The ranks of known names. Examples, in order: {@code air_pressure}, {@code temp_f}, {@code temp}, {@code temperature_c}. */
@@ -97,7 +101,10 @@ final class ColumnOffers {
             return field.isMapped(wanted);
         }
 
-        /** Returns the column that a temperature gets as an extra field, which has a suffix if its value is converted. */
+        /**
+         * Returns the name of this temperature's column if it is recorded as an extra field. The name gets {@code _c} if another field of
+         * the line gives a unit other than °C, and {@code _2} if it is not allowed for an extra column.
+         */
         String extraColumn(List<NamedField> line) {
             Unit sent = Quantities.unit(field, unit, line);
             boolean isConverted = !unit.said() && sent != null && !sent.isOurs();
@@ -170,15 +177,17 @@ final class ColumnOffers {
         for (Offer suspect : offers.stream().filter(each -> mayBeKelvin(id, each, fields)).toList()) {
             omissions.sayOnce(suspect.name(), () -> suspect.field.asSent() + " may be in kelvin, and is an extra field; map="
                     + suspect.name() + ":temperature_k or :temperature_c says which it is");
-            // Drop weaker candidates too, since they would lose the column as soon as this value fell below the kelvin range.
+            // Drop the lower-ranked temperatures too. One of them would otherwise take the main column, and lose it again as soon as the
+            // suspect field sent a value below the kelvin range.
             offers.removeIf(each -> each.equals(suspect) || (each.isFor(Quantity.TEMPERATURE) && suspect.beats(each)));
         }
         return new Offers(offers, extra);
     }
 
     /**
-     * Returns whether a temperature without a unit may be in kelvin, as weather services and NMEA 2000 send it. An oven reaches the same
-     * numbers in °C, but is ruled out because it has already reported lower temperatures.
+     * Returns whether a temperature without a unit, such as 293, may be in kelvin, as weather services and NMEA 2000 send it. An oven
+     * reaches such numbers in °C, but sends lower ones while it heats up. So the result is false for a sensor that already has a
+     * temperature.
      */
     private boolean mayBeKelvin(String id, Offer offer, List<NamedField> fields) {
         if (!offer.isFor(Quantity.TEMPERATURE) || offer.unit.said() || !isWeatherInKelvin(offer.field.text())) {
@@ -193,7 +202,7 @@ final class ColumnOffers {
 
     private static boolean isWeatherInKelvin(String text) {
         if (!text.startsWith("2") && !text.startsWith("3")) {
-            return false; // most values need no parsing
+            return false; // This check saves parsing most values.
         }
         return Numbers.isNumber(text) && Double.parseDouble(text) <= 1e9 && KELVINS.holds(BigDecimal.valueOf(Double.parseDouble(text)));
     }
@@ -257,8 +266,9 @@ final class ColumnOffers {
     }
 
     /**
-     * Returns whether a title that looks like a limit, such as "Fridge upper", may be a probe. Checks the sensor's existing columns,
-     * because the measurement that a limit belongs to may arrive in another line.
+     * Returns whether a field such as "Fridge upper" may be a probe (on the upper shelf) rather than an upper limit. A matching measurement
+     * would show that the field is a limit. That measurement may arrive in another line, so this method looks for it among the sensor's
+     * existing columns.
      */
     private boolean mayBeProbe(String id, NamedField field, TitleMeaning title) {
         Stream<String> columns = Stream.concat(kept.extraColumns(id).stream(), Stream.of(kept.titleSoFar(id, Quantity.TEMPERATURE)));

@@ -27,23 +27,26 @@ final class ContinuedIds {
     }
 
     /**
-     * Returns the id to use for a radio sensor. Release 0.1.0 joined {@code model}, {@code id} and {@code channel}, without a checksum.
+     * Returns the id under which to record a radio sensor: {@code id}, or its id from release 0.1.0 if the sensor continues that CSV file.
+     * That release joined the fields {@code model}, {@code id} and {@code channel}, and never appended a checksum.
      *
-     * @param name the text from which the current id was built
+     * @param name the text from which {@code id} was built
      */
     String ofRadio(String id, String name, Map<String, String> parts) {
         return decided.computeIfAbsent(id, key -> {
             String old = Stream.of("model", "id", "channel").map(parts::get).filter(Objects::nonNull).collect(Collectors.joining("-"));
-            // Without an id field, all devices of a model shared one old file, so continue it only if the name is unchanged.
+            // Without an "id" field, several devices of one model may have shared the old file. Such a device continues the file only if no
+            // other field has become part of its name.
             String chosen = old.equals(name) || parts.containsKey("id") ? former.continued(id, SensorIds.safe(old)) : id;
             return claim(chosen, id);
         });
     }
 
     /**
-     * Returns the id to use for an InfluxDB series. Release 0.2.0 used the tags in the order in which they were sent.
+     * Returns the id under which to record an InfluxDB series: {@code id}, or {@code asWritten} to continue an existing CSV file.
      *
-     * @param asWritten the id that results from that order
+     * @param id the id built from the sorted tags
+     * @param asWritten the id that release 0.2.0 built, from the tags in the order in which they were sent
      */
     String ofSeries(String id, String asWritten) {
         if (!asWritten.equals(id) && !decided.containsKey(asWritten + ' ' + id)) {
@@ -64,8 +67,9 @@ final class ContinuedIds {
     }
 
     /**
-     * Returns the id without its place suffix if only that form has a file, or else {@code id}. The result depends only on the files, so it
-     * is the same on every host and after a restart.
+     * Chooses between an id that ends with a place, such as {@code esp-kitchen}, and the same id without it, {@code esp}. Returns
+     * {@code withoutPlace} if it has a CSV file and {@code id} has none. The result depends only on the files, so it is the same on every
+     * host and after a restart.
      */
     String ofPlace(String id, String withoutPlace) {
         return decided.computeIfAbsent("at " + id, key -> former.continued(id, withoutPlace));

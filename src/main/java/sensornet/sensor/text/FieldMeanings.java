@@ -48,7 +48,10 @@ final class FieldMeanings {
         }
     }
 
-    /** Copies the shared meanings, which were used to find the line's id and time, to a sensor that has no explicit id. */
+    /**
+     * Copies to the sensor the meanings that were learned for the line's fields before any sensor was identified. The sensor's own meanings
+     * take precedence. It is called for lines without an explicit sensor id.
+     */
     void inherit(String sensor, List<Field> line) {
         for (Field field : line) {
             Meaning meaning = shared.get(field.path());

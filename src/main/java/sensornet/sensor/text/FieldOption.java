@@ -40,7 +40,7 @@ public record FieldOption(String sensor, String field, String column) {
         return !column.isEmpty() && column.equals(other.column) && !field.equals(other.field);
     }
 
-    /** Returns whether the option only drops the label of a list, which holds no measurement. */
+    /** Returns whether this option drops just one field with a name such as "label" or "alias", and so discards no measurement. */
     public boolean dropsLabel() {
         return column.isEmpty() && !field.contains(",") && ListLabels.LABEL.matcher(Meaning.plain(field)).matches();
     }

@@ -29,7 +29,7 @@ final class FieldTitles {
         return of(field.name().equalsIgnoreCase("value") ? field.path() : field.name());
     }
 
-    /** Returns whether the field unmistakably names a main quantity: its name is just that quantity, or includes a unit. */
+    /** Returns whether the field is clearly a temperature, humidity or pressure: its name is just the quantity, or includes a unit. */
     static boolean isClear(Field field) {
         TitleMeaning title = of(field);
         if (!title.isUnderstood() || field.name().length() <= 2 || Character.isDigit(field.name().charAt(0))) {

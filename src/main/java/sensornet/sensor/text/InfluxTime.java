@@ -11,8 +11,8 @@ final class InfluxTime {
     private static final int NANO_DIGITS = 9;
     private static final int MILLI_DIGITS = 3;
     /**
-     * The guessed unit (s, milli, micro, nano), indexed by a timestamp's number of digits. The guess is right for dates after 1973. Fewer
-     * than nine digits mean nanoseconds, the protocol's default.
+     * The guessed unit of a timestamp, indexed by its number of digits: s is seconds, m milliseconds, u microseconds and n nanoseconds. The
+     * guess is right for dates after 1973. Fewer than nine digits mean nanoseconds, the protocol's default.
      */
     private static final String UNITS = "nnnnnnnnnssmmmuuunnn";
 

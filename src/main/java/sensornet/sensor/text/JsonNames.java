@@ -24,7 +24,7 @@ final class JsonNames {
             + "|seq(?:no|num|uence)?|code|status|err(?:or)?|source|meta|ok|valid|success|f?port|a?dr|confirmed|qos|retain|pgn|src|dst"
             + "|prio|millis|boots?|bootcount");
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+(?:[.,]\\d+)?(?:[eE][-+]?\\d+)?(?: ?[\u00b0%].*| \\p{L}+)?");
-    /** Words that may name a place as well as a limit or a computed value. */
+    /** Matches words that may name a probe's place, but also a limit or a computed value: "upper" may be a shelf or an upper limit. */
     private static final Pattern AMBIGUOUS = Pattern.compile("low?|high|upper|lower|dew.*|frost.*|chill|wet|heat|raw|qc");
     private static final int MAX_CACHED = 2000;
     private static final Map<String, Meaning> CACHE = Collections.synchronizedMap(BoundedMap.of(MAX_CACHED));

@@ -16,10 +16,10 @@ record JsonPart(Origin origin, List<Field> fields, String vessel, String source)
     }
 
     /**
-     * A device that a message names.
+     * The device that a part of a JSON message comes from, such as one of the thermometers that a gateway reports.
      *
-     * @param isOwnName whether the name can stand alone; false if it needs the sender's id, as a channel number does
-     * @param mayBeSender whether the device may be the sender itself; in SenML, a device's own message looks like a gateway's
+     * @param isOwnName whether the name can be a sensor id by itself, as "fridge" can; a channel number needs the sender's id as a prefix
+     * @param mayBeSender whether the device may have sent the message itself; in SenML, a device's own message looks like a gateway's
      */
     record Origin(String name, boolean isOwnName, boolean isAddress, boolean mayBeSender) {
         /** Matches Bluetooth, LoRaWAN, Zigbee and 1-Wire addresses. */

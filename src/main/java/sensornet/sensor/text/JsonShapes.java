@@ -23,21 +23,21 @@ import sensornet.payload.Payload;
  * objects with a member for each device. A part inherits the sender's id, time and unit from the objects around it.
  */
 final class JsonShapes {
-    /** Overrides for splitting a message. {@code staysWhole} takes a member's path and whether that member is a list. */
+    /** How options and existing columns affect splitting. {@code staysWhole.test(path, isList)} is true if a member must stay unsplit. */
     record Exempt(BiPredicate<String, Boolean> staysWhole, ListLabels labels, MappedItems mapped) {
     }
 
     private static final Pattern READINGS_KEY = Pattern.compile(".*(?:readings|measurements|samples|values|records|sensors|devices)"
             + "|data|tags|nodes|probes|updates|observations");
     private static final Pattern DEVICES_KEY = Pattern.compile("devices|tags|nodes|zbreceived");
-    /** Keys whose numbers describe the message itself. They alone do not justify a reading for the sender. */
+    /** Matches keys that describe the message itself. If an object has only these left after splitting, it yields no reading. */
     private static final Pattern ENVELOPE = Pattern.compile("nonce|count|total|seq|code|status|err|.*version|source|meta");
-    /** Keys that give the time of one item, and override the sender's time. They are too vague for a whole message. */
+    /** Matches keys such as "updated_at". They count as the reading's time inside an item, but are too vague at a message's top level. */
     private static final Pattern ITEM_TIME = Pattern.compile("(?:observed|updated?|sampled|measured|captured)(?:at)?");
     private static final int MAX_INHERITED = 16;
     private static final int MIN_ADDRESS_LENGTH = 12;
 
-    /** A device, and the members that its readings inherit. */
+    /** A device (null for the sender), and the JSON members, such as the time, that its readings inherit from the enclosing objects. */
     private record Scope(JsonPart.Origin origin, Map<Object, Object> context) {
         Scope with(JsonPart.Origin inner, Map<?, ?> members) {
             Map<Object, Object> all = new LinkedHashMap<>(context);
@@ -208,7 +208,7 @@ final class JsonShapes {
         return rest;
     }
 
-    /** Returns the keys of members that are devices. A device's own chips are objects too, but have no address or time. */
+    /** Returns the keys of the nested objects that are separate devices. A mere chip, such as "BME280", has no address or time. */
     private Set<Object> devices(Map<?, ?> object, String path) {
         boolean allAreDevices = DEVICES_KEY.matcher(lastKey(path)).matches();
         boolean haveOwnTimes = lastKey(path).equals("sensors") || object.values().stream().filter(JsonShapes::isReading).count() > 1;
@@ -226,7 +226,7 @@ final class JsonShapes {
         if (lastKey(path).equals("sensors") || DEVICES_KEY.matcher(lastKey(path)).matches()) {
             return names;
         }
-        // If only one list is readable without a map= option, it belongs to the sender, so that existing sensors keep their ids.
+        // If just one list has a temperature, humidity or pressure without a map= option, it keeps the sender's id for compatibility.
         List<Object> unmapped = names.stream().filter(key -> JsonNames.hasMainQuantity(object.get(key), true)).toList();
         if (unmapped.size() == 1) {
             names.removeAll(unmapped);
@@ -301,8 +301,8 @@ final class JsonShapes {
     }
 
     /**
-     * Returns whether the labels may serve as probe names. The test is stricter if the sender has values of its own, since the list may
-     * then hold presets. A list without times can only be read through its labels.
+     * Returns whether the items' labels, as in {@code "label":"Fridge"}, may serve as probe names. The test is stricter if the message also
+     * has measurements outside its lists, since the list may then hold presets. Items without times need labels to tell them apart.
      */
     private boolean mayUseLabels(List<Map<?, ?>> items, String path, Scope scope) {
         if (senderMeasures) {
@@ -323,8 +323,9 @@ final class JsonShapes {
     }
 
     /**
-     * Returns whether the list may be split into one sensor per label. If only the user's {@code map=} option identifies its main
-     * quantities, it stays one sensor for compatibility, unless the labels clearly name probes and that option also applies to them.
+     * Returns whether the list may be split into one sensor per label. It may if it has a recognised temperature, humidity or pressure. If
+     * it takes a {@code map} option to recognise one, the list stays one sensor for compatibility. The exception is a list whose labels
+     * clearly name probes, if the option also applies to those probes.
      */
     private boolean maySplit(List<Map<?, ?>> items, String path, Scope scope) {
         List<Map<?, ?>> labelled = items.stream().map(ListLabels::asName).toList();
@@ -336,7 +337,7 @@ final class JsonShapes {
         return !items.isEmpty() && JsonNames.hasMainQuantity(overrides().mapped.of(items, scope::below), true);
     }
 
-    /** Returns whether the sender itself reports this quantity. Its own value then keeps the column: a listed one may be a limit. */
+    /** Returns whether the message also has this quantity outside its lists. That value is preferred, as a listed one may be a limit. */
     private boolean senderHasQuantity(String title) {
         Unit listed = JsonNames.meaning(title).unit();
         return listed != null && ownValues.stream().filter(each -> !ColumnOffers.isOfElectronics(each.path()))
@@ -344,7 +345,7 @@ final class JsonShapes {
                 .anyMatch(own -> own != null && own.quantity() == listed.quantity());
     }
 
-    /** Returns whether the items are readings. If the sender has its own values, a list without devices may be just a forecast. */
+    /** Returns whether the items are readings. If the sender also measures, each item must name a device, to rule out a forecast. */
     private boolean areReadings(List<Map<?, ?>> sent, String path, Scope scope) {
         List<Map<?, ?>> items = overrides.mapped.of(sent, scope::below);
         if (!READINGS_KEY.matcher(lastKey(path)).matches() && !JsonNames.hasMainQuantity(items, true)) {
@@ -359,7 +360,7 @@ final class JsonShapes {
         return JsonNames.hasTime(item) || item.get("values") instanceof List || (isAlone && !hasUnreadableTime(item));
     }
 
-    /** Returns whether an item without a recognised time seems to have one in another form, so the arrival time would be wrong. */
+    /** Returns whether the item seems to have a time in an unsupported form. Recording it with its arrival time would be wrong. */
     private static boolean hasUnreadableTime(Map<?, ?> item) {
         return item.keySet().stream().noneMatch(key -> item.get(key) instanceof String && ITEM_TIME.matcher(JsonNames.plain(key)).matches())
                 && (item.keySet().stream().anyMatch(JsonNames::isTime) || JsonFields.hasMoment(item));

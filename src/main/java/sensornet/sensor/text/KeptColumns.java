@@ -66,7 +66,10 @@ final class KeptColumns {
         return measured.computeIfAbsent(sensor, id -> awaited().measured().apply(id)).contains(quantity);
     }
 
-    /** Returns the stored fields of the choice for this sensor and subject, or an empty map if nothing was chosen. */
+    /**
+     * Returns an earlier decision about the sensor as key-value pairs, or an empty map if there is none. The subject says what was decided:
+     * {@code temperature_c}, for example, stands for the choice of the field that fills that column.
+     */
     Map<String, String> choice(String sensor, String subject) {
         return choices.computeIfAbsent(sensor + ' ' + subject, key -> {
             group.awaitRecord();
@@ -87,10 +90,11 @@ final class KeptColumns {
     }
 
     /**
-     * Reports a finding that a value has two possible interpretations. A sensor that has recorded the first one keeps using it.
+     * Reports a finding that a sensor's input can be read in two ways, for example as °C or as °F, and asks the user to choose.
      *
-     * @param firstMap the value of {@code map} that selects the first interpretation
-     * @param otherMap the value of {@code map} that selects the other interpretation
+     * @param isRecorded whether the sensor already records the first interpretation, which it then keeps using
+     * @param firstMap the value of the {@code map} option that selects the first interpretation
+     * @param otherMap the value of the {@code map} option that selects the other interpretation
      * @param candidates the columns that a rule can name to resolve the ambiguity; empty if the unit is ambiguous
      */
     void doubt(String sensor, boolean isRecorded, String first, String other, String firstMap, String otherMap, List<String> candidates) {
@@ -111,7 +115,10 @@ final class KeptColumns {
                 .meaning(sensor + " may send its " + quantity.word + " under another name").withCandidates(List.of(column)));
     }
 
-    /** Reports a finding that a plainly named field, possibly a set point, has replaced the measured field in the main column. */
+    /**
+     * Reports a finding that a field such as {@code temperature}, which may be a set point, fills the main column in place of a field such
+     * as {@code current_temperature}.
+     */
     void doubtSubstitute(String sensor, String measured, ColumnOffers.Offer substitute) {
         Quantity quantity = substitute.unit().quantity();
         String map = measured + ':' + Unit.of(quantity, FieldTitles.of(measured).unit()).mapped();
@@ -123,7 +130,10 @@ final class KeptColumns {
                 .meaning(sensor + " may show a set point as its " + quantity.word));
     }
 
-    /** Reports a finding that a field goes to a numbered column, because {@code map} reserves its name for an absent field. */
+    /**
+     * Reports a finding that a field such as {@code co2} is recorded as {@code co2_2}, because a {@code map} option reserves the column
+     * {@code co2} for another field, which no longer arrives.
+     */
     void doubtNumbered(String sensor, NamedField field, String column, String numbered) {
         group.doubt(column, Finding.trouble("reading_in_doubt", sensor,
                 "it records " + field.asSent() + " as " + numbered + ", because map= assigns " + column

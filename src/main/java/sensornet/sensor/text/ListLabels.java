@@ -29,7 +29,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     private record Item(JsonPart.Origin label, Set<String> time) {
     }
 
-    /** Returns the item with its label as its name, if it has no other name. */
+    /** Returns the item with its label key, such as "alias", renamed to "name". An item that already names a device is unchanged. */
     static Map<?, ?> asName(Map<?, ?> item) {
         return labelKey(item).<Map<?, ?>>map(key -> asName(item, key)).orElse(item);
     }
@@ -58,13 +58,19 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         return found;
     }
 
-    /** Returns whether {@code drop} overrides {@code map} for the key. The drop wins, unless it is source-wide and the map is not. */
+    /**
+     * Returns whether the user's {@code drop} option for the key overrides the {@code map} option for it. Normally {@code drop} wins. But a
+     * {@code map} for this one sensor wins over a {@code drop} for all sensors of the source.
+     */
     private boolean isOverruled(String key, String path) {
         boolean isMapMoreSpecific = isDropped(sourceRules, key, path) && !isMapped(sourceRules, key, path);
         return isDropped(senderRules, key, path) && !isMapMoreSpecific;
     }
 
-    /** Returns the item with the mapped key as its name. A {@code sensor_id} or an address would hide the name, so the two are joined. */
+    /**
+     * Returns the item with {@code key} renamed to "name", so that its value names the probe. If the item has a {@code sensor_id} or a
+     * hardware address, that alone would become the probe's id, so the name is appended to it, as in {@code logger1-fridge}.
+     */
     static Map<?, ?> namedBy(String key, Map<?, ?> item) {
         Map<Object, Object> named = asName(item, key);
         Map<Object, Object> unnamed = new LinkedHashMap<>(named);
@@ -77,8 +83,8 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     }
 
     /**
-     * Returns whether the labels already have separate sensors, under ids that release 0.10.0 built from the items' fields. Such ids are
-     * kept.
+     * Returns whether the list's items are already recorded as separate sensors, under the ids that release 0.10.0 built from their fields.
+     * The caller keeps these ids instead of building new ones from the labels.
      *
      * @param below prefixes a device's name with the names of the enclosing devices; for null, it returns the enclosing device
      */
@@ -99,8 +105,8 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     }
 
     /**
-     * Returns whether the sender has already recorded a temperature or humidity, with no stored choice about this list's labels. The list
-     * then continues in the sender's CSV file.
+     * Returns whether the list seems to have been recorded unsplit, under the sender's id: that sensor has a temperature or humidity, and
+     * no decision about the list's labels is stored. Such a list continues in the sender's CSV file.
      */
     boolean hasFilledSender(String path) {
         boolean hasMain = kept.hasMain(sender, Quantity.TEMPERATURE) || kept.hasMain(sender, Quantity.HUMIDITY);
@@ -115,8 +121,8 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     }
 
     /**
-     * Returns whether the labels name probes. The decision for the first list is stored, because a later list may be too short to show that
-     * its label is a status.
+     * Returns whether the items' labels name probes ("fridge") rather than a status ("warm"). A status is recognised by repeating within a
+     * list. A later list may be too short to show a repetition, so the decision for the first list is stored.
      *
      * @param below prefixes a label with the names of the enclosing devices
      */
@@ -136,7 +142,10 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         return areProbes || first.equals(NAME);
     }
 
-    /** Returns whether the labels cannot be a status: two share a time, one has a sensor, or earlier lists named probes. */
+    /**
+     * Returns whether the labels clearly name probes rather than a status. They do if two items have different labels but the same time, if
+     * a label already has its own sensor, or if the labels of the sender's first such list were taken as names.
+     */
     boolean areProbes(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
         List<Item> items = items(list);
         boolean shareTime = items.stream().map(Item::time).distinct().count() < items.size();

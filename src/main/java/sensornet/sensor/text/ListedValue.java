@@ -33,7 +33,7 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     private static final Pattern DATA_TYPE = Pattern.compile("(?i)|u?int(?:eger)?\\d*|float\\d*|double|number|bool(?:ean)?|string|gauge"
             + "|analog|digital|sensor|.*telemetry");
     private static final Pattern OTHER_VALUE = Pattern.compile("(?:data|sensor|current|actual|measured|raw)(?:value)?|measurement|result");
-    /** Keys that may hold the real value in an item that also has {@code v}, which may mean volts. */
+    /** Matches keys such as "current" or "latest". Beside such a key, an item's {@code v} may mean volts rather than "value". */
     private static final Pattern RIVAL = Pattern.compile(OTHER_VALUE + "|(?:last|latest|newest|recent|now|present|curr?|current|actual"
             + "|measured)(?:value|val|reading|measurement|sample)?");
     /** Comparison operators, which show that an item is a limit and not a measurement. */
@@ -77,7 +77,10 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
                 unit, item.get(valueKey));
     }
 
-    /** If this value came from the key {@code v}, which may mean volts, returns the other members that could be the real value. */
+    /**
+     * Returns the item's other members that could be the measurement, such as {@code "current":-18.5} beside {@code "v":2.9}. The result is
+     * empty unless this value came from the key {@code v}, which may mean either "value" or volts.
+     */
     List<ListedValue> rivalsIn(Map<?, ?> item) {
         List<String> keys = item.keySet().stream().map(JsonNames::plain).toList();
         boolean usesKeyV = VALUE_KEYS.stream().filter(keys::contains).findFirst().equals(Optional.of("v"));
@@ -114,8 +117,9 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     }
 
     /**
-     * Returns the items with an unknown name key replaced by a known one. If no item can be parsed, but one has a text such as
-     * "temperature" under some key, that key is assumed to name the value in every item.
+     * Finds out which key holds the names of the values, if no item can be parsed as it is. For example,
+     * {@code {"what":"temperature","value":4}} suggests the key "what". Returns the items with that key renamed to one of
+     * {@link #NAME_KEYS}, or else the unchanged items.
      */
     static List<Map<?, ?>> withNames(List<Map<?, ?>> items) {
         if (items.stream().anyMatch(item -> of(item, false) != null)) {
@@ -149,8 +153,8 @@ record ListedValue(JsonPart.Origin origin, Map<Object, Object> context, String t
     }
 
     /**
-     * Converts a Signal K value, which is in SI units. As with a weather station, outside values belong to the sender, and every other
-     * location becomes a separate sensor.
+     * Converts a value in Signal K, a marine data format that uses SI units. Values of {@code environment.outside} are recorded under the
+     * sender's id, as for a weather station. Every other location, such as {@code environment.inside}, becomes a separate sensor.
      */
     private static ListedValue ofSignalK(String path, Object value) {
         String place = path.substring(0, path.lastIndexOf('.')).replaceFirst("^environment\\.", "");

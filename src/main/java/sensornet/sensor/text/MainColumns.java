@@ -37,9 +37,9 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  */
 final class MainColumns {
     private static final int MAX_REMEMBERED = 9000;
-    /** The plausible values for a field that qualifies only by its title, by quantity ordinal. Pressure means air pressure. */
+    /** The plausible temperature, humidity and air pressure, by quantity ordinal. Only fields with freely worded names are checked. */
     private static final List<Range> PLAUSIBLE = List.of(Ranges.PROGRAM.temperature(), Range.of("0", "105"), Range.of("300", "1200"));
-    /** Stands for a column that no field may take by its title alone. */
+    /** The entry in {@link #chosen} for a main column that is closed to fields with freely worded names, such as "Box temp". */
     private static final Chosen NO_TITLE = new Chosen("", Reason.TITLE);
 
     /** The field that fills a main column, and why it qualified. */
@@ -61,8 +61,8 @@ final class MainColumns {
     private final Function<String, List<List<NamedField>>> otherLines;
     private final Map<Slot, Chosen> chosen = BoundedMap.of(MAX_REMEMBERED);
     /**
-     * The last field that gave each column a number, or the ambiguous field that keeps the column empty. It is remembered because a
-     * competing field may arrive in a separate line.
+     * For each main column, the field that last filled it with a number, or else an ambiguous field that was not allowed to fill it. The
+     * field is remembered so that it can be compared with a competing field that arrives in a later line.
      */
     private final Map<Slot, Offer> last = BoundedMap.of(MAX_REMEMBERED);
 
@@ -123,7 +123,7 @@ final class MainColumns {
         if (best.reason() == Reason.TITLE) {
             return fillByTitle(slot, best, isNew, offers, fields, wanted);
         }
-        // After a restart, a new map= can override the stored title.
+        // After a restart, "before" may be null although the logbook names a field, which a new map= option may override.
         boolean mayEndTitle = before == null ? !wanted.names().isEmpty() : before.isTitle();
         if (mayEndTitle) {
             settleTitle(slot, best, wanted);
@@ -137,8 +137,8 @@ final class MainColumns {
     }
 
     /**
-     * Updates the stored title when a mapped or plainly named field fills the column. A measured field such as {@code current_temperature}
-     * stays stored unless {@code map} overrides it, because it may come back.
+     * Updates the logbook's choice of field when the column is filled through a {@code map} option or a well-known name like {@code temp}.
+     * A stored field like {@code current_temperature} may come back, so only a {@code map} option removes that choice.
      */
     private void settleTitle(Slot slot, Offer best, FieldRules wanted) {
         if (best.isMapped(wanted) && title(slot).filter(stored -> stored.name().equals(best.field().sentName())).isPresent()) {
@@ -149,8 +149,8 @@ final class MainColumns {
     }
 
     /**
-     * Handles a {@code map} option that confirms the stored title. Its rivals are removed, but the title stays stored, so that rules that
-     * use the field's own name keep working.
+     * Handles a {@code map} option that selects the field that the logbook already assigns to the column. The competing fields (rivals) are
+     * removed from the logbook entry. The entry itself stays, so that alarm rules that use the field's own name keep working.
      */
     private void confirm(Slot slot, Offer best) {
         ChosenTitle stored = title(slot).orElseThrow();
@@ -165,7 +165,7 @@ final class MainColumns {
     private Chosen holder(Slot slot, List<Offer> offers, FieldRules wanted) {
         String measured = measured(slot, wanted);
         if (offers.stream().anyMatch(each -> each.name().equals(measured))) {
-            chosen.remove(slot); // The measured field takes the column back from a substitute.
+            chosen.remove(slot); // A field like current_temperature takes its column back from any field that stood in for it.
         }
         Chosen known = chosen.get(slot);
         if (known == null && offers.stream().anyMatch(each -> each.isFor(slot.quantity) && each.reason() == Reason.TITLE)) {
@@ -179,7 +179,10 @@ final class MainColumns {
         return setPoints.measuredField(slot.sensor, slot.quantity, wanted);
     }
 
-    /** Bars fields that qualify only by title, once a plain name has filled the column. A nested probe remains the fallback. */
+    /**
+     * Closes the column to freely worded names like "Box temp", once a well-known name like {@code temp} has filled it. If a field of a
+     * nested JSON object held the column before, that field stays chosen as the fallback.
+     */
     private void closeToTitles(Slot slot, Chosen before) {
         if (before == null || (before.reason != Reason.INNER_NAME && !before.name.isEmpty())) {
             chosen.put(slot, NO_TITLE);
@@ -194,7 +197,10 @@ final class MainColumns {
         }
     }
 
-    /** Returns the nested probe that the logbook assigns to the column, or null. The probe keeps the column even if it fails. */
+    /**
+     * Returns the nested field, like {@code DS18B20-1.Temperature}, that the logbook assigns to the column, or null. The field keeps the
+     * column even if its probe fails.
+     */
     private Chosen storedProbe(Slot slot, List<Offer> offers, FieldRules wanted) {
         long inner = offers.stream().filter(each -> each.isFor(slot.quantity) && each.reason() == Reason.INNER_NAME).count();
         String name = inner > 1 || (inner == 1 && NumberedProbes.known(kept, slot.sensor).size() > 1)
@@ -203,9 +209,9 @@ final class MainColumns {
     }
 
     /**
-     * Updates the logbook after a plainly named field has taken the column from a field chosen by title.
+     * Updates the logbook after a field like {@code temperature} has taken the column from a freely worded one like "Box temp".
      *
-     * @param keepsRules whether rules keep monitoring the titled fields, as {@linkplain RivalColumns rivals}
+     * @param keepsRules whether alarm rules keep monitoring the freely worded fields, as {@linkplain RivalColumns rivals}
      */
     private void displace(Slot slot, boolean keepsRules) {
         String column = slot.quantity.column;
@@ -247,8 +253,8 @@ final class MainColumns {
     }
 
     /**
-     * Returns whether the field's name is interpreted with a different temperature scale than the stored one. If the name mentions neither
-     * scale, there is no conflict: the stored scale was sent along with the value.
+     * Returns whether the field's name is read with one temperature scale, such as °F, while the logbook has another scale for the field. A
+     * name that mentions neither scale is no conflict, because the logbook's scale then came from a unit sent with the value.
      */
     private static boolean hasScaleConflict(ChosenTitle stored, Offer offer) {
         if (!offer.isFor(Quantity.TEMPERATURE) || stored.unit() == offer.unit().measure()) {
@@ -258,7 +264,8 @@ final class MainColumns {
     }
 
     /**
-     * Resolves a conflict with the stored unit. An explicitly stated unit replaces it, while a guess only causes a finding.
+     * Returns the offer with the unit to use when the detected unit conflicts with the one in the logbook. If the device states its unit
+     * explicitly, the logbook is updated. If the unit is only guessed, the logbook's unit is used and a finding is reported.
      *
      * @param detected the unit that a new sensor would get, from the field's name or from a separate unit field
      */
@@ -266,7 +273,8 @@ final class MainColumns {
         boolean isStated = !detected.equals(best.unit()) || TitleMeaning.spellsScale(best.field().field().name());
         if (isStated) {
             if (detected.measure() != stored.unit()) {
-                rememberTitle(slot, best, detected, stored.rivals()); // Rules under the field's own name convert with the stored unit.
+                // Alarm rules that name this field convert its values with the stored unit, so that unit must be current.
+                rememberTitle(slot, best, detected, stored.rivals());
             }
             return best;
         }
@@ -290,7 +298,7 @@ final class MainColumns {
                 && !kept.hasMain(slot.sensor, slot.quantity);
     }
 
-    /** Reports a finding if another field or unit may be the right one. A second humidity or pressure alone is not a conflict. */
+    /** Reports a finding if the column may have the wrong field or unit. Merely having two humidities or pressures is not reported. */
     private void reportAmbiguity(Slot slot, Offer holder, List<Offer> offers, List<NamedField> fields) {
         boolean isRecorded = !isAmbiguous(slot, holder, fields);
         for (Offer each : offers) {
@@ -307,8 +315,8 @@ final class MainColumns {
     }
 
     /**
-     * Returns whether the choice between two fields is ambiguous. It is if exactly one of them may be a limit. If neither may be, it is
-     * ambiguous if {@code other} has an extra column that rules do not monitor as a rival.
+     * Returns whether the user must choose between the two fields. That is so if exactly one may be a limit, like "Fridge upper". It is
+     * also so if both are measurements, and {@code other} has an extra column that rules about the sensor's temperature do not monitor.
      */
     private boolean isUnsettled(Slot slot, Offer holder, Offer other) {
         List<String> rivals = title(slot).map(ChosenTitle::rivals).orElse(List.of());
@@ -334,7 +342,7 @@ final class MainColumns {
         }
         boolean hasLostColumn = main != null && !hasTitle && measured(slot, wanted).isEmpty();
         if (hasLostColumn && title(slot).filter(old -> !KeptColumns.isInOptions(wanted, old.name())).isPresent()) {
-            displace(slot, true); // The plain name arrived first after a restart, before the stored title had been loaded.
+            displace(slot, true); // After a restart, a field like "temp" took the column before the logbook's choice was loaded.
         }
         title(slot).filter(ChosenTitle::hasPlace).ifPresent(title -> rivalColumns.note(id, title, offers, fields, wanted));
     }
@@ -354,7 +362,8 @@ final class MainColumns {
         if (offer.reason() == Reason.TITLE) {
             return false;
         }
-        // Older releases chose again at each startup, so every probe may have an extra column. One must still fill the main column.
+        // Older releases chose the main column's probe anew at each startup, so every probe may have an extra column by now. In that case,
+        // one of the probes must still fill the main column.
         List<Offer> rivals = offers.stream().filter(each -> each.isFor(slot.quantity)).toList();
         return rivals.stream().allMatch(hasColumn)
                 && rivals.stream().anyMatch(each -> !each.field().field().object().equals(offer.field().field().object()));

@@ -12,8 +12,9 @@ import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 
 /**
- * Reserves the target column of a {@code map} option once the sensor has sent the mapped field. If another field could stand in, a
- * failed probe would never raise a silence alarm. A sensor that never sends the field is not affected. Not thread-safe.
+ * Reserves the target column of a user's {@code map} option for the mapped field. With {@code map=probe:temperature}, for example, no other
+ * field may fill the temperature column. Otherwise the column would keep getting values after the probe failed, and no silence alarm would
+ * be raised. The reservation begins once the sensor has sent the mapped field. Not thread-safe.
  */
 final class MappedColumns {
     private static final List<String> LISTS = Stream.concat(ChosenTitle.COLUMNS.stream(), Stream.of(SeenFields.EXTRA)).toList();
@@ -26,14 +27,20 @@ final class MappedColumns {
      */
     private final Map<String, Map<String, String>> noted = BoundedMap.of(MAX_NAMES);
     private final Map<String, String> columns = BoundedMap.of(MAX_NAMES);
-    /** The number of lines passed to {@link #noteNumbered} since the mapped field last arrived, by sensor and reserved column. */
+    /**
+     * Counts the lines in which a reserved column's mapped field was missing, while another field arrived under the column's name. The key
+     * is the sensor and the column. The count is reset when the mapped field arrives.
+     */
     private final Map<String, Integer> numberedLines = BoundedMap.of(MAX_NAMES);
 
     MappedColumns(KeptColumns kept) {
         this.kept = kept;
     }
 
-    /** Stores the mapped fields of a line, and forgets those whose option is gone. Call it before {@link #excludes}. */
+    /**
+     * Stores in the logbook which fields with a {@code map} option the sensor has sent, and forgets fields whose option was removed. Call
+     * this method before {@link #excludes}.
+     */
     void note(String id, List<NamedField> line, FieldRules wanted) {
         Map<String, String> stored = kept.seen().stored(id);
         List<String> present = line.stream()
@@ -67,9 +74,9 @@ final class MappedColumns {
     }
 
     /**
-     * Notes that a field is recorded under a numbered name, because its own name is reserved. If it has never arrived together with the
-     * mapped field, the device may have been replaced, so a finding is reported after a few lines. An empty main column needs no finding,
-     * because it raises a silence alarm.
+     * Notes that a field such as {@code co2} is recorded as {@code co2_2}, because a {@code map} option reserves the column {@code co2} for
+     * another field. If the two fields have never arrived together, the device may have been replaced, so a finding is reported after a few
+     * lines. A reserved main column needs no finding, because it raises a silence alarm when it stays empty.
      */
     void noteNumbered(String id, NamedField field, String numbered, List<NamedField> line, FieldRules wanted) {
         String column = field.meaning().name();
@@ -83,7 +90,10 @@ final class MappedColumns {
         }
     }
 
-    /** Returns whether the sensor has sent the mapped field. Its stored titles and CSV file cover the time before the option. */
+    /**
+     * Returns whether the sensor has ever sent the field {@code name}, which has a {@code map} option. A field is tracked only while it has
+     * that option, so this method also looks for it among the fields chosen for main columns, and in the sensor's CSV file.
+     */
     boolean wasSent(String id, String name, List<NamedField> line, FieldRules wanted) {
         return kept.seen().get(id, SeenFields.MAPPED + listOf(name, wanted)).contains(name)
                 || Stream.of(Quantity.values()).anyMatch(quantity -> kept.titleSoFar(id, quantity).equals(name))

@@ -22,7 +22,7 @@ final class NmeaSentence {
             + "|pressure|press?|humidity|hum|rh|[thp0_ ])*+");
     /** The power of ten that converts each pressure unit to hPa: B is bar, P is pascal, and H is Vaisala's code for hPa. */
     private static final Map<String, Integer> HPA_EXPONENTS = Map.of("B", 3, "P", -2, "H", 0);
-    /** The column name suffix for each pair of transducer type and unit letters. */
+    /** The column name suffix for a transducer's type letter plus its unit letter. For example, "AD" is an angle in degrees. */
     private static final Map<String, String> SUFFIXES = Map.of("AD", "_deg", "UV", "_v", "IA", "_a", "DM", "_m", "FH", "_hz", "TR", "_rpm",
             "VP", "_pct", "EP", "_pct", "VM", "_m3", "HP", "_pct");
 
@@ -99,8 +99,8 @@ final class NmeaSentence {
     }
 
     /**
-     * Creates the extra field for a transducer. A numbered name is prefixed with the type, because instruments number each type from 0, and
-     * several types share a unit letter.
+     * Creates the extra field for a transducer. Instruments number the transducers of each type from 0, and several types share a unit
+     * letter. So a name such as "0" is not unique, and gets the type as a prefix: voltage 0 becomes {@code xdr_U_0_v}.
      */
     private static Field transducer(String type, String unit, String name, String value) {
         Field field = Field.of(Meaning.FURTHER + (name.isEmpty() ? "xdr_" + type : name) + SUFFIXES.getOrDefault(type + unit, '_' + unit),

@@ -15,12 +15,15 @@ import sensornet.sensor.source.FieldNames;
  * thread-safe.
  */
 final class NumberedProbes {
-    /** The subject of the logbook choice that maps "p" plus each probe's serial number to the probe's stable name. */
+    /** The subject under which the logbook stores a sensor's probe names. Each name's key is "p" plus the probe's serial number. */
     private static final String SUBJECT = "probes";
     private static final Pattern SERIAL = Pattern.compile("\\p{XDigit}[\\p{XDigit}:-]{5,22}");
     private static final Pattern NUMBERED = Pattern.compile("(?=.{1,60}$).*\\d.*");
     private static final int MAX_PROBES = 30;
-    /** The maximum logbook writes per sensor since startup. Two devices with one id would otherwise swap their probe forever. */
+    /**
+     * The maximum number of logbook writes per sensor since startup. If two single-probe devices share a sensor id, each message looks like
+     * a replaced probe, and the writes would never end.
+     */
     private static final int MAX_WRITES = 2 * MAX_PROBES;
 
     private final KeptColumns kept;
@@ -48,7 +51,7 @@ final class NumberedProbes {
             }
         }
         if (serials.isEmpty() || serials.values().stream().distinct().count() < serials.size()) {
-            return fields; // An id that two objects share identifies their device, not a probe.
+            return fields; // There is no probe to rename. An id that two objects share identifies their device, not a probe.
         }
         if (known(kept, sensor).isEmpty() && isProbeMissing(sensor, serials.keySet().stream().map(FieldNames::of).toList())) {
             return fields;

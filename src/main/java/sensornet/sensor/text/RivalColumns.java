@@ -36,7 +36,7 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
         }
     }
 
-    /** Returns the extra column that rules should monitor for this field, or null if the field is not to be added as a rival. */
+    /** Returns the field's extra column if rules about the sensor's temperature should start to monitor that column too, or else null. */
     private String columnAsRival(String id, Offer offer, List<NamedField> fields, FieldRules wanted) {
         if (!offer.isFor(Quantity.TEMPERATURE) || offer.reason() != Reason.TITLE || offer.rank() == Rank.LETTER) {
             return null;
@@ -48,7 +48,8 @@ record RivalColumns(KeptColumns kept, Omissions omissions) {
         if (!ColumnMeaning.of(column).isTemperature() || isSettledByOption(column, wanted)) {
             return null;
         }
-        // Older releases did not monitor extra columns as rivals, and an upgrade must not start monitoring an existing column.
+        // Older releases did not apply a sensor's temperature rules to such extra columns. An existing column is skipped, so that an
+        // upgrade does not change what is monitored.
         boolean isOld = kept.extraColumns(id).contains(column) || kept.has(id, wanted, offer.name());
         return isOld ? null : column;
     }

@@ -13,13 +13,16 @@ import sensornet.sensor.source.Texts;
  * fields, here {@code v_temperature} and {@code current_temperature}. A sensor that already records {@code v} keeps doing so.
  */
 final class RivalValues {
-    /** The name prefix of a field that may be the real value instead of the preceding field. Column names omit the space. */
+    /** The name prefix that marks a field as an alternative to the {@code v} value before it. The prefix is not part of the column name. */
     static final String MARK = Meaning.FURTHER + ' ';
 
     private RivalValues() {
     }
 
-    /** Returns the fields with ambiguous {@code v} values renamed to extra fields, or the same list if none is renamed. */
+    /**
+     * Returns the fields, with each value from an ambiguous key {@code v} ("value" or volts) renamed to an extra field such as
+     * {@code v_temperature}. If the sensor already records the value in another column, the value stays there and a finding is reported.
+     */
     static List<Field> settled(String id, List<Field> sent, KeptColumns kept, FieldRules wanted) {
         List<Field> fields = sent;
         for (int i = 0; i + 1 < sent.size(); i++) {

@@ -31,7 +31,10 @@ final class SenmlPack {
                         && records.stream().allMatch(each -> LABELS.containsAll(each.keySet()))));
     }
 
-    /** Converts a draft SenML or LwM2M message, with base values beside a list {@code e}, to one list. Others are unchanged. */
+    /**
+     * Converts a draft SenML or LwM2M message, such as {@code {"bn":"dev1","e":[...]}}, so that its base values and its records are in one
+     * list. Any other message is returned unchanged.
+     */
     static Map<?, ?> withoutEnvelope(Map<?, ?> message) {
         if (!(message.get("e") instanceof List<?> records) || (!message.containsKey("bn") && !message.containsKey("bt"))) {
             return message;
@@ -61,7 +64,8 @@ final class SenmlPack {
     private static Object measured(Map<?, ?> record, Map<Object, Object> resolved) {
         if (record.containsKey("v")) {
             String text = JsonFields.text(record.get("v"));
-            return Numbers.isNumber(text) ? sum(resolved, "v") : text; // One failed probe must not invalidate the whole pack.
+            // Non-numeric text from a failed probe is passed on, since sum() would reject the whole pack.
+            return Numbers.isNumber(text) ? sum(resolved, "v") : text;
         }
         if (record.get("s") != null) {
             return sum(resolved, "s");

@@ -17,7 +17,10 @@ import sensornet.sensor.text.ColumnOffers.Reason;
  * field may come from a replacement device, so it fills the column as a <em>substitute</em>. Not thread-safe.
  */
 final class SetPoints {
-    /** The number of consecutive lines that suggests a replaced device. A thermostat being adjusted sends only a few set points. */
+    /**
+     * After this many consecutive lines with only a suspected set point, the device has probably been replaced by one that sends its
+     * measurement under that name. A thermostat that is being adjusted sends only a few such lines.
+     */
     static final int LINES_BEFORE_DOUBT = 5;
     private static final int MAX_COUNTED = 3000;
 
@@ -27,7 +30,7 @@ final class SetPoints {
     private final BiPredicate<String, Quantity> hadValue;
     /** Counts the consecutive lines that had only a set point, by sensor and quantity. */
     private final Map<String, Integer> loneLines = BoundedMap.of(MAX_COUNTED);
-    /** Counts the consecutive lines in which a new substitute filled the column, by sensor and quantity. */
+    /** Counts the consecutive lines in which a new field stood in for one like {@code current_temperature}, by sensor and quantity. */
     private final Map<String, Integer> substitutedLines = BoundedMap.of(MAX_COUNTED);
 
     /** @param hadValue tells whether a main column of a sensor has had a value since startup */
@@ -38,13 +41,19 @@ final class SetPoints {
         this.hadValue = hadValue;
     }
 
-    /** Returns whether the name's last qualifier is a word such as "current". Earlier qualifiers may name enclosing objects. */
+    /**
+     * Returns whether the name marks a measured value, as {@code current_temperature} does. Of the words that qualify the quantity, only
+     * the last counts, because earlier ones may be the names of enclosing JSON objects.
+     */
     private static boolean isMeasured(String name) {
         List<String> words = FieldTitles.of(name).qualifiers();
         return !words.isEmpty() && ColumnOffers.MEASURED_WORD.matcher(words.get(words.size() - 1)).matches();
     }
 
-    /** Returns the measured field assigned to the main column, even while a substitute fills that column, or "" if there is none. */
+    /**
+     * Returns the field that the logbook assigns to the main column, if its name marks a measured value, like {@code current_temperature},
+     * and no option mentions it. Otherwise returns "". The result is the same while another field stands in for that field.
+     */
     String measuredField(String id, Quantity quantity, FieldRules wanted) {
         String stored = kept.titleSoFar(id, quantity);
         return !stored.isEmpty() && isMeasured(stored) && !KeptColumns.isInOptions(wanted, stored) ? stored : "";
@@ -75,12 +84,16 @@ final class SetPoints {
         if (hasSentMeasured && (offer.reason() == Reason.ELECTRONICS || !wanted.takes(column))) {
             return true;
         }
-        // Older releases did not store set points, so only the sensor's file or options show that this was an extra field.
+        // Older releases did not note set points in the logbook. So a field also counts as a set point if it already has an extra column,
+        // or if a drop= option names that column.
         boolean wasExtra = kept.extraColumns(id).contains(column) || (isMeasured(expected) && wanted.dropped().contains(column));
         return wasExtra || seen.get(id, SeenFields.SET_POINTS).contains(offer.field().sentName());
     }
 
-    /** Returns the measured or mapped field that may take precedence over the offer, or "" if there is none. */
+    /**
+     * Returns the field that is expected to fill the main column instead of the offered field, or "" if there is none. That is a previously
+     * chosen field like {@code current_temperature}, or a field that a {@code map} option directs to the column.
+     */
     private String expectedField(String id, Offer offer, FieldRules wanted) {
         Quantity quantity = offer.unit().quantity();
         String measured = measuredField(id, quantity, wanted);
@@ -91,7 +104,11 @@ final class SetPoints {
                 .filter(name -> offer.reason() == Reason.NAME || isMeasured(name)).findAny().orElse("");
     }
 
-    /** Returns whether the line has a set point and its measured field, and the sensor has not recorded that set point so far. */
+    /**
+     * Returns whether the line has a pair like {@code temperature} and {@code current_temperature}, which shows that the offered field is
+     * not the measurement. If the offered field has filled the main column before, the pair counts only if the logbook assigns that column
+     * to {@code current_temperature}.
+     */
     private boolean isPaired(String id, Offer offer, List<Offer> offers) {
         Quantity quantity = offer.unit().quantity();
         Offer plain = offers.stream().filter(each -> each.isFor(quantity) && each.beats(offer)).findFirst().orElse(offer);
@@ -100,9 +117,9 @@ final class SetPoints {
     }
 
     /**
-     * Returns whether the set point has already filled the main column. If only one of the two fields has an extra column, as after an
-     * import, the other field filled the main column. The newest rows are weaker evidence, because a thermostat that is off sends no set
-     * point.
+     * Returns whether {@code plain}, the suspected set point, has filled the main column before. If only one of the two fields has an extra
+     * column, as after an import, the other field must have filled the main column. The newest rows are checked only as a last resort,
+     * because a thermostat that is off sends no set point and leaves them empty.
      */
     private boolean hasRecorded(String id, Offer plain, Offer measured) {
         if (hadValue.test(id, plain.unit().quantity())) {
@@ -113,7 +130,10 @@ final class SetPoints {
         return isMeasuredExtra == isPlainExtra ? kept.hasMain(id, plain.unit().quantity()) : isMeasuredExtra;
     }
 
-    /** Notes that a field has filled its main column. If that is the measured field, its substitutes were set points. */
+    /**
+     * Notes that a field has filled its main column. When a field like {@code current_temperature} comes back, the device was evidently not
+     * replaced, so the fields that stood in for it are stored as set points.
+     */
     void noteFilled(String id, Offer offer, FieldRules wanted) {
         Quantity quantity = offer.unit().quantity();
         if (!loneLines.isEmpty() && loneLines.remove(id + ' ' + quantity) != null) {
@@ -134,8 +154,9 @@ final class SetPoints {
     }
 
     /**
-     * Reports a finding during the first lines of a new substitute, which may be a set point that wrongly clears an alarm. This state is
-     * stored in the logbook, so that it survives a restart.
+     * Notes that the offered field fills the main column in place of the field {@code measured}. The offered field may be a set point,
+     * which could wrongly clear an alarm, so a finding is reported during its first few lines. The logbook stores that the finding is open,
+     * so that it survives a restart.
      */
     private void noteSubstitute(String id, String measured, Offer offer) {
         Quantity quantity = offer.unit().quantity();
@@ -160,8 +181,9 @@ final class SetPoints {
     }
 
     /**
-     * Counts a line that has only a set point. Reports a finding after a few such lines, as another device may be using the id, or at once
-     * if the field is not a confirmed set point.
+     * Counts a line that has a suspected set point but no measurement. After a few such lines a finding is reported, because another device
+     * may be using the sensor id. It is reported at once if the field is not a known set point and the main column has had no value since
+     * startup.
      */
     void noteAlone(String id, Offer setPoint, List<NamedField> line, FieldRules wanted) {
         Quantity quantity = setPoint.unit().quantity();

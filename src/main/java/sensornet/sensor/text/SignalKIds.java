@@ -9,7 +9,10 @@ import sensornet.base.BoundedMap;
 final class SignalKIds {
     static final String SELF = "vessels.self";
 
-    /** The id prefix of a server's own vessel if it has no MMSI (a ship's radio id). Vessels received by AIS always have an MMSI. */
+    /**
+     * The id prefix of a vessel without an MMSI (a ship's radio id). Such a vessel is taken to be the Signal K server's own, because the
+     * server learns of other vessels by AIS radio, which always includes an MMSI.
+     */
     private static final String UUID_PREFIX = "vessels.urn:mrn:signalk:uuid:";
     private static final int MAX_PATHS = 3000;
     private static final int MAX_SOURCES = 16;
@@ -74,8 +77,9 @@ final class SignalKIds {
     }
 
     /**
-     * Returns whether this may be the server's own vessel. AIS carries no temperatures, so a vessel that sends a main quantity for an
-     * existing sensor is assumed to be the vessel that sent its earlier readings.
+     * Returns whether this may be the vessel that the Signal K server is on. The server learns of other vessels by AIS radio, which carries
+     * no temperatures. So a vessel also qualifies if it sends a temperature, humidity or pressure, and the sensor {@code id} already
+     * exists.
      */
     private boolean mayBeOwnVessel(String vessel, String id, List<NamedField> fields) {
         if (vessel.equals(SELF) || vessel.startsWith(UUID_PREFIX)) {

@@ -16,7 +16,7 @@ import sensornet.sensor.source.FieldNames;
  * {@code T1=-79.5 T2=-80.1}, or bare numbers. The whole line must match, because boards also print their boot log and their address.
  */
 final class SketchLine {
-    /** The field name that {@code map} uses for a line's first bare number. The following ones are {@code value2} and so on. */
+    /** The field name, for use in {@code map} options, of a line's first unlabelled number. The next are {@code value2} and so on. */
     static final String VALUE = "value";
 
     private static final String NUMBER = "[-+\u2212]?(?:\\d++(?:\\.\\d++|,\\d{1,2}+(?![\\d.]))?|\\.\\d++)(?:[eE][-+]?\\d++)?";
@@ -31,7 +31,7 @@ final class SketchLine {
     private static final String END = "(?:[\\s,;|]++|$)";
     private static final Pattern PAIR = Pattern.compile("(?<name>\\p{L}[^:=,;|\\t\"{}]{0,59}+)[:=]\\s*+(?:(?<number>" + NUMBER
             + "|(?i:-?nan|-?inf|ovf))(?:(?: *+(?<unit>" + UNIT + ")| ++(?<word>" + LAST_WORD + "))?)"
-            // The usual DHT example repeats each temperature in the other unit.
+            // The usual example sketch for DHT sensors prints each temperature twice, as in "19.4°C 66.9°F". Skip the second value.
             + "(?:(?:[ /]++" + NUMBER + " ?(?:" + CELSIUS + "|" + FAHRENHEIT + ")|\\s*+[|~,=]\\s++" + NUMBER + " ?(?:" + FAHRENHEIT + "))"
             + "(?![\\p{L}\\d]| *[:=]))?"
             + "|(?<text>[\\p{L}\\d][\\p{L}\\d_-]{0,63}+|[-+.:\\dTZ]{10,40}+))" + END);
@@ -42,7 +42,7 @@ final class SketchLine {
     private static final Pattern IS_CELSIUS = Pattern.compile(CELSIUS);
     private static final Pattern IS_FAHRENHEIT = Pattern.compile(FAHRENHEIT);
     private static final Pattern IS_DEGREES = Pattern.compile(DEGREES);
-    /** Matches wordy labels from example sketches, such as "The temperature is". The "device 1" wording is DallasTemperature's. */
+    /** Matches wordy labels such as "The temperature is". An example of the DallasTemperature library adds "for the device 1". */
     private static final Pattern SENTENCE = Pattern.compile("(?i)(?:the )?(?:current )?(temperature|temp|humidity|pressure)"
             + "(?: for the device 1 \\(index 0\\))?(?: is)?");
     private static final Pattern TEMPERATURE = Pattern.compile("(" + NUMBER + ") ?(" + DEGREES + " ?[CF]|[\u2103\u2109])");
@@ -69,7 +69,8 @@ final class SketchLine {
         if (hasMainQuantity(fields)) {
             return fields;
         }
-        // Without a main quantity in the line, "mode:DIO" is just log output, and "sensor = 512" is a value rather than an id.
+        // The line has no temperature, humidity, pressure or state. So text such as "mode:DIO" is just log output, and "sensor = 512" is a
+        // value rather than an id.
         boolean isChatter = fields.stream().allMatch(Field::quoted)
                 || fields.stream().anyMatch(field -> field.quoted() && meaning(field).kind() == Meaning.Kind.QUANTITY);
         return isChatter ? null : fields.stream().map(SketchLine::numberAsValue).toList();

@@ -18,7 +18,10 @@ import sensornet.sensor.source.Texts;
 final class TableChecks {
     static final String IMPORT = "; for the file of a logger or a spreadsheet, use peer import";
 
-    /** The fewest titles in a suspected header: the five default columns, minus a row number, which may have no title. */
+    /**
+     * The fewest non-empty cells in a suspected header. A headerless table has five columns by default, and a header of that width may
+     * leave one cell empty, above the row numbers.
+     */
     private static final int MIN_TITLES = 4;
     private static final Pattern TITLE = Pattern.compile("#?|(?!\\d+[-./:]\\d|(?i:nan|null)$).*\\p{L}.*|%");
     private static final Pattern UNIT = Pattern.compile(".*(?:[\u00b0\u00ba][CF]|[(\\[]%|[\u2103\u2109]).*");
@@ -53,7 +56,7 @@ final class TableChecks {
         return FAHRENHEIT.matcher(line).find();
     }
 
-    /** Refuses a row with a temperature that would be taken for Celsius only because its title names no unit. */
+    /** Refuses a row whose temperature column names no unit. It is called if a line above the header mentions Fahrenheit. */
     static void checkUnitsAreSaid(List<Field> row) {
         for (Field cell : row) {
             Unit unit = Meaning.of(cell.path(), cell.name()).unit();
@@ -67,7 +70,8 @@ final class TableChecks {
     }
 
     /**
-     * Refuses a row in which no time was found, if its table has times.
+     * Checks that a row in which no time was found may be recorded with the current time. Refuses the row if its table has times, if a cell
+     * looks like part of a time, or if the row only describes a station's position.
      *
      * @param hadTime whether an earlier row of the table had a time
      */

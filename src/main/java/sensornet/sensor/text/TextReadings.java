@@ -27,7 +27,10 @@ import sensornet.sensor.source.SourceSetup;
 public final class TextReadings {
     /** The number of bad lines after which the rest of a text is skipped. */
     public static final int MOST_BAD_LINES = 20;
-    /** The limit on bad lines for InfluxDB's line protocol. It is higher because the valid lines of such a text are recorded. */
+    /**
+     * The number of bad lines after which the rest of an InfluxDB request is skipped. It is high because the valid lines of such a request
+     * are recorded even if other lines are bad.
+     */
     private static final int MAX_BAD_POINTS = 10_000;
 
     /** A rejected line, with its 1-based line number. */
@@ -46,7 +49,7 @@ public final class TextReadings {
     private final Gate gate;
     /** Receives each reading as it is parsed. If null, the readings are returned in the {@link Result}. */
     private Consumer<Reading> sink;
-    /** Whether the current text gave a definite measurement. {@link #hasPossibleValue} also counts values that may be measurements. */
+    /** Whether the current text had a value that is certainly a measurement, such as a temperature or a number with a unit. */
     private boolean hasDefiniteValue;
     private boolean hasPossibleValue;
 
@@ -113,8 +116,9 @@ public final class TextReadings {
     }
 
     /**
-     * Returns the name of the field that held the last text's measurements, if that field could not be parsed. Such a request must be
-     * rejected even if its battery level was read, because the device would delete the measurements after a successful response.
+     * Returns the name of a field in the last text that seems to hold the measurements but could not be parsed, or empty if there is none.
+     * The caller must then reject the request, even if a value such as the battery level was read. After a successful response, the device
+     * would delete the measurements.
      */
     public Optional<String> unread() {
         return Optional.ofNullable(parser.takeUnread())

@@ -10,7 +10,10 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
-/** Logs each sensor-specific {@code map} that matches no field in that sensor's first line after startup. Not thread-safe. */
+/**
+ * Logs a warning if a user's {@code map} option for a particular sensor names a field that the sensor has not sent, for example because of
+ * a typo. Each sensor is checked once, at its first line after startup. Not thread-safe.
+ */
 final class UnmatchedMaps {
     private static final int MAX_SHOWN = 30;
 
@@ -27,7 +30,10 @@ final class UnmatchedMaps {
         this.omissions = omissions;
     }
 
-    /** Marks these fields' options as matched. Call it for fields that a reading omits, such as the key that split a list. */
+    /**
+     * Notes that the sensor has sent these fields, so that their {@code map} options cause no warning. Call it for fields that
+     * {@link #check} does not see, such as a label that became part of a sensor id.
+     */
     void noteMatched(String id, List<String> fields) {
         unchecked.getOrDefault(id, new ArrayList<>()).removeIf(map -> fields.contains(map.split(":")[0]));
     }
@@ -42,7 +48,8 @@ final class UnmatchedMaps {
         for (String map : unchecked.remove(id)) {
             String field = map.split(":")[0];
             String target = map.split(":")[1];
-            // An option may also name a numbered column, which no device sends.
+            // A map= option may also rename a column that the parser has numbered, such as co2_2. No device sends that name, so the option
+            // counts as matched if its target appears in the reading.
             boolean hasRenamed = reading != null && reading.further().containsKey(target) && !sent.contains(target);
             if (!hasRenamed && !mapped.wasSent(id, field, line, wanted)) {
                 omissions.say(id + ":map=" + map + " has matched no field of " + id + " so far; it has sent "
