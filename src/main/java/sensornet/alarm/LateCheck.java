@@ -113,8 +113,8 @@ final class LateCheck {
     }
 
     /**
-     * Finds excursions that ended after a defrost's snooze began. A buffering logger may upload all readings of the defrost at once, and
-     * the snooze must then end just as it would with live readings.
+     * Finds limit excursions that ended after a maintenance window began. The window ends early once the sensor has left its range and
+     * recovered, and a buffering logger may deliver that whole excursion in one upload.
      */
     private void findDuringDefrost(WatchedSeries series, List<Term> terms, long snoozedFrom) {
         Pass pass = new Pass(series, terms);

@@ -28,8 +28,8 @@ final class Worsening {
         }
 
         /**
-         * Extends the run with a worse reading, or ends it with any other. A run that has already lasted long enough stays due. Otherwise a
-         * run that begins and ends within one batch upload would go unnoticed.
+         * Starts or continues the run if the reading is worse. Any other reading cancels the run, unless it has already lasted
+         * {@code neededMs}. A run that begins and ends within one batch upload therefore still raises the alarm again.
          */
         void take(boolean isWorse, Sample sample) {
             if (isWorse) {

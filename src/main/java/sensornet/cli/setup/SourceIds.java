@@ -40,7 +40,10 @@ final class SourceIds {
                 .sorted(Comparator.comparingInt(String::length)).limit(MAX_HOSTS).collect(Collectors.joining(","));
     }
 
-    /** Returns a sensor's id on a host that previously had several sensors. Asks the user if only the option order determines it. */
+    /**
+     * Returns a sensor's id on a host that previously had several sensors. When the id depends only on the order of the {@code --sensor}
+     * options, the user is asked to confirm it.
+     */
     static String ask(SensorSpec spec, HostOptions options, Prompter prompter) throws IOException {
         String source = spec.source() + ':' + spec.argument();
         List<String> values = new ArrayList<>(options.all(Opt.SENSOR));

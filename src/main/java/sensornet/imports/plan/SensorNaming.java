@@ -349,7 +349,10 @@ final class SensorNaming {
         return channel.isEmpty() ? sensor : channelIds.computeIfAbsent(sensor + '-' + channel, SensorNaming::ofFile);
     }
 
-    /** Derives an id as live sources do, so an import extends their history. An invalid name is sanitized and gets a checksum. */
+    /**
+     * Returns a valid name unchanged, and otherwise sanitizes it and adds a checksum. Live text sources derive the same id, so an import
+     * extends their history, unless a valid name ends in '.', '_' or '-'.
+     */
     private static String id(String written) {
         String name = Normalizer.normalize(written, Normalizer.Form.NFC);
         String safe = SensorIds.safe(name);

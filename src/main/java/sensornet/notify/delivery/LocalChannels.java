@@ -62,8 +62,8 @@ final class LocalChannels {
     }
 
     /**
-     * Returns whether this host has the person's base channel, and no option with the same id. The ids can collide until this host's new
-     * offer is in the logbook.
+     * Returns whether this host has the channel on which the person's channel is based, and none of its {@code --notify} channels uses the
+     * person's channel id. The ids can collide until this host has published its current channels in the logbook.
      */
     private boolean canServe(PersonChannel channel) {
         return !options.containsKey(channel.id()) && baseOf(channel).isPresent();
