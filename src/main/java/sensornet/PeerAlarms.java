@@ -348,7 +348,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         if (channels().isEmpty()) {
             throw new ChangeRefused(409, "no host of the group has a channel: start the peers with --notify URL");
         }
-        // A message to an unknown channel goes to all channels instead, so a typo would ring every phone.
+        // A message to an unknown channel goes to stand-in channels instead, so a typo could ring the wrong phones.
         List<String> names = UserText.list(to);
         if (names.isEmpty() && !to.isEmpty()) {
             throw new ChangeRefused(400, "'to' contains no channel name: leave it out, or choose among "

@@ -128,7 +128,7 @@ final class PeerHealth implements AutoCloseable {
         power.ifPresent(found::add);
         backup.ifPresent(found::add);
         MachineFindings.clock(config.peerId(), Instant.now(), built).ifPresent(found::add);
-        found.addAll(ambiguousReadings()); // These come last, so that they cannot crowd other findings out of the host's report.
+        found.addAll(ambiguousReadings()); // These come last, so that the host's report drops them before others of the same severity.
         return found;
     }
 

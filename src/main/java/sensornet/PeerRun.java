@@ -18,7 +18,7 @@ import sensornet.status.Timeline;
 /** Runs a {@link Peer} until it exits. Handles stop signals, the service manager's watchdog, the exit code and failure messages. */
 final class PeerRun {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
-    /** Exceeds the timeouts of all shutdown steps: leaving the group, flushing the links and closing the files. */
+    /** The time limit for the whole shutdown hook: leaving the group, flushing the links and closing the files. */
     private static final long STOP_TIMEOUT_MS = 8_000;
 
     private record Exit(int code, String reason) {

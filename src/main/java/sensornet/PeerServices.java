@@ -43,10 +43,7 @@ import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
 import sensornet.summary.Summaries;
 
-/**
- * Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. The
- * recording of readings does not depend on them.
- */
+/** Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. */
 final class PeerServices implements AutoCloseable {
     private final PeerConfig config;
     private final Logbook logbook;

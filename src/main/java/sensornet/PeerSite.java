@@ -144,7 +144,7 @@ final class PeerSite implements WatchedSite {
         return lines;
     }
 
-    /** Formats a probe's measurements, monitored ones first. A value such as the battery level appears only if there are none. */
+    /** Formats a probe's measurements, monitored ones first. A value such as the battery level appears only if nothing else does. */
     private String formatValues(SensorTable.Last sensor, List<Rule> rules, TemperatureScale scale) {
         Map<String, String> given = new LinkedHashMap<>();
         sensor.forEach(given::put);

@@ -54,7 +54,7 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings disk
         return Optional.ofNullable(warning).map(text -> new Warning(Finding.trouble(kind, host, text, remedy), host + meaning));
     }
 
-    /** Returns the warnings about shared sensors. They omit this host's name, because every host reports the same warnings. */
+    /** Returns the warnings about shared sensors. They omit this host's name, so a warning from several hosts is listed once. */
     private Stream<Warning> sharingWarnings() {
         return services.sharingReport().warnings().stream()
                 .map(warning -> new Warning(Finding.trouble("shared_sensor", "", warning, "the dashboard shows which hosts receive it"),

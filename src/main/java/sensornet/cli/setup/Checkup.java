@@ -106,7 +106,7 @@ final class Checkup {
                 .plus(MachineFindings.power(id, sysfs).stream().toList());
     }
 
-    /** Adds all problems of the Bluetooth radio. They replace the running peer's finding, which names only the first problem. */
+    /** Adds all problems of the Bluetooth radio. They replace the running peer's finding, which may omit some of them. */
     private void checkBluetooth(String host, String source) {
         BluetoothRadio.Check check = new BluetoothRadio(sysfs).check();
         List<Finding> problems = check.problems().stream().map(problem -> MemberFindings.deaf(host, source, problem)).toList();

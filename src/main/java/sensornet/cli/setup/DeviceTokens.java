@@ -106,7 +106,7 @@ final class DeviceTokens {
         return option(listener, TOKEN_FILE).equals(Optional.of(NONE)) ? List.of() : read(fileOf(listener).orElse(files().get(0)));
     }
 
-    /** Returns whether the listener has {@code shared=true}. Listeners that an earlier release set up lack this option. */
+    /** Returns whether the listener has {@code shared=true}. Listeners that an earlier release set up may lack this option. */
     boolean isShared(SensorSpec listener) {
         return option(listener, SHARED).equals(Optional.of("true"));
     }
@@ -144,8 +144,8 @@ final class DeviceTokens {
     }
 
     /**
-     * Returns the sensor options with absolute token file paths, because the service has another working directory. The service cannot read
-     * home directories or /tmp, so it gets a copy of any token file outside the configuration directory.
+     * Returns the sensor options with absolute token file paths, because the service has another working directory. The service gets a copy
+     * of any token file outside the configuration directory, because it has its own /tmp and may be unable to read a home directory.
      */
     List<String> resolveTokenFiles(List<String> values) throws UsageException, IOException {
         List<String> resolved = new ArrayList<>();

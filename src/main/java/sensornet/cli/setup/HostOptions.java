@@ -335,7 +335,7 @@ final class HostOptions {
         variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
         if (!newKeys.isEmpty()) {
             variables.remove(Opt.KEY_FILE.variable()); // The key file is not written yet.
-            variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // This option requires the key.
+            variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // Without the key, this option may be rejected.
         }
         try {
             return ConfigReader.read(RawOptions.read(List.of(), variables), peerId());

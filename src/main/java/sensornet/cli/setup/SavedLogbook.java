@@ -99,7 +99,7 @@ final class SavedLogbook {
                 .flatMap(text -> ImportSpan.parse(text).stream()).anyMatch(span -> span.from() < time);
     }
 
-    /** Returns the hosts that had notification channels when they last ran. */
+    /** Returns the hosts whose channels the logbook lists. The group may drop a host from this list after ten minutes of absence. */
     List<String> hosts() {
         return all(ChannelOffer.KIND).stream().map(LogbookEvent::key).toList();
     }

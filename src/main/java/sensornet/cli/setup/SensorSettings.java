@@ -43,7 +43,7 @@ record SensorSettings(String id, String name, String limits, boolean isChecked, 
                 throw new IllegalArgumentException("another sensor already has that name: choose another name");
             }
             if (!answer.isEmpty()) {
-                new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // Throws if the peer would reject the name.
+                new CatalogDesk(Catalog.EMPTY, Set.of(id)).name(id, answer); // Throws if the name is invalid.
             }
             return answer;
         });

@@ -87,7 +87,7 @@ record ServicePaths(SystemService service, Path optionsFile, Path root) {
         return optionsFile.startsWith(SystemService.CONFIG) || service.reads(optionsFile);
     }
 
-    /** Returns why the service cannot read the file, if so. A missing or empty file passes, since the command may create it. */
+    /** Returns why the service cannot read the file, or empty. A missing or empty file passes, since the command may create it. */
     private Optional<String> absolutePathProblem(File file) {
         if (!file.isFile() || file.length() == 0 || !isForService()) {
             return Optional.empty();

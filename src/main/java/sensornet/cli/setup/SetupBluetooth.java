@@ -8,7 +8,7 @@ import sensornet.sensor.program.BluetoothRadio;
 
 /** Offers the {@code bluetooth} source during setup, and passes it to other hosts through the join line. */
 record SetupBluetooth(HostOptions options, Prompter prompter, BluetoothRadio radio) {
-    /** The join line variable that holds the Bluetooth source. Earlier releases ignore it. */
+    /** The join line variable that holds the Bluetooth source. Releases without Bluetooth support ignore it. */
     static final String JOIN_VARIABLE = "BLUETOOTH";
 
     /** Returns the host's Bluetooth source as {@code bluetooth[:ADDRESSES]}, or "" if it has none. */

@@ -21,7 +21,7 @@ final class SetupGroup {
     /** The options that must or should be the same on all hosts. Channels are handled separately. */
     private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
             Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
-    /** The options that the handshake compares. If the join line leaves one unset, the joining host must unset it too. */
+    /** The options whose mismatch can keep hosts apart. If the join line leaves one unset, the joining host must unset it too. */
     static final List<Opt> MUST_MATCH = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
     /** The proxy variables. The join line carries them, because a joining host may need them to reach any channel. */
     private static final List<String> PROXY = List.of("https_proxy", "http_proxy", "no_proxy");
@@ -96,8 +96,8 @@ final class SetupGroup {
         List<String> kept = new ArrayList<>(options.all(Opt.NOTIFY));
         SavedLogbook logbook = new SavedLogbook(options.peerDir());
         for (String url : urls(kept)) {
-            // Drop a channel by default if the other host once had it, because it was removed there on purpose. After a key rotation, drop
-            // any channel that the join line lacks by default, because it may belong to someone who has left.
+            // A channel that the join line lacks may have been removed on purpose, so keep it by default only if the logbook shows that the
+            // other host never had it. After a key rotation, drop it by default, because it may belong to someone who has left.
             boolean keepByDefault = !isRenewed
                     && HostChannels.destinations(url).stream().map(HostChannels::target)
                             .allMatch(target -> logbook.hasNeverHad(line.host(), target));

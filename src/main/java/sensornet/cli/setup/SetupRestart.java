@@ -75,7 +75,7 @@ final class SetupRestart {
         if (failure != null) {
             throw failure;
         }
-        // Only suggest "retire": if the group never knew the old host, the command would retire the sensor that has the same id.
+        // Suggest "retire" but do not run it: if the group never knew the old host, it would retire the sensor that has the same id.
         if (isRenamed) {
             prompter.say("If the group reports that host " + before.peerId() + " is missing, run: sudo peer retire " + before.peerId());
         }

@@ -171,7 +171,7 @@ public final class SetupStart {
     }
 
     /**
-     * Returns the added channels that need a test. If several hosts get the same new channel, only the first host tests it.
+     * Returns the added channels that need a test. A channel that another running host already has is not tested again.
      *
      * @param pasted the channels from the join line, which are not tested
      */
@@ -179,7 +179,7 @@ public final class SetupStart {
         List<String> added = options.all(Opt.NOTIFY).stream()
                 .filter(channel -> !before.all(Opt.NOTIFY).contains(channel) && !pasted.contains(channel)).toList();
         List<String> fresh = added.stream().filter(channel -> !isOnOtherHosts(HostChannels.ids(channel), false)).toList();
-        if (fresh.size() < added.size()) { // A host that still has the channel's old URL might send the test, so skip it.
+        if (fresh.size() < added.size()) { // Skip the test, because a host that still has the channel's old URL might send it.
             prompter.say("No test is sent to a channel that other hosts already have. Once all hosts have the change, run:"
                     + " sudo peer alarm test");
         }
@@ -249,7 +249,7 @@ public final class SetupStart {
             return "Next: run the commands above, so that this takes effect.";
         }
         try {
-            // Unlike the view, the logbook includes hosts that are offline or still have the old key.
+            // Unlike the view, the logbook still lists hosts with channels that left recently, such as those with the old key.
             List<String> known = new SavedLogbook(options.peerDir()).hosts();
             boolean hasOtherHosts = known.size() > 1 || peer.client().status().view().ids().size() > 1;
             return SetupEnding.of(peer.client()).text(hasNewJoinLine && hasOtherHosts);

@@ -6,7 +6,7 @@ import sensornet.alarm.Condition;
 
 /** Expands shorthand limits into rule syntax, such as "-15" into "above -15" or "2-8" into "outside 2..8". */
 final class ShortLimits {
-    /** The highest bare limit, in °C, that by itself implies a freezer. A higher one could be a lower limit against frost. */
+    /** The highest limit, in °C, that implies a freezer if typed without "above". A higher one could be a lower limit against frost. */
     private static final double MAX_FREEZER_LIMIT = -10;
     private static final String AMOUNT = "[-+]?\\d+(?:[.,]\\d+)?(?:°?[CF]|°)?";
     private static final Pattern RANGE = Pattern.compile(

@@ -69,7 +69,7 @@ final class SourceIds {
         return id;
     }
 
-    /** @param isExplicit true to write position-based ids explicitly; false to remove them, so that they follow a host rename */
+    /** @param isExplicit true to write position-based ids explicitly; false to omit them, so that they change with the host's name */
     static void write(HostOptions options, boolean isExplicit) {
         List<String> values = options.all(Opt.SENSOR);
         options.set(Opt.SENSOR, IntStream.range(0, values.size()).mapToObj(i -> {

@@ -44,7 +44,7 @@ public record Stamp(Form form, int first, int second, int third, char mark, long
         return nanoOfDay != NO_CLOCK;
     }
 
-    /** The same date at another time of day. */
+    /** Returns this date with another time of day. An empty {@code otherZone} keeps the current zone. */
     public Stamp at(long otherNanoOfDay, String otherZone) {
         return new Stamp(form, first, second, third, mark, otherNanoOfDay, otherZone.isEmpty() ? zone : otherZone);
     }

@@ -49,8 +49,8 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     }
 
     /**
-     * Returns whether {@code header} is the real header, so that the lines in {@code rest} are rows without a timestamp. Otherwise one of
-     * those lines may be the header.
+     * Returns true if {@code header} is the real header, and the lines in {@code rest} are rows without a timestamp. Returns false if one
+     * of those lines may be the header.
      */
     private static boolean isHeaderOfRest(TextRecord header, List<TextRecord> rest, TextRecord row) {
         if (CellKinds.countValues(header) > 0 || header.width() < row.width() - 1) {

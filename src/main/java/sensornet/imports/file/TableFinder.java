@@ -211,8 +211,8 @@ final class TableFinder {
     }
 
     /**
-     * Returns a table's remarks. The first table gets all lines above its header, even lines that looked like a table. A later table gets
-     * the lines since the previous row.
+     * Returns a table's remarks. The first table gets the {@link #preamble} above its header, even lines that looked like a table. A later
+     * table gets the lines since the previous row.
      */
     private List<String> remarksAround(HeaderLines header, boolean isFirst) {
         List<TextRecord> above = isFirst ? preamble.stream().filter(each -> each.line() < header.line()).toList()
@@ -224,7 +224,7 @@ final class TableFinder {
         return remarks;
     }
 
-    /** Whether the remark may change what the rows below it mean. */
+    /** Whether the remark names a temperature unit, pressure unit or time zone, which may change what the rows below it mean. */
     private static boolean isSetting(String remark) {
         return !UnitText.temperature(remark).isEmpty() || !UnitText.pressure(remark).isEmpty() || !ZoneText.find(remark).isEmpty();
     }

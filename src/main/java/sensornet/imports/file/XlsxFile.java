@@ -200,7 +200,7 @@ final class XlsxFile {
         return isDateOnly ? time.toLocalDate().toString() : time.toString();
     }
 
-    /** Converts a day number to a time. Formulas accumulate errors, so other programs' times snap to a whole second within 5 ms. */
+    /** Converts a day number to a time. Formulas accumulate errors, so other programs' times within 5 ms of a second are rounded. */
     private LocalDateTime time(double days) {
         LocalDateTime exact = NumericTime.ofSerial(days, 1);
         boolean isNearSecond = exact.getNano() <= 5_000_000 || exact.getNano() >= 995_000_000;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import sensornet.payload.QuantityNames;
 
-/** Keeps track of which columns of a table already have a purpose, from a rule of the user or from an earlier step of the plan. */
+/** Tracks which columns of a table already have a role, from a {@code --map} rule or from an earlier planning step. */
 final class ColumnRoles {
     private final TableSurvey table;
     private final List<ColumnRule> rules;
@@ -33,7 +33,7 @@ final class ColumnRoles {
         }
     }
 
-    /** Whether this is one of Sensornet's own CSV files, whose values are imported unchanged. */
+    /** Whether this is one of Sensornet's own CSV files, whose values are imported unchanged by default. */
     boolean isOwnFile() {
         return isOwnFile;
     }

@@ -79,7 +79,7 @@ final class ColumnSurvey {
                 && maxDistinct == FEW && !Measure.isKnown(title) ? name : null;
     }
 
-    /** Returns the cell's number, or null if it has none. States such as "on" and "off" count as 1 and 0, as in live input. */
+    /** Returns the cell's number, or null if it has none. In a column of states, words such as "on" and "off" count as 1 and 0. */
     NumberText number(String cell) {
         OptionalInt state = stateName == null ? OptionalInt.empty() : StateWords.parse(cell, stateName);
         if (state.isPresent()) {

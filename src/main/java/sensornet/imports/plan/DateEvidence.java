@@ -21,7 +21,7 @@ final class DateEvidence {
 
     private final Map<DateOrder, Trial> trials = new EnumMap<>(DateOrder.class);
     private Stamp previous;
-    /** The first date that means another day if day and month are swapped; null if there is none. */
+    /** The first collected date whose first two numbers differ, such as 03/02/2025, or null if there is none. */
     private String ambiguous;
     private String example;
     private long dates;
@@ -58,7 +58,7 @@ final class DateEvidence {
                 && previous.third() == stamp.third();
     }
 
-    /** Whether the meaning of any date depends on the order of day, month and year. */
+    /** Whether any valid date has a format that leaves the order open, like 03/02/2025 but unlike 2025-02-03. */
     boolean matters() {
         return dates > 0;
     }

@@ -21,7 +21,7 @@ import sensornet.sensor.source.Texts;
 record DateOrderChoice(DateOrder order, String reason) {
     private static final Pattern STATED_ORDER = Pattern.compile("(?<![a-z])(?:(?<dayFirst>(?:dd?|tt|jj)[-/. ]mm?(?![a-z])|day[-/]month)"
             + "|(?<monthFirst>mm?[-/. ]dd?(?![a-z])|month[-/]day)|(?:yy){1,2}[-/. ]mm[-/. ]dd)");
-    /** Dates jump by years if the day is misread as the year. An order is ruled out if its jumps exceed another's by this factor. */
+    /** Dates jump by years if day and year are swapped. Year-first or year-last loses if its jumps exceed the other's by this factor. */
     private static final int MAX_JUMP_RATIO = 20;
 
     /** @param texts the texts that may state a date pattern: the column's title, followed by the table's remarks */

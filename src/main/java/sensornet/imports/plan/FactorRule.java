@@ -22,7 +22,7 @@ record FactorRule(String title, BigDecimal factor) {
         return number.unit().isEmpty() && size >= 1 / MAX_FACTOR && size <= MAX_FACTOR;
     }
 
-    /** Whether this rule applies to the column. Columns are matched in the same way as for {@code --map}. */
+    /** Whether this rule applies to the column. Titles match as for {@code --map}, except that {@code *} matches every column. */
     boolean matches(ValueColumn column, TableSurvey table) {
         ColumnRule same = new ColumnRule(title, "", "");
         return title.equals(ColumnRule.OTHERS)

@@ -30,7 +30,7 @@ final class Factors {
             } else if (legend.isPresent()) {
                 applyOrAsk(column, legend.get().text(), "as said above the table", findings);
             } else if (column.measure().quantity() != null || column.rule().isPresent()) {
-                // An unmapped extra field is not scaled, because its name keeps the factor.
+                // A factor in an unmapped extra field's title is not applied, because the field is named after that title.
                 applyOrAsk(column, column.title(), "as the title says", findings);
             }
         }

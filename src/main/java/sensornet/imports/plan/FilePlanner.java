@@ -38,7 +38,7 @@ public final class FilePlanner {
     private final Instant now;
     private final Set<ColumnRule> used = new HashSet<>();
     private final Set<FactorRule> usedFactors = new HashSet<>();
-    /** Supplies the partial plan of the table that is being read. Null between files. */
+    /** Supplies the partial plan of the table that was planned last. Null at first, and after a file has been converted successfully. */
     private Supplier<TablePlan> partialPlan;
 
     /** @param spool receives the readings; if a conversion throws, the spool is incomplete and must be discarded */

@@ -137,8 +137,8 @@ final class MainQuantities {
     }
 
     /**
-     * Returns the best column for the quantity, or several if they are channels or one measurement in several units. Asks the user if the
-     * choice of temperature is ambiguous.
+     * Returns the best column for the quantity, or several if they are channels or one measurement in several units. When the choice of
+     * temperature is ambiguous, asks the user to choose.
      */
     private List<ValueColumn> chooseBest(Quantity quantity) {
         List<ValueColumn> candidates = columns.stream()

@@ -15,7 +15,7 @@ import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.UnitConversion;
 
-/** Determines the unit of a main temperature, humidity or pressure column, and asks the user if the file is ambiguous. */
+/** Determines the unit of a main temperature, humidity or pressure column. When the file is ambiguous, asks the user for the unit. */
 final class MainUnits {
     /** Matches the text before the scale letter in {@code temp_f}, {@code Temp 1 F}, {@code Temperature in F} and {@code degF}. */
     private static final String BEFORE_A_SCALE = "(?:temp\\p{L}*?[\\W_]*(?:\\d+[\\W_]+)?(?:in[ _])?|deg[ _]?)";

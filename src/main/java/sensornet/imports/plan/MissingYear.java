@@ -58,7 +58,7 @@ final class MissingYear {
 
     /**
      * Whether the title says that the column holds dates. "Time" does not count above numbers, which may be hours. The German "Datum"
-     * always counts here, although numbers under it are otherwise treated as values.
+     * always counts here, although other checks treat numbers under it as values.
      */
     private static boolean isTitledAsDates(ColumnSurvey column) {
         boolean mayBeHours = column.isNumbers() && column.title().namesClock();

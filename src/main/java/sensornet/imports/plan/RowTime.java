@@ -24,7 +24,7 @@ interface RowTime {
     /** Whether the rows have only a date. */
     boolean isDateOnly();
 
-    /** Whether the time zone comes from the user and not from the file. */
+    /** Whether a time in the future should be reported as a wrong {@code --time-zone}. */
     boolean usesGivenZone();
 
     /** Describes how the times are read, for display in the import plan. */

@@ -197,7 +197,7 @@ final class SensorNaming {
         return column.title().is(Vocabulary.STATUS) && column.changes() <= 2;
     }
 
-    /** Whether the column alternates between letters, as in A, B, A, B. Otherwise a single letter is treated as a status. */
+    /** Whether the column alternates between letters, as in A, B, A, B. Letters that do not alternate are treated as a status. */
     private boolean isLettered(ColumnSurvey column) {
         return changesEveryRow(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
     }
@@ -351,7 +351,7 @@ final class SensorNaming {
 
     /**
      * Returns a valid name unchanged, and otherwise sanitizes it and adds a checksum. Live text sources derive the same id, so an import
-     * extends their history, unless a valid name ends in '.', '_' or '-'.
+     * extends their history, unless the name is not in Unicode NFC, or is valid and ends in '.', '_' or '-'.
      */
     private static String id(String written) {
         String name = Normalizer.normalize(written, Normalizer.Form.NFC);

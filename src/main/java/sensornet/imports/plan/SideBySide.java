@@ -13,7 +13,7 @@ import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 
-/** Splits a table of side-by-side series that each have a time column. Otherwise all would get the first series' times. */
+/** Splits a table of side-by-side series that each have a time column, so that each series keeps its own times. */
 final class SideBySide {
     /** The number of series is limited because the file is read again for each series. */
     private static final int MAX_SERIES = 64;

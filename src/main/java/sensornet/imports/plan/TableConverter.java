@@ -23,8 +23,8 @@ import sensornet.sensor.source.Quantity;
 /** Plans one table from its survey, and then converts its rows. Not thread-safe. */
 final class TableConverter {
     /**
-     * How many nanoseconds a row may be in the future, to allow for a fast clock. Later rows are skipped because they would hide live
-     * readings; see {@code ImportedSpans}.
+     * How many nanoseconds a row may be in the future, to allow for a fast clock. Rows beyond that are skipped, because live readings up to
+     * their time would count as imported; see {@code ImportedSpans}.
      */
     private static final long MAX_CLOCK_AHEAD = 60 * Stamp.SECOND;
     /** A time that is between this and {@link #MAX_ZONE_ERROR} nanoseconds in the future indicates a wrong time zone. */

@@ -83,8 +83,8 @@ final class TableSurvey {
     }
 
     /**
-     * Throws if many rows are wider than the header, because the remaining rows then fit only by chance. Also asks the user if an untitled
-     * column may result from splitting at decimal commas.
+     * Throws if many rows are wider than the header, because the remaining rows then fit only by chance. Also adds a question for the user
+     * when an untitled column may result from splitting at decimal commas.
      */
     void requireRightWidth(ImportOptions options, Findings findings) throws UnreadableFile {
         int titled = IntStream.range(0, columns.size()).filter(i -> !head.title(i).isEmpty()).max().orElse(columns.size()) + 1;
@@ -141,7 +141,7 @@ final class TableSurvey {
         return head;
     }
 
-    /** Returns the title of the time column, or an empty title if there is none. */
+    /** Returns the title of the anchor column, which is the time column or, in a table without times, the first column of values. */
     Title timeTitle() {
         return Title.of(head.title(head.anchor()));
     }

@@ -62,8 +62,8 @@ final class ValueChecks {
     }
 
     /**
-     * Checks for extreme temperatures. These may be real, as in a kiln or liquid nitrogen, so they normally get only a note. Asks the user
-     * if the values are impossible, or if the column seems to measure something ordinary such as room air.
+     * Checks for extreme temperatures. These may be real, as in a kiln or liquid nitrogen, so they normally get only a note. Asks for a
+     * scale factor when the values are impossible, or when the column seems to measure something ordinary such as room air.
      */
     private static void temperature(ValueColumn column, boolean isOfAir, Findings findings) {
         double min = column.inMainUnit(column.values().min());

@@ -16,12 +16,12 @@ import sensornet.sensor.source.Quantity;
 
 /** One quantity in a table column: how it is imported, and statistics on its cells. The planning steps fill it in one by one. */
 final class ValueColumn {
-    /** The valid ranges by {@link Quantity}. They are wider than for live readings, to allow for kilns and wet sensors above 100 %. */
+    /** The valid ranges by {@link Quantity}. They are wide enough for kilns, and for wet humidity sensors that report over 100 %. */
     private static final double[] MIN_VALID = {-273.15, 0, 10};
     private static final double[] MAX_VALID = {2000, 105, 2000};
     private static final int MAX_SHOWN = 3;
     private static final int MAX_CACHED = 2_000;
-    /** In a scaled column, a detected "no value" code needs this magnitude. In tenths of a degree, 85 and -127 are real readings. */
+    /** The minimum magnitude of a detected "no value" code in a scaled column. In tenths of a degree, 85 and -127 are real readings. */
     private static final double MIN_SCALED_CODE = 900;
 
     private final ColumnSurvey column;

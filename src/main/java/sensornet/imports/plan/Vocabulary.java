@@ -12,14 +12,14 @@ final class Vocabulary {
     static final Pattern HUMIDITY = TitleWords.HUMIDITY;
     static final Pattern OF_LOGGER = TitleWords.OF_LOGGER;
     static final Pattern MEASURED = TitleWords.MEASURED;
-    /** Identifies a thermostat's table. If it also has a room temperature, a bare "temperature" is the set point. */
+    /** Identifies a thermostat's table. There, a bare "temperature" is the set point if a room temperature changes more often. */
     static final Pattern THERMOSTAT = Pattern.compile("hvac|heating|cooling|thermostat|valve");
     static final Pattern OF_ROOM = Pattern.compile("room|local|indoor|inside");
     static final Pattern AVERAGE = Pattern.compile("avg|average|mean|mittel(?:wert)?");
     static final Pattern OUTDOOR = Pattern.compile("out|outdoor|outside|aussen|au\u00dfen|ext|exterieure?");
     /** Marks a weather station's auxiliary measurements, as opposed to its main, outdoor ones. */
     static final Pattern AUXILIARY = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
-    /** Qualifiers such as a place, the logger itself, a number or a depth. A plain "Temperature" is preferred to a qualified one. */
+    /** Familiar qualifiers, such as a place or depth. A lower-ranked temperature with only these usually causes no question. */
     static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + AUXILIARY
             + "|int(?:ernal)?|device|logger|ground|\\d+|[a-z]|[cm]m|ft");
     /** Power supply words. They show that a title without a unit, such as "Temp sensor battery", is not a temperature. */
@@ -41,7 +41,7 @@ final class Vocabulary {
             + "|serial(?:number|no)?|seriennummer|eui|imei|address|rom|host(?:name)?|room|location|site|place|zone|gerat|raum|standort|ort"
             + "|messstelle|fuhler|capteur|wbanno|stn|site(?:no|id)|source|tag");
     static final Pattern NEVER_MEASURED = Pattern.compile("id|serial|seriennummer|imei|eui");
-    /** Titles of columns that identify a sensor only together with other id columns, or if their values vary. */
+    /** Titles of columns that often hold only part of a sensor id. They count only if their values vary and repeat. */
     static final Pattern PART_OF_ID = Pattern.compile("model|id|channel|ch|kanal|probe");
     static final Pattern STATUS = Pattern.compile(".*(?:status|state|mode|action|alarm|alert|event|flag|comment|remark|note|quality"
             + "|type|dir"
@@ -59,7 +59,7 @@ final class Vocabulary {
     static final Pattern WHEN = Pattern.compile(".{0,3}|(?:logged|sampled|taken|received)(?:at|on)?|when|stamp|clock|moment");
     /** Typical values of a setting. In a supposed header, they suggest that the line lists settings instead of titles. */
     static final Pattern SETTING_VALUE = Pattern.compile("auto(?:matic)?|manual|default|none|on|off|yes|true|false|(?:en|dis)abled");
-    /** Placeholders for a missing value. Such cells do not count as text, and need no warning. */
+    /** Placeholders for a missing value. Such cells do not count as text. */
     static final Pattern NO_VALUE = Pattern.compile("(?i)-?nan|null|none|nil|n/?a|#n/a|unavailable|unknown|undefined|mm?|nc|[-.*?_ ]+");
 
     /** The title of the time column in files from the German weather service (DWD), whose times are in UTC. */

@@ -22,7 +22,7 @@ record ZoneRemark(String line, List<ZoneId> meanings, Weight weight) {
     enum Weight {
         /** The import uses the zone. */
         STATED,
-        /** The import asks the user, unless the zone given on the command line agrees. */
+        /** The zone is only a hint. If the file states no zone, the import asks the user unless {@code --time-zone} agrees. */
         MENTIONED,
         /**
          * Like {@link #MENTIONED}, but daylight saving time may also apply. Windows names regions by their standard time, as in

@@ -12,7 +12,7 @@ import sensornet.alarm.Notice.State;
 /**
  * The messages of one alarm or test, in order: raised, reminders, cleared.
  *
- * @param replaces the messages of the alarm that ended only because this worse alarm began; empty if there is none
+ * @param replaces the messages of the alarm that this one replaced, for example because the value got worse; empty if there is none
  * @param isForgotten whether the alarm ended so long ago that only reminders are left, written by a host that was partitioned at the time
  * @param withCopies this alarm's messages. For an open alarm that has a twin or is caused by a missing host, the list also has the messages
  *     of the other open alarms on the same subject, which are duplicates raised by other hosts
@@ -75,8 +75,8 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
     }
 
     /**
-     * Returns the steady time from which escalation delays count. It includes the wait of any replaced alarm, so that an alarm does not
-     * postpone its escalation by getting worse.
+     * Returns the steady time from which escalation delays count. It includes the wait of any unacknowledged alarm that this one replaced,
+     * so that an alarm does not postpone its escalation by getting worse.
      */
     long unansweredSince() {
         return first().since() - first().value().unansweredMs();

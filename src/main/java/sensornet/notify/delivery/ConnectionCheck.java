@@ -25,7 +25,7 @@ final class ConnectionCheck {
     private static final long DAY_MS = 86_400_000;
     private static final long RETRY_MS = 10_000;
     private static final long MAX_RETRY_MS = 60_000;
-    /** The longest backoff after a refusal. Servers ban an IP address that repeats a wrong password, and all hosts may share it. */
+    /** The longest backoff after {@code REFUSED}. Repeating a wrong password can get the hosts' shared IP address banned. */
     private static final long MAX_REFUSED_MS = 3_600_000;
     private static final int REFUSED_GROWTH = 6;
     private static final int MAX_TESTS = 1_000;
@@ -253,7 +253,7 @@ final class ConnectionCheck {
 
     /**
      * Returns edits that remove the fault {@code own}, and this channel's faults that match {@code isOver}. Faults with the same text as
-     * {@code own} are removed too, as they probably had the same cause. If not, their host's next attempt records them again.
+     * {@code own} are removed too, as they probably had the same cause. If one persists, its host's next attempt records it again.
      */
     private List<Edit> clearFaults(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)

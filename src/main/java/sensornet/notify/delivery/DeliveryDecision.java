@@ -79,7 +79,7 @@ record DeliveryDecision(Reason reason, long from) {
         if (delayMs == 0 || alarm.isTest()) {
             return false;
         }
-        // Skip the delay if the channel already knows of this alarm or the one it replaces. Otherwise a siren would pause.
+        // Skip the delay if the channel already knows of this alarm or the one it replaces, so that a siren does not pause.
         if (channel.wasNotified(alarm) || alarm.replaces().stream().anyMatch(channel::isSent)) {
             return false;
         }

@@ -215,7 +215,7 @@ public final class DeliveryState {
         return byAlarm;
     }
 
-    /** Returns the delay before the first channel in a rule's {@code to} list is notified, or 0 if no channel matches. */
+    /** Returns the shortest effective delay among the channels in a rule's {@code to} list, or 0 if no channel matches. */
     @Internal
     public long firstDelayMs(String to) {
         Routing.Route route = routing.route(to);

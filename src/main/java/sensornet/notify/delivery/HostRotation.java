@@ -18,8 +18,8 @@ final class HostRotation {
     Seen<Turn> turn;
 
     /**
-     * Returns the host that was given the turn, or else the longest running host, or null if no host is running. So the turn never moves
-     * away from a host that may be sending just because another host joins or fails.
+     * Returns the host that was given the turn, or else the longest running host, or null if no host is running. So a newly started host
+     * does not displace one that may be sending.
      */
     Seen<ChannelOffer> sender() {
         return hosts.stream().filter(h -> turn != null && h.host().equals(turn.value().host()) && h.clock() == turn.value().offer())
@@ -99,7 +99,7 @@ final class HostRotation {
         if (!isFailing()) {
             return Long.MIN_VALUE;
         }
-        // A turn's wait includes any pause that the service demanded. In that case, recompute the backoff alone.
+        // If the service demanded a pause, the turn's wait includes that pause, so recompute the backoff alone.
         Turn last = turn.value();
         return turn.since() + (last.holdMs() > 0 ? Turn.backoffMs(last.failures(), hosts.size()) : last.waitMs());
     }

@@ -29,7 +29,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
 final class LocalChannel {
     /** A burst of messages is over when no new message has become due for this long. */
     private static final long QUIET_MS = 1_000;
-    /** The longest wait for the end of a burst, and the shortest time between two messages to people. */
+    /** The longest wait for the end of a burst, and the pause before this host sends people the next batch of alarm messages. */
     private static final long BURST_MS = 5_000;
     private static final long MIN_REFUSED_MS = 10_000;
     private static final long MAX_REFUSED_MS = 3_600_000;
@@ -76,7 +76,7 @@ final class LocalChannel {
         return Math.max(holdEndsAt(channel), Math.max(notBefore, channel.rotation.backsOffUntil()));
     }
 
-    /** Returns when the host may try the message. After a refusal the wait grows with the message's age; a forbidden one is not retried. */
+    /** Returns when the host may try the message alone: never if it was forbidden. After a refusal, older messages wait longer. */
     private static long tryAt(Due message, ChannelState channel, Seen<ChannelOffer> self) {
         Seen<SendRecord> refusal = channel.refusal(message.notice(), self);
         if (refusal == null) {
@@ -204,8 +204,8 @@ final class LocalChannel {
     }
 
     /**
-     * Returns the reminders to add to a batch. A reminder to people lists every open alarm. Also, if a logger's backlog reveals a past
-     * alarm while the sensor has another alarm open, the all-clear gets a reminder so that the sensor does not appear to be fine.
+     * Returns the reminders to add to a batch. A reminder to people lists every alarm in {@code open}. Also, if a logger's backlog reveals
+     * a past alarm while the sensor has another alarm open, the all-clear gets a reminder so that the sensor does not look fine.
      */
     private List<Notice> stillOpen(List<Notice> batch, Supplier<Stream<Notice>> open) {
         boolean isRound = traits.isReadByPeople() && batch.stream().anyMatch(notice -> notice.state() == State.REMINDER);
@@ -234,8 +234,8 @@ final class LocalChannel {
     }
 
     /**
-     * Returns the keys of the batch and of earlier due messages on the same subjects, which all count as sent. Otherwise a refused message
-     * could be retried after a later one, and the last message received would not show the current state.
+     * Returns the keys of the batch and of earlier due messages on the same subjects, which all count as sent. This keeps a refused message
+     * from being retried after a later one, so the last message received shows the current state.
      */
     private static List<String> covered(List<Due> due, List<Due> batch) {
         // Compare keys, not records, so that the first alarm does not wait for the JVM to generate the records' hashCode methods.

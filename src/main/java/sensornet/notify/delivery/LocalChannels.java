@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import sensornet.internal.message.ChannelTraits;
 
-/** This host's channels: those from its options, which are fixed, and those of people, which change at run time. */
+/** This host's channels: the fixed ones from {@code --notify} and {@code --ping}, and those of people, which change at run time. */
 final class LocalChannels {
     private final TaskScheduler scheduler;
     private final Map<String, LocalChannel> options = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class LocalChannels {
         options.values().stream().filter(local -> traits.containsKey(local.spec.id())).forEach(scheduler::add);
     }
 
-    /** Returns the channels configured by this host's options, by channel id. */
+    /** Returns this host's {@code --notify} and {@code --ping} channels, by channel id. */
     Map<String, LocalChannel> options() {
         return options;
     }

@@ -29,7 +29,7 @@ final class MessageThrottle {
     private static final int SLOWER_IN_RESERVE = 4;
     private static final int MAX_SUBJECTS = 1_000;
 
-    /** The fraction of today's quota that is left, or 1 if the service has no quota. */
+    /** The fraction of today's ntfy quota that is left. It is 1 before the first query, and for other services. */
     double quotaLeft = 1;
     private long lastRound = Long.MIN_VALUE;
     /** The steady time at which each alarm was last seen acknowledged or snoozed, by id. Kept until its next message is sent. */

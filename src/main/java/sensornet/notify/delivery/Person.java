@@ -12,7 +12,7 @@ import sensornet.logbook.LogbookEvent;
 
 /**
  * The logbook entry of a person who gets alarms. The entry holds no secret: the person's topic is derived from the salt and the topic of
- * the <i>base channel</i>, an ntfy channel in the hosts' options.
+ * the <i>base channel</i>, an ntfy channel configured with {@code --notify}.
  *
  * <p>The salt is the entry's key. So if the same name is added on both sides of a network partition, both entries survive, and both phones
  * keep getting alarms.

@@ -12,14 +12,14 @@ import sensornet.logbook.Roster;
 
 /**
  * The channel of a {@link Person}. It is not listed in any {@link ChannelOffer} in the logbook; each host derives which hosts can send on
- * it. Otherwise a failed host's offer would keep a removed person for seven days.
+ * it. If it were listed, a failed host's offer would keep a removed person for seven days.
  */
 record PersonChannel(Person person, ChannelOffer.Entry entry) {
     /**
      * Returns a channel for each person. A channel counts as new after each change to the person's entry, so that a person whose delay is
      * removed does not get last week's summaries.
      *
-     * @param offers the hosts' offers, whose ids take precedence: if an option is also called Anna, the person's channel is {@code Anna#2}
+     * @param offers the hosts' offers. If one has a {@code --notify} channel called Anna, the person Anna gets the id {@code Anna#2}
      */
     static List<PersonChannel> of(List<Seen<Person>> people, List<Seen<ChannelOffer>> offers) {
         Set<String> taken = new HashSet<>();

@@ -10,7 +10,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * The latest button tap on a phone, which confirms that the phone receives its channel's messages.
+ * The latest button tap that confirms that a phone receives its channel's alarms. Taps on Status and Checked do not count.
  *
  * @param target the hash of the channel's destination, so a new topic starts unconfirmed
  * @param at the time of the tap in milliseconds since 1970, by the server's clock

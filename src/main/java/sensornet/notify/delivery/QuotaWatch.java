@@ -10,8 +10,7 @@ import sensornet.notify.delivery.Delivery.Send;
 
 /**
  * Asks an ntfy server how much of the daily quota of messages is left, so that {@link MessageThrottle} can keep room for alarms. It asks
- * after each message. While less than half is left it also asks every ten minutes, since only the server's answer shows that a new day has
- * filled the quota again.
+ * after each message. While less than half is left it also asks every ten minutes, to notice when the quota resets.
  */
 final class QuotaWatch {
     private static final long POLL_MS = 600_000;

@@ -12,7 +12,7 @@ import sensornet.logbook.LogbookEvent;
  *
  * @param offer the logical clock of the host's {@link ChannelOffer}. A new offer ends the fault, since a restart may have fixed the URL
  * @param isRefusal whether the service rejected the request, so that waiting will not help
- * @param isFoundByCheck whether a connection check found the fault, so that a later check can clear it. Otherwise only a message can
+ * @param isFoundByCheck whether a connection check found the fault. Only then does a successful check on the same host clear it
  * @param test the id of the test that failed, or empty
  */
 record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isFoundByCheck, String test) {

@@ -6,7 +6,7 @@ import sensornet.internal.message.ServiceAnswer;
  * The result of one request to a notification service.
  *
  * @param problem the error, or empty on success. It is one line without secrets, since it is written to the logbook
- * @param retryAfterMs how long the service asks all hosts to wait
+ * @param retryAfterMs how long the service asks all hosts to wait. A successful connection check may use it to request an early recheck
  * @param answer data from the response that is needed later, or null
  */
 public record SendResult(Verdict verdict, String problem, long retryAfterMs, ServiceAnswer answer) {

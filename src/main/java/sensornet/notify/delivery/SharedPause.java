@@ -6,8 +6,8 @@ import sensornet.base.BoundedMap;
 
 /**
  * Shares ntfy's rate limit, which applies per IP address, among the topics of one server. When the server pauses one topic, all people on
- * the same base channel (see {@link Person}) wait, and then try one at a time. Otherwise a dozen people's channels would take every free
- * request from the owner's channel, and their rejected attempts would get the address banned.
+ * the same base channel (see {@link Person}) wait, and then try one at a time. Without this, a dozen people's channels would take every
+ * free request from the owner's channel, and their rejected attempts would get the address banned.
  */
 final class SharedPause {
     /** The time that twelve people's channels need to try their alarms in turn. Their background requests wait this much longer. */

@@ -24,8 +24,8 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * Schedules this host's background requests: those of each {@link BackgroundTask}, connection checks, and quota queries.
  *
  * <p>Hosts take turns at a task as they do at a channel, but each task has its own {@link Turn}. So if a daily summary fails, only that
- * task's turn moves on or pauses, and no alarm is delayed. A host of release 0.3.0 has no background tasks, so it never gets a task's turn,
- * though it may have the turn for alarms.
+ * task's turn moves on or pauses, and alarms are not delayed, except by a {@link SharedPause}. A host of release 0.3.0 has no background
+ * tasks, so it never gets a task's turn, though it may have the turn for alarms.
  */
 final class TaskScheduler {
     private static final String TURN = "notify.turn";
@@ -274,7 +274,7 @@ final class TaskScheduler {
     /** Handles the result of any request. That includes alarms, which update the faults and may start a Pushover emergency. */
     void finished(Send send, SendResult result, long now) {
         ConnectionCheck check = checks.get(send.channel().id());
-        if (check != null) { // If a full logbook rejects these edits, the next attempt writes them.
+        if (check != null) { // If a full logbook rejects these edits, the next attempt updates the faults.
             boolean isCheck = send.errand() instanceof Errand.Prove;
             append(isCheck ? check.finished(result, offer, now) : check.observe(send, result, offer, now));
             Optional.ofNullable(peopleChecks.get(send.channel().id())).ifPresent(person -> person.observe(result, isCheck, now));
