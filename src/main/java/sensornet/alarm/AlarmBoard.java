@@ -96,7 +96,8 @@ public record AlarmBoard(List<Listed> rules, List<Open> alarms, List<Snooze> sno
     }
 
     /**
-     * A monitored sensor that has missed three readings, whether or not it has raised an alarm yet.
+     * A monitored sensor that has missed three readings or, if a {@code silent} rule sets its silence limit, has exceeded that limit. It
+     * may not have raised an alarm yet.
      *
      * @param hasOtherProbe whether another probe of the sensor still reports
      */

@@ -7,7 +7,7 @@ import java.util.Objects;
  *
  * @param rule the rule's text; for a built-in alarm, the quantity that is no longer being reported, or an empty string
  * @param sensor the sensor's name, so that an alarm continues when the sensor gets a new id
- * @param host the host or, if only one of a sensor's two probes is silent, the silent probe
+ * @param host the host or, for the silence alarm of a probe in a redundant pair, that probe's id
  */
 record AlarmKey(Alarm.Kind kind, String rule, String sensor, String host) {
     static AlarmKey of(Alarm.Source source, SensorNames names) {

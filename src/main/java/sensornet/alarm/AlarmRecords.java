@@ -22,8 +22,8 @@ public final class AlarmRecords {
      * One alarm from its beginning to its end. Times are milliseconds since 1970.
      *
      * @param alarm the alarm as it was raised
-     * @param raised when the alarm was raised, or 0 if its message was held back until the problem was over
-     * @param ending the alarm as it cleared, with its worst value and its total duration in {@code lastedMs}; null while it is open
+     * @param raised when the alarm was raised, or 0 if it was not, as for an alarm that was acknowledged while a snooze held it back
+     * @param ending the alarm as it cleared, with its worst value and its total duration in {@code lastedMs}; null if it has not cleared
      * @param outage a description of the network outage that caused the alarm; empty if there was none, or if {@link AlarmRecords#outlines}
      *     did not read the alarm in full
      */
@@ -41,7 +41,7 @@ public final class AlarmRecords {
     private AlarmRecords() {
     }
 
-    /** Returns the current rules, in the order in which they were added. */
+    /** Returns the current rules, in the order in which they were added or last edited. */
     public static List<Rule> rules(Logbook logbook) {
         return rules(logbook.all(AlarmBook.RULE));
     }

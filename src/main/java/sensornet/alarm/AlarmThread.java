@@ -116,8 +116,8 @@ public final class AlarmThread implements Follower, AutoCloseable {
     }
 
     /**
-     * Passes all buffered readings to the watcher while taking its lock only once. Otherwise each reading could wait behind a slow request,
-     * and healthy sensors would look silent.
+     * Passes all buffered readings to the watcher while taking its lock only once. If each reading took the lock, each could wait behind a
+     * slow request, and healthy sensors would look silent.
      */
     private void handOver() {
         if (!waiting.isEmpty()) {

@@ -25,7 +25,7 @@ import sensornet.logbook.Roster;
 
 /**
  * The alarm engine, which runs on every member of the group. All members follow the readings and the logbook, so they detect the same
- * alarms, and a takeover needs no state transfer. Only one member, called the watcher, writes the alarms to the logbook; see
+ * alarms, and a takeover needs no state transfer. Normally only one member, called the watcher, writes the alarms to the logbook; see
  * {@link StandbyWatcher} for the others.
  *
  * <p>Not thread-safe, except where a method says so.
@@ -319,7 +319,7 @@ public final class AlarmWatcher {
         return rules;
     }
 
-    /** Returns whether logbook events of this kind can affect the watcher's decisions. */
+    /** Returns whether a logbook event of this kind should trigger a step. The caller must detect changes to sensor names separately. */
     public static boolean dependsOn(String kind) {
         return kind.startsWith("alarm.") || kind.startsWith("host.")
                 || List.of(AlarmBook.RULE, AlarmBook.RETIRED, AlarmBook.CHANNELS).contains(kind);

@@ -52,7 +52,7 @@ final class Assessment {
     final TemperatureScale scale;
     final ZoneId zone;
     final Map<AlarmKey, Alarm> alarms = new LinkedHashMap<>();
-    /** The open alarms whose problem this assessment did not detect, by id. Each is updated with its sensor's newest value. */
+    /** The open limit alarms whose problem this assessment did not detect, by id. Each is updated with its sensor's newest value. */
     final Map<String, Alarm> unsettled = new HashMap<>();
     final Map<AlarmKey, Renewal> reraising = new LinkedHashMap<>();
     /** The open alarms that are ending, by alarm id. */
@@ -251,7 +251,7 @@ final class Assessment {
     }
 
     void found(Alarm alarm) {
-        if (!hasLeftItsRule(alarm.source())) { // Otherwise the alarm would be raised and ended in a tight loop.
+        if (!hasLeftItsRule(alarm.source())) { // Without this check, the alarm would be raised and ended in a tight loop.
             alarms.putIfAbsent(key(alarm), alarm);
         }
     }

@@ -39,8 +39,8 @@ record DefrostProgress(List<Run> runs, long began) {
             if (run.worst().side() != Side.WITHIN) {
                 settles = isFirstDisturbance ? run.to() + SETTLED_MS : Math.max(settles, run.to() + SETTLED_MS);
             } else if (wereAllSilent || (isFirstDisturbance && endsSilence(run))) {
-                // If other probes kept reporting, a probe's return from silence may start the two-hour wait but not restart it. Otherwise a
-                // loose cable would restart the wait again and again.
+                // If other probes kept reporting, a probe's return from silence may start the two-hour wait but not restart it. This keeps
+                // a loose cable from restarting the wait again and again.
                 settles = run.from() + SETTLED_MS;
             }
             liveUntil = Math.max(liveUntil, run.to());

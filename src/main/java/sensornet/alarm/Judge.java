@@ -196,7 +196,7 @@ final class Judge {
      * reported as an unknown episode that ends at the steady time {@code until}.
      *
      * <p>Exception: if bad values are regularly more than {@code limitMs} apart, as in a logger's backlog, each one holds for the whole
-     * pause. Otherwise a short silence limit would hide a thaw.
+     * pause. Without this exception, a short silence limit would hide a thaw.
      */
     private void carryForward(long ms, long limitMs, long until) {
         long silent = ms > limitMs ? rule.due(previous.heard(), limitMs, epoch) : Now.NEVER;

@@ -32,7 +32,7 @@ final class LimitSearch {
     private static final double PEAK_SHARE = 0.75;
     /** The longest excursion, in minutes, that counts as a usual peak. No suggested delay would safely outlast a longer one. */
     private static final long LONGEST_PEAK_MIN = 90;
-    /** Minutes added to the minimum delay if the history is short and may lack a defrost. Real defrosts took up to 62 minutes. */
+    /** Minutes added to the minimum delay if the history is short and may lack a defrost, which can last over an hour. */
     private static final long UNSEEN_PEAK_MIN = 30;
     private static final long MAX_DEGREES = 1_000_000;
 

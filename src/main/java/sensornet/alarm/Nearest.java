@@ -9,7 +9,7 @@ public final class Nearest {
     private Nearest() {
     }
 
-    /** Returns the name with the smallest edit distance, however large. Ignores case and {@code *} wildcards. */
+    /** Returns the closest name by edit distance, however far. Ignores case and {@code *}, and favours names containing the text. */
     public static Optional<String> of(String typed, Collection<String> names) {
         return NearestWord.of(typed, names);
     }

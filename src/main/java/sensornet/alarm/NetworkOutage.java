@@ -7,8 +7,8 @@ import java.util.function.Function;
 import sensornet.base.Internal;
 
 /**
- * A network partition between running hosts, as described by one of its alarms. With three hosts, a partition causes up to six alarms, but
- * users should read about it only once.
+ * A network partition between running hosts, as described by one of its alarms. Three hosts that each report the other two as missing raise
+ * six alarms, but users should read about the partition only once.
  *
  * @param since when the alarm began; like {@code until}, in milliseconds since 1970
  * @param sentence the description of the partition, or empty if the alarm was not caused by one

@@ -87,10 +87,7 @@ public record Notice(String alarm, State state, long number, String rule, String
         this(alarm, state, number, rule, sensor, host, value, since, text, to, late, unresolved, waitMs, unansweredMs, NoticeDetails.NONE);
     }
 
-    /**
-     * Returns the message for {@code alarm test}. Every channel gets it at once, even a channel with an escalation delay. Each test needs a
-     * new {@code id}.
-     */
+    /** Returns a test message for all channels. Escalation delays do not apply to it. Each test needs a new {@code id}. */
     public static Notice test(String id, long now, String text) {
         return new Notice(id, State.TEST, 0, "", "", "", null, now, text, "");
     }

@@ -8,7 +8,7 @@ import sensornet.logbook.LogbookEvent;
 
 /**
  * A probe's membership in a redundant pair. It is stored in the probe's {@link SensorMetadata}, so it is the same on every host and
- * survives a restart. Only {@link PairChanges} changes it.
+ * survives a restart. {@link PairChanges} changes it, and {@link WatchList} normally deletes it once the probe is no longer monitored.
  *
  * @param lastTime for a probe that was given up, the timestamp of its last reading, on its own clock; newer readings reinstate the probe.
  *     The timestamp is kept when the probe is expected again, so that alarms ignore its old values

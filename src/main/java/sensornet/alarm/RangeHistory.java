@@ -51,7 +51,7 @@ final class RangeHistory {
     private final boolean trustsSensorClock;
     private boolean lacksRows;
 
-    /** Replays the series from {@code since} on. Unreadable rows count as silence, which can only end a defrost sooner. */
+    /** Replays the series from {@code since} on. Unreadable rows count as silence. */
     RangeHistory(WatchedSeries series, long since, SeriesReader reader, Now now) {
         long limitMs = series.validForMs(now);
         rules = series.rules();

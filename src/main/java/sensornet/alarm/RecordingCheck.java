@@ -93,7 +93,7 @@ final class RecordingCheck {
 
     /**
      * Adds the alarm. Its id includes the start time, to distinguish two outages with no reading in between. The time is rounded so that
-     * members agree on the id.
+     * members usually agree on the id.
      */
     private void found(Assessment result, Alarm.Kind kind, long since, String why) {
         result.found(result.alarm(Alarm.Source.builtIn(kind, RULE, ""),

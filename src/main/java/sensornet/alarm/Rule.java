@@ -21,7 +21,10 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     public static final String ANY = "";
     public static final String TEMPERATURE = "temperature_c";
     private static final long MAX_CLEARING_MS = 5 * 60_000;
-    /** Bounds in °C on a temperature's {@link #step}, the change that counts as clearly worse: 5 suits a freezer, and 2 a fridge. */
+    /**
+     * Bounds in °C on a temperature's {@link #step}, the change that counts as clearly worse: 5 suits a freezer, and 2 a fridge. The
+     * minimum does not apply to a range such as {@code outside 36..38}.
+     */
     private static final double MAX_STEP_C = 5;
     private static final double MIN_STEP_C = 2;
     /** The sorting {@link #weight} of limits that are not temperatures. Both are negative, so that every temperature ranks higher. */
@@ -189,7 +192,7 @@ public record Rule(String text, Selector subject, String quantity, Condition con
         return condition instanceof Condition.Limits && namesQuantity() && !(subject.isPattern() && quantity.equals(TEMPERATURE));
     }
 
-    /** Returns whether the two rules are equivalent, however they are spelled. */
+    /** Returns whether the two rules are equivalent. Their spelling may differ, except for the subject and the list of channels. */
     public boolean means(Rule other) {
         return subject.text().equals(other.subject.text())
                 && equals(new Rule(text, subject, other.quantity, other.condition, other.forMs, other.during, other.channel));

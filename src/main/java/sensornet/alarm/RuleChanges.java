@@ -49,7 +49,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
 
     /**
      * Returns whether {@code rule} should replace the equivalent existing rule {@code same}. For example,
-     * {@code fridge temperature above 8} replaces {@code fridge above 8}, which is ambiguous if the sensor has several temperatures.
+     * {@code fridge temperature above 8} replaces {@code fridge above 8} in an edit, or if the sensor has several temperatures.
      *
      * @param old the rule that the user is editing, or null if the user is adding a rule
      */
@@ -159,7 +159,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         }
         Rule typed = RuleParser.parse(which);
         Rule wanted = rules.stream().anyMatch(typed::means) ? typed : subjects.withWholeName(typed);
-        // Match the rules as they were written first, and otherwise under their sensors' current names.
+        // Match the rules as they were written. If none matches, try them under their sensors' current names.
         boolean isWritten = rules.stream().anyMatch(wanted::means);
         List<Rule> chosen = rules.stream().filter(rule -> wanted.means(isWritten ? rule : shown(rule))).toList();
         if (chosen.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds rules by the name or id that they select. Without it, each rename would match every sensor against every rule. */
+/** Finds rules by the name or id that they select, so that a rename need not match every sensor against every rule. */
 final class RuleIndex {
     private final List<Rule> patterns = new ArrayList<>();
     private final Map<String, List<Rule>> byNameOrId = new HashMap<>();

@@ -18,7 +18,7 @@ public interface SensorNames {
         return id;
     }
 
-    /** Whether any sensor has been given that name. */
+    /** Returns whether the text is an assigned sensor name, or the id of a probe that has such a name. */
     default boolean isName(String name) {
         return false;
     }
@@ -41,7 +41,7 @@ public interface SensorNames {
         return false;
     }
 
-    /** A retired probe matches no rule, even if a probe that is in service shares its name. */
+    /** Returns whether the probe is retired. It then matches no rule, even if a probe that is in service shares its name. */
     @Internal
     default boolean isRetired(String id) {
         return false;
@@ -85,8 +85,8 @@ public interface SensorNames {
     }
 
     /**
-     * Returns whether the selector matches this probe's sensor, by its name or by any of its ids. A rule's selector keeps matching after
-     * the sensor is renamed, unless another sensor takes the old name. A retired probe never matches.
+     * Returns whether the selector matches this probe's sensor, by name or by any id. A rule's selector still matches after a rename,
+     * unless another sensor takes the old name. A retired probe never matches, and a pattern skips hidden sensors.
      */
     default boolean selects(Selector selector, String id) {
         return !isRetired(id) && selectsEvenIfRetired(selector, id);

@@ -17,8 +17,8 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
     /**
      * A series whose newest value is beyond a rule's limit.
      *
-     * @param raiseAt the steady time at which the alarm is due, or {@link Now#NEVER} if that time is unknown or the rule's "during" hours
-     *     end first
+     * @param raiseAt the steady time at which the alarm is due, or {@link Now#NEVER} if that time is unknown or the rule's "during" window
+     *     is always shorter than the delay
      */
     private record PastLimit(WatchedSeries series, Rule rule, long since, long raiseAt) {
         double weight() {

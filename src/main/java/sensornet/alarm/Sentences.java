@@ -119,7 +119,7 @@ public final class Sentences {
         return state(value, rule.quantity()).orElseGet(() -> "at " + reading(value, rule, scale));
     }
 
-    /** Formats a rounded value, but keeps more digits if it would equal the limit: "at -15 °C, above -15 °C" looks wrong. */
+    /** Formats a rounded value, with more digits if rounding would make it equal the limit, as in "at -15 °C, above -15 °C". */
     private static String reading(double value, Rule rule, TemperatureScale scale) {
         ColumnMeaning meaning = ColumnMeaning.of(rule.quantity());
         String rounded = meaning.reading(value, scale);

@@ -30,7 +30,7 @@ final class SeriesReader {
     private static final long MIN_LEARN_ROWS = 1_000;
 
     final Lookback lookback;
-    /** The series that wait for {@link #learn} to read a week of history, each with the mean time between its rows in ms. */
+    /** The series whose history {@link #learn} has yet to read, each with the mean time between its rows in ms. */
     private final Map<WatchedSeries, Long> unlearned = new LinkedHashMap<>();
     /**
      * The failed read to retry, by probe id. The peer does not check old rows at startup, so a damaged file is often first noticed here.

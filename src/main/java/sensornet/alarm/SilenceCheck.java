@@ -134,7 +134,7 @@ final class SilenceCheck {
         result.whenDue(Math.max(due, series.lastSign().countsFrom()), () -> restartWait.whenOver(series, due, limitMs, action));
     }
 
-    /** Returns whether the probe was retired together with its host. A probe that has reported since then is back in service. */
+    /** Returns whether the probe was retired with its host, and has not reported since, except while the host was being switched off. */
     boolean isRetired(WatchedId id) {
         LogbookEntry<String> retired = result.book.retired.get(id.host());
         if (retired == null || presence.isMember(id.host())) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The time spans of one series that may contain an unreported excursion, and so must be read again from the history. */
 final class SpansToRecheck {
-    /** How long a host that does not raise alarms keeps a span, in case it must take over from the host that does. */
+    /** How long a standby host keeps a span, in case it must take over from the host that raises alarms. */
     private static final long KEPT_MS = 3 * Alarm.FLAPPING_MS;
     /** The longest wait for an upload to finish. After this time, its rows are evaluated even if more keep arriving. */
     private static final long MAX_WAIT_MS = Spans.MINUTE;

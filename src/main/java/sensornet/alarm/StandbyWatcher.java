@@ -17,7 +17,7 @@ import sensornet.logbook.Roster;
  * Lets this member take over if the watcher, the member responsible for raising alarms, is running but raises none. Every member computes
  * which alarms are due. If a due alarm is still missing from the logbook after a minute or more, a standby member writes it.
  *
- * <p>The wait restarts for each message. Otherwise two members that disagree could raise and end an alarm in a tight loop.
+ * <p>The wait restarts for each message, so that two members that disagree cannot raise and end an alarm in a tight loop.
  */
 final class StandbyWatcher {
     private final DegradedHosts degraded;

@@ -257,7 +257,7 @@ final class WatchedId {
         return series.stream().anyMatch(own -> own.isAlive(now));
     }
 
-    /** Returns whether the probe has reported since the last change to any name or rule. */
+    /** Returns whether the probe has reported since the last change to any sensor rule or to the catalog, such as a name or note. */
     boolean isHeardSinceNaming() {
         return heard >= sensor.rulesSince;
     }

@@ -305,7 +305,7 @@ final class WatchedSeries {
         return lastSign() != null && owner.sensor().expects(this);
     }
 
-    /** Returns whether the series is shown as silent. All displays use this test; the silence alarm may come later. */
+    /** Returns whether the series has been silent long enough to be shown as silent. The silence alarm may come later. */
     boolean isQuiet(Now now) {
         return isExpected() && now.steady() - lastSign().heard() > quietMs(now);
     }

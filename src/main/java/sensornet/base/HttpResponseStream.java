@@ -127,7 +127,7 @@ public final class HttpResponseStream extends InputStream {
         return buffer.hasEnded ? new EOFException(CLOSED) : new IOException("a chunk of its answer has no size");
     }
 
-    /** Also counts the next chunk and the socket's bytes, which the library ignores. Otherwise a bridge would commit after each chunk. */
+    /** Also counts the next chunk and the socket's bytes, which the library ignores, so that a bridge need not commit each chunk. */
     @Override
     public int available() throws IOException {
         int separatorBytes = body instanceof ChunkedInputStream ? MIN_CHUNK_SEPARATOR_BYTES : 0;

@@ -71,7 +71,7 @@ public final class SensorProbes {
         return catalog.logbook().map(logbook -> Pairing.of(logbook, probe.id())).orElse(Pairing.NONE);
     }
 
-    /** Returns the probe's label as alarms show it: "Freezer 1 (lab2)" if the sensor has several probes, otherwise "Freezer 1". */
+    /** Returns the probe's label for lists: "Freezer 1 (lab2)" if the sensor has several probes, otherwise "Freezer 1". */
     public static String label(String sensor, String id, int probes) {
         return probes > 1 ? sensor + " (" + id + ")" : sensor;
     }

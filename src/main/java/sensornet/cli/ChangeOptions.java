@@ -138,7 +138,7 @@ public final class ChangeOptions {
                         + running.stream().map(p -> p.access().page()).toList() + "): give the matching --data-dir, or leave --peer out"));
     }
 
-    /** Selects a local peer by group and broadcast port. An omitted option's default applies only if several groups would match. */
+    /** Selects a local peer by --group and --broadcast-port. Their defaults apply only if peers of several groups would match. */
     private static Local byGroup(List<Local> running, ParseResult line) throws UsageException, IOException {
         String group = PeerOptions.group(line);
         int port = PeerOptions.broadcastPort(line);

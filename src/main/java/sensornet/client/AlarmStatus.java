@@ -10,7 +10,7 @@ import sensornet.internal.health.Finding;
  *
  * @param limits the temperature threshold rules that apply at all hours and to all channels
  * @param findings the response's alarms and problems, for use with an older peer that has no {@code /findings}
- * @param isUrgent whether an alarm awaits acknowledgement, or a serious problem keeps alarms from being delivered
+ * @param isUrgent whether an alarm awaits acknowledgement, or a serious problem may keep alarms from being raised or delivered
  */
 @Internal
 public record AlarmStatus(List<LimitRule> limits, List<Channel> channels, List<Finding> findings, boolean isUrgent,

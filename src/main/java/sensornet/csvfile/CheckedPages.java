@@ -45,7 +45,7 @@ final class CheckedPages implements PageSums.Source {
     }
 
     /**
-     * Reads, verifies and caches the pages that hold the requested bytes. Returns false at the end of the file. Retries if a merge
+     * Reads, verifies and caches the pages that hold the requested bytes. Returns false at the end of the file. Retries if the store
      * truncated the file during the read, since a mismatch then does not indicate damage.
      */
     private boolean load(long at, int wanted) throws IOException {

@@ -102,8 +102,8 @@ final class Dispatcher {
         Map<String, List<UndoneImports.Rows>> newlyUndone = new HashMap<>();
         now.bySensor().forEach((sensor, all) -> all.stream().filter(rows -> !undone.of(sensor).contains(rows))
                 .forEach(rows -> newlyUndone.computeIfAbsent(sensor, id -> new ArrayList<>()).add(rows)));
-        // Notify the followers before the release, which stops rows from counting as imported. Otherwise a follower that began to read the
-        // files before the undo would mistake the undone rows for measured readings.
+        // Notify the followers before the release, which stops rows from counting as imported. In the opposite order, a follower that began
+        // to read the files before the undo would mistake the undone rows for measured readings.
         newlyUndone.forEach((sensor, rows) -> forEachFollower(follower -> follower.undone(sensor, track(sensor).mayShow(rows))));
         undos.release(now);
         newlyUndone.forEach((sensor, rows) -> {

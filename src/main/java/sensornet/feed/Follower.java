@@ -1,8 +1,8 @@
 package sensornet.feed;
 
 /**
- * A listener for the committed readings of the replicated log. All calls come from the {@code feed} thread, one at a time and outside the
- * protocol's monitor. A slow follower delays the other followers, but never the recording of readings.
+ * A listener for the committed readings of the replicated log. Calls come one at a time and outside the protocol's monitor, on the
+ * {@code feed} thread once the feed has started. A slow follower delays the other followers, but never the recording of readings.
  */
 public interface Follower {
     /**

@@ -20,8 +20,8 @@ public final class DiskFindings {
     private final BooleanSupplier isSlow;
     private final LongSupplier nanos;
     /**
-     * When each damage message was last reported, on the {@link #nanos} clock. The few distinct messages are tracked separately, so that
-     * minor damage cannot hide a data loss. Guarded by {@code this}.
+     * When {@link #onDamage} last received each message, on the {@link #nanos} clock. The few distinct messages are tracked separately, so
+     * that minor damage cannot hide a data loss. Guarded by {@code this}.
      */
     private final Map<String, Long> damages = new LinkedHashMap<>();
 

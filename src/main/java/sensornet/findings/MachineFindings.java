@@ -12,7 +12,7 @@ import java.util.Optional;
 import sensornet.base.Internal;
 import sensornet.internal.health.Finding;
 
-/** Checks the computer's clock, power supply and backups. Used by a running peer, and by {@code doctor} even if no peer is running. */
+/** Checks the computer's clock, power supply and backups. {@code doctor} checks the clock and power even if no peer is running. */
 @Internal
 public final class MachineFindings {
     private static final Duration MAX_BACKUP_AGE = Duration.ofDays(3);
@@ -44,7 +44,7 @@ public final class MachineFindings {
         }
         long succeeded = root.resolve("var/lib/sensornet-backup/succeeded").toFile().lastModified(); // This is 0 if the file is missing.
         Instant last = Instant.ofEpochMilli(succeeded);
-        // Use the absolute age. Otherwise a success dated years ahead by a wrong clock would hide every failure until that date.
+        // Use the absolute age, so that a success dated years ahead by a wrong clock does not hide every failure until that date.
         if (succeeded != 0 && Duration.between(last, now).abs().compareTo(MAX_BACKUP_AGE) < 0) {
             return Optional.empty();
         }

@@ -7,7 +7,7 @@ import sensornet.base.Internal;
 
 /**
  * Explains why this host has not found another host, and says what to do. The diagnosis uses the network error counters that rose in the
- * last 30 seconds. For example, refused handshakes mean that the hosts have different keys. Thread-safe.
+ * last 30 seconds. For example, rejected TLS handshakes suggest that the hosts have different keys. Thread-safe.
  */
 @Internal
 public final class Meeting {

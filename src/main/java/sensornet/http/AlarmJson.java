@@ -98,7 +98,7 @@ final class AlarmJson {
         try {
             return scale == TemperatureScale.C ? text : RuleParser.parse(text, TemperatureScale.C).text();
         } catch (RuleException e) {
-            return text; // Adding units makes the rule too long, so sending it back will be rejected rather than misread.
+            return text; // With units, this rule is too long. If it is sent back, it is rejected rather than misread.
         }
     }
 

@@ -21,7 +21,7 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 
-/** Gives {@link AlarmRoutes} access to a running peer's alarms. Thread-safe; each call may block for a bounded time. */
+/** Gives {@link AlarmRoutes} access to a running peer's alarms. Thread-safe; a call may wait for the alarm thread or the disk. */
 public interface AlarmService {
     /** A change that a user has requested, such as a new rule or an acknowledgement. */
     @FunctionalInterface
@@ -39,7 +39,7 @@ public interface AlarmService {
     /**
      * Returns up to {@code most} of the latest alarms, oldest first.
      *
-     * @param sensor a sensor id to filter by, or null for all alarms
+     * @param sensor an id that selects the alarms of all of its sensor's probes, or null for all alarms
      */
     List<AlarmRecords.PastAlarm> history(String sensor, int most);
 
@@ -89,7 +89,7 @@ public interface AlarmService {
         return Map.of();
     }
 
-    /** Returns each monitored probe's role by id, or an empty map while this host cannot evaluate rules. */
+    /** Returns the role of each monitored probe that has reported, by id. The map is empty while this host cannot evaluate rules. */
     @Internal
     default Map<String, ProbeRole> roles() {
         return Map.of();

@@ -106,7 +106,7 @@ public final class CatalogRoutes {
         return response(CheckedChange.apply(logbook, catalog, alarms::coverage, request.author(), change).awaitResponse());
     }
 
-    @SuppressWarnings("deprecation") // Without alarms there is no coverage to compare, so CatalogDesk must warn by itself.
+    @SuppressWarnings("deprecation") // Without an alarm service there is no coverage to compare, so CatalogDesk must warn by itself.
     private CatalogDesk.Decision decide(ChangeRequest request, Request action) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
         Set<String> recorded = RecordedSensors.lastHeard(sensors, history).keySet();
@@ -148,7 +148,7 @@ public final class CatalogRoutes {
         Answers.json(exchange, json.endObject().toString());
     }
 
-    /** Returns the time of the id's first reading, or 0 on an error or timeout. A timeout implies a long file, so the id is not new. */
+    /** Returns the time of the id's first reading. Returns 0 on an error or timeout, so that the id is not suggested as a successor. */
     private long firstHeard(String id, long deadline) {
         try {
             return history.earliest(id, 0, deadline);

@@ -118,7 +118,7 @@ final class PeopleRoutes {
 
     /** Sends a person a test message. An ntfy server with accounts may accept the owner's topic but refuse this topic or its buttons. */
     private String test(ChangeRequest request) throws IOException {
-        // This call refuses an unknown person. Otherwise the test would go to other people's phones.
+        // This call refuses an unknown person, whose test would go to other people's phones.
         String name = desk.show(request.text("name")).name();
         // Ping channels also get every test, but their receipts say nothing about this person's phone.
         List<Receipt> receipts = alarms.test(request.author(), name).stream()

@@ -1,2 +1,2 @@
-/** A small JSON reader and writer, for everything that a peer reports about itself. Start with {@link sensornet.json.JsonReader}. */
+/** A small JSON reader and writer, for the HTTP API, device messages and imports. Start with {@link sensornet.json.JsonReader}. */
 package sensornet.json;

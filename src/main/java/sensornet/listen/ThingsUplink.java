@@ -61,7 +61,7 @@ record ThingsUplink(String sensor, String json, String normalized) {
         for (Object item : payload instanceof List<?> list ? list : Collections.singletonList(payload)) {
             if (item instanceof Map<?, ?> values) {
                 Map<Object, Object> members = new LinkedHashMap<>(values);
-                members.put("received_at", received); // The parser prefers the device's own timestamp, if there is one.
+                members.put("received_at", received); // The parser prefers a device's "time" or "timestamp", but not its "epoch".
                 lines.add(toJson(members));
             }
         }

@@ -29,8 +29,8 @@ import sensornet.sensor.text.TextReadings.BadLine;
 
 /**
  * Parses request content with the same parsers as the {@code follow} source. Except in {@link #influx}, one bad line rejects the whole
- * request with a {@link Rejection}, so that the sender knows what was recorded. Requests are parsed one at a time, which also bounds memory
- * use.
+ * request with a {@link Rejection}, so that the sender knows what was recorded. Each port's requests are parsed one at a time, which also
+ * bounds memory use.
  */
 final class UploadParser {
     private static final Logger LOG = LoggerFactory.getLogger(UploadParser.class);
@@ -237,7 +237,7 @@ final class UploadParser {
                 .collect(Collectors.joining("; ")) + (bad.size() > SHOWN_BAD_LINES ? "; and more" : "");
     }
 
-    /** Resets {@code dedup} after a failed request. Otherwise it would drop that request's readings when they are sent again. */
+    /** Resets {@code dedup} after a failed request, so that the request's readings are not dropped when they are sent again. */
     void forgetRepeats() {
         if (dropsRepeats) {
             synchronized (this) {

@@ -84,7 +84,7 @@ final class Exchange {
         return complete || givenUp;
     }
 
-    /** Returns whether this peer has received all events that the partner, and the peers it relays for, held when the view began. */
+    /** Returns whether this peer has received the partner's whole log, as it was once the partner had stopped waiting for others. */
     boolean isComplete() {
         return complete;
     }

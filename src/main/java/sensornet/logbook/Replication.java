@@ -74,7 +74,7 @@ public final class Replication implements ViewListener {
         return roster;
     }
 
-    /** Returns the ids of partners whose exchange is stuck, plus this peer's id if it has partners but the full logbook of none. */
+    /** Returns the ids of partners whose exchange is stuck, plus this peer's id while it still awaits its first complete exchange. */
     public List<String> lagging() {
         boolean isBehind = !exchanges.isEmpty() && allExchanges().noneMatch(Exchange::isComplete);
         return Stream.concat(exchanges.entrySet().stream().filter(each -> each.getValue().isStuck()).map(each -> each.getKey().id()),

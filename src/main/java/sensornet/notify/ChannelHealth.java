@@ -17,12 +17,12 @@ import sensornet.notify.delivery.SendProblem;
  * @param afterMs the escalation delay, or 0 if there is none
  * @param hosts the members of the current view that have the channel
  * @param waiting the number of messages that are due but not sent yet
- * @param problem why the last attempt failed, or empty if it did not fail
- * @param broken whether waiting will not help: the service refuses, or no running host has the channel
+ * @param problem why the channel or one of its background tasks is failing, or empty
+ * @param broken whether the service refuses or demands a pause of ten minutes or more, or no running host has the channel
  * @param darkMs the channel's {@code dark=} delay, or 0 if there is none
  * @param faults the error of each host that cannot send on this channel
  * @param isBeingChecked whether the channel has only just begun to fail, and neither a test nor a waiting message depends on it
- * @param person the person's name if the channel belongs to a person in the logbook; empty if it comes from an option
+ * @param person the person's name if the channel belongs to a person in the logbook; empty for {@code --notify} and {@code --ping}
  */
 public record ChannelHealth(String name, String kind, long afterMs, List<String> hosts, int waiting, String problem, boolean broken,
         long darkMs, @Internal Map<String, String> faults, @Internal boolean isBeingChecked, @Internal boolean hasButtons,

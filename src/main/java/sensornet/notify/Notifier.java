@@ -83,7 +83,7 @@ public final class Notifier implements AutoCloseable {
      *
      * @param silenced whether the alarm with the given id is currently acknowledged or snoozed
      * @param link the URL of this peer's dashboard, or empty if other machines cannot reach it
-     * @param recording false while the group has its quorum but still records nothing; no ping is sent then
+     * @param recording false while no readings arrive or this host cannot evaluate rules; no ping is sent then
      */
     public Notifier(NotifySettings settings, Logbook logbook, Predicate<String> silenced, Supplier<String> link,
             BooleanSupplier recording) {
@@ -211,8 +211,8 @@ public final class Notifier implements AutoCloseable {
     }
 
     /**
-     * Sends a final notice from a host that is about to exit and cannot write to disk. It goes to all of the host's channels at once,
-     * including escalations, without the logbook and without retries. Also works after {@link #close}.
+     * Sends a final notice from a host that is about to exit after a failure, such as a full disk. It goes to all of the host's channels at
+     * once, including escalations, without the logbook and without retries. Also works after {@link #close}.
      *
      * @param waitMs the maximum time that this call blocks
      */
@@ -285,15 +285,15 @@ public final class Notifier implements AutoCloseable {
             hasStepped.set(true);
             return step.wakeAt();
         } catch (RuntimeException e) {
-            // Keep this thread alive. Otherwise the host would stay responsible for its channels but send nothing.
+            // Keep this thread alive: without it, the host would stay responsible for its channels but send nothing.
             limited.warn("fault", "Messages are delayed by an internal error: " + e);
             return now() + ERROR_RETRY_MS;
         }
     }
 
     /**
-     * Returns the senders for these people and for this host's options. A person's sender is reused while the topic is unchanged, because
-     * it tracks the quota and what the server has refused.
+     * Returns the senders for these people and for this host's {@code --notify} and {@code --ping} channels. A person's sender is reused
+     * while the topic is unchanged, because it tracks the quota and what the server has refused.
      */
     private Map<String, Sender> sendersWith(Map<String, Person> people) {
         Map<String, Sender> next = new TreeMap<>();

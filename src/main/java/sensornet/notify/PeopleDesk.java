@@ -189,7 +189,7 @@ public final class PeopleDesk {
         return text + PersonText.quotaWarning(before, after).map(warning -> "\n" + warning).orElse("");
     }
 
-    /** Counts the topics, from these options and people, that are on ntfy.sh and are notified without a delay. */
+    /** Counts the ntfy.sh topics that are notified without a delay, among these {@code --notify} channels and people. */
     public static long immediateOnPublicServer(NotifySettings settings, List<Person> people) {
         Stream<Sender> ofOptions = settings.destinations().stream().filter(option -> option.spec().delayMs() == 0)
                 .map(NotifySettings.Destination::sender);

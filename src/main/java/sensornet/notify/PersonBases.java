@@ -17,8 +17,8 @@ import sensornet.notify.delivery.Person;
  */
 record PersonBases(Logbook logbook, NotifySettings settings) {
     /**
-     * Returns the ntfy options that could be the owner's. It prefers an existing person's base, so that the user chooses only once. Next it
-     * prefers options with {@code dark=}, and then options without a delay, because setup configures the owner's channel that way.
+     * Returns this host's ntfy channels that could be the owner's. It prefers an existing person's base, so that the user chooses only
+     * once. Next it prefers channels with {@code dark=}, and then those without a delay, because setup configures the owner's that way.
      */
     List<Destination> candidates() {
         List<String> inUse = Person.all(logbook).stream().map(Person::base).toList();
@@ -35,8 +35,8 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
     /**
      * Selects the base channel, and returns its target (the fingerprint of its destination).
      *
-     * @param chosen the id of an ntfy option, or empty to use the only candidate
-     * @throws IllegalArgumentException with a one-line message, unless exactly one option matches
+     * @param chosen the id of one of this host's ntfy channels, or empty to use the only candidate
+     * @throws IllegalArgumentException with a one-line message, unless exactly one channel matches
      */
     String choose(String chosen) {
         List<Destination> options = ntfyOptions();

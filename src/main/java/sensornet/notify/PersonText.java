@@ -30,7 +30,7 @@ public final class PersonText {
     }
 
     /**
-     * Parses a delay. A bare number such as 30 is refused, because options read it as seconds but the user probably means minutes.
+     * Parses a delay. A bare number such as 30 is refused, because it means seconds elsewhere but the user probably means minutes.
      *
      * @throws IllegalArgumentException with a one-line message, if the text is not a duration below one year
      */

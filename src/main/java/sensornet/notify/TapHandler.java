@@ -23,15 +23,15 @@ import sensornet.notify.delivery.PhoneAnswer;
 
 /**
  * Handles taps on a notification's buttons: acknowledges an alarm, answers a test or a status request, or marks a summary as checked. It
- * also records the tap as proof that alarms reach the phone.
+ * also records a tap on "Acknowledge" or "I hear it" as proof that alarms reach the phone.
  *
  * <p>A tap cannot be trusted. The push service ntfy delivers taps through a topic, to which anybody who knows its name can post, and ntfy
- * also redelivers old taps. So each tap takes effect at most once. A tap that is repeated, is unreadable or concerns nothing open is
- * ignored, and increments the counter {@code replies_ignored}.
+ * also redelivers old taps. So each tap takes effect at most once. A tap without any effect, such as a repeated or unreadable one,
+ * increments the counter {@code replies_ignored}.
  */
 final class TapHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TapHandler.class);
-    /** The minimum time between answers. Answers share the alarms' quota, so they are also limited to 12, and then two an hour. */
+    /** The minimum time between answers. They use the alarms' quota, so a channel also gets at most 12 in a burst, then two an hour. */
     private static final long ANSWER_GAP_MS = 10_000;
     private static final long ANSWER_COST_MS = 1_800_000;
     private static final int ANSWER_BURST = 12;

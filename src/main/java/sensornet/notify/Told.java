@@ -6,7 +6,7 @@ import sensornet.base.Internal;
 /**
  * Whether and when one channel is notified of an open alarm.
  *
- * @param channel the channel's display name
+ * @param channel the channel's id, such as {@code anna} or {@code ntfy-1a2b3c}
  * @param at when the notification was sent, or else its due time, in milliseconds since 1970; 0 in the state {@code STOPPED}
  */
 @Internal

@@ -19,7 +19,7 @@ import sensornet.query.SensorTable.Last;
 @Internal
 public final class GroupJson {
     private static final int NEWEST_READINGS = 10;
-    /** Hosts are looked up only for the sensors that reported last, to bound the work of a request. */
+    /** Hosts are looked up only for this many sensors, those with the newest readings, to bound the work of a request. */
     private static final int MAX_SENSORS = 500;
     /** A gap of at least this many readings is skipped by seeking in the journal, instead of being read sequentially. */
     private static final int MAX_SCANNED = 200;

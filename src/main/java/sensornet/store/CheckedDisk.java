@@ -225,7 +225,7 @@ public final class CheckedDisk implements Disk, AutoCloseable {
             }
         }
 
-        /** Skips verification, as a journal repair needs the intact rows of a damaged page. The journal's running hash checks them. */
+        /** Falls back to unverified reads, because a journal repair needs the intact rows of a damaged page. */
         @Override
         public DiskFile salvaged() {
             return new SalvagedFile(this, started ? file : this);

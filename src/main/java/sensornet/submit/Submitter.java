@@ -53,7 +53,7 @@ public final class Submitter {
 
     /**
      * Submits only the readings that are not in the history. It first waits until this peer's earlier readings are recorded, so a batch
-     * that timed out can safely be resent. A duplicate is possible only if another peer accepts the same reading concurrently.
+     * that timed out can safely be resent. It does not detect a copy that is still on its way from another peer or source.
      */
     public Submitted submitNew(ReadingBatch batch, Duration timeout) throws IOException, InterruptedException {
         Attempt attempt = new Attempt(timeout);

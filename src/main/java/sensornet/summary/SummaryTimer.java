@@ -197,7 +197,7 @@ final class SummaryTimer {
         return schedule.lastDay(wall).equals(periods.get(schedule).day());
     }
 
-    /** Returns whether the period still needs its summary. Only the newest period is checked, so an outage ends with one summary. */
+    /** Returns whether the period still needs its summary. Only the newest is checked, so downtime causes no backlog of summaries. */
     private boolean isDue(Scheduled each, OwnPeriod period) {
         List<LocalDate> sent = book.sent(each.schedule());
         List<Long> daysAhead = Stream.concat(sent.stream(), Stream.of(each.after()))

@@ -1,5 +1,5 @@
 /**
- * Defines the messages between peers as a sealed family of records, and the codec for their text format. Thread-safe and free of I/O. Start
+ * Defines the messages between peers as a sealed family of records, and the thread-safe codec for their text format. Does no I/O. Start
  * with {@link sensornet.wire.Message}.
  */
 package sensornet.wire;

@@ -20,7 +20,7 @@ import sensornet.base.Threads;
 public enum FileChanges {
     /** Retries long enough for a virus scanner to release the file. */
     PATIENT(5_000),
-    /** Retries briefly, for callers that have a fallback. */
+    /** Retries briefly, for readers and for callers that have a fallback. */
     BRIEF(1_000),
     /** Does not retry, for callers that have their own retry logic. */
     AT_ONCE(0);

@@ -95,7 +95,7 @@ public final class WindowsFiles {
 
     /** Deletes the file if it exists, so that its name can be reused immediately. */
     public void delete(String name) throws IOException {
-        discard(name + ASIDE); // Otherwise an old version that was moved aside would become valid again.
+        discard(name + ASIDE); // An old version that was moved aside must not become valid again.
         discard(name);
     }
 
@@ -118,7 +118,7 @@ public final class WindowsFiles {
                 discard(leftover);
             }
         } catch (FileSystemException e) {
-            // The leftover is obsolete, and is removed at the next startup.
+            // The leftover is obsolete. In a data directory, it is removed at the next startup.
         }
     }
 

@@ -8,7 +8,7 @@ import sensornet.base.Internal;
 @Internal
 public final class Programs {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
-    /** The environment variables hidden from child processes: channel secrets, and the peer's access to systemd. */
+    /** The environment variables hidden from the user's programs: channel secrets, and the peer's access to systemd. */
     private static final Set<String> WITHHELD = Set.of("PEER_NOTIFY", "PEER_PING", "NOTIFY_SOCKET", "WATCHDOG_USEC", "WATCHDOG_PID");
 
     private Programs() {

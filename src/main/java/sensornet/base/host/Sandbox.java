@@ -10,7 +10,7 @@ public final class Sandbox {
     private static final String VARIABLE = "SENSORNET_SANDBOX";
     private static final Pattern SYMPTOM = Pattern.compile("(?i)permission|not permitted|denied|read-only|no such file|not found"
             + "|does not exist|(cannot|can't|could not|unable to|failed to) open|no new privileges|sudo:|exit code 12[67]|/tmp/|/dev/");
-    /** Matches any failure of a file or program. It is used where system errors are translated, so {@link #SYMPTOM} may miss them. */
+    /** Matches any failure of a file or program. It is used on hosts with localized errors, which {@link #SYMPTOM} may miss. */
     private static final Pattern FILE_OR_PROGRAM = Pattern.compile("(^|[ '(])/\\w|exit code");
 
     private Sandbox() {

@@ -30,12 +30,12 @@ public final class Terminal {
         return found.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : found;
     }
 
-    /** Returns whether both standard input and standard output are a terminal. */
+    /** Returns whether both standard input and standard output are known to be a terminal. Java 22 to 24 may give a false negative. */
     public static boolean isInteractive() {
         return System.console() != null && isSureOfConsole();
     }
 
-    /** Returns whether the output reaches a terminal. The launcher relays the output, so it signals a terminal with a property. */
+    /** Returns whether the output reaches a terminal. {@code start-peers.sh} relays the output, so it sets a property instead. */
     public static boolean showsOutput() {
         if (Boolean.getBoolean("sensornet.terminal") || isInteractive()) {
             return true;
@@ -47,7 +47,7 @@ public final class Terminal {
         }
     }
 
-    /** Returns whether a console implies a terminal. Java 22 to 24 also have one for output to a file, which must not be recoded. */
+    /** Returns whether a console implies a terminal. Java 22 to 24 also have a console for file output, which must not be recoded. */
     private static boolean isSureOfConsole() {
         int java = Runtime.version().feature();
         return java < 22 || java > 24 || !Objects.equals(System.getProperty("stdout.encoding"), System.getProperty("native.encoding"));

@@ -85,7 +85,7 @@ final class SensorState {
         if (taken == null) {
             return false;
         }
-        // Also replace a timestamp from a wrong clock: it lies in the future, or no quantity has it any longer.
+        // Also replace a stored timestamp that came from a wrong clock: it lies in the future, or no quantity has it any longer.
         if (at >= time || time > now + LatestValue.SKEW || quantities.values().stream().noneMatch(each -> each.time() == time)) {
             sequence = reading.sequence();
             timestamp = reading.timestamp();

@@ -38,7 +38,7 @@ final class ValueLifetime {
         pauses++;
         if (lifetime == 0) {
             lifetime = to - observedSince < LONGEST_FIRST_BURST ? 0 : lifetimeFor(to - from);
-        } else if (pauses > 2) { // The first pause after this bridge takes over may be an outage.
+        } else if (pauses > 2) { // Wait for a few pauses: the first one after a takeover may be an outage.
             lifetime = Math.max(lifetime, lifetimeFor(usual.millis()));
         }
         longestInWindow = Math.max(longestInWindow, Math.min(to - from, usual.millis()));

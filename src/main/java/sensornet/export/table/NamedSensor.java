@@ -11,9 +11,9 @@ import sensornet.internal.timeline.SensorLife;
  * A sensor, which may span several ids, with the quantities selected for an export or report.
  *
  * @param name the sensor's name, or its id if it has no name
- * @param ids the sensor's ids that have readings in or before the requested period
- * @param earliest the time of the first reading, in milliseconds since 1970
- * @param latest the time of the last reading, in milliseconds since 1970
+ * @param ids the ids that the sensor used in the requested period; if there are none, its ids from other times
+ * @param earliest the time of the sensor's first reading in the whole history, in milliseconds since 1970
+ * @param latest the time of the sensor's last reading in the whole history, in milliseconds since 1970
  * @param notes the sensor's notes, sorted by start time
  * @param life says when each id belonged to the sensor; null if all readings of the ids belong to it
  */

@@ -51,8 +51,8 @@ public record RecordView(SensorHistory history, long lastSequence, Catalog catal
     }
 
     /**
-     * Returns the selected sensors as they were in a period. A sensor or quantity that was added later is not a gap in the data, so it is
-     * omitted unless the sensor was selected by its exact name or id. A sensor that had gone silent is a gap, and is included.
+     * Returns the selected sensors as they were in a period, including those that had gone silent. A sensor that was added later is not a
+     * gap in the data, so it is omitted unless selected by its exact name or id. A quantity that was added later is normally omitted too.
      *
      * @param to the exclusive end of the period
      */

@@ -39,7 +39,7 @@ public final class TemperatureOffsets {
 
     private volatile CountDownLatch caughtUp = new CountDownLatch(0);
     private volatile Map<String, Offset> byId = Map.of();
-    /** All current and past offsets by sensor id. The size is bounded because the logbook is. */
+    /** All current and past offsets by sensor id. It grows only when a user enters a new offset. */
     private final Map<String, Set<Offset>> historyById = new ConcurrentHashMap<>();
     /** The logbook, or null once its past offsets are loaded. They are loaded lazily, because most peers never need them. */
     private volatile Logbook unread;

@@ -18,7 +18,7 @@ public final class BluetoothIds {
         return id.startsWith("ble-") && id.matches("ble-[0-9a-f]{12}");
     }
 
-    /** Formats a count of unnamed thermometers. Findings and reports do not list them, since they may be forgotten or a neighbour's. */
+    /** Formats a count of unnamed thermometers. It replaces a list of their ids, since they may be forgotten or a neighbour's. */
     public static String countUnnamed(long count) {
         return count + (count == 1 ? " Bluetooth thermometer" : " Bluetooth thermometers") + " with no name or alarm rule";
     }

@@ -18,7 +18,7 @@ import sensornet.logbook.Roster;
  */
 public final class OwnProbes {
     private static final int MAX_CLAIMS = 2_000;
-    /** Limits the claims per probe and process. Otherwise two hosts configured with the same id would take it back and forth forever. */
+    /** Limits the claims per probe and process, so that two hosts configured with the same id do not take it back and forth forever. */
     private static final int MAX_WRITES = 8;
 
     /**

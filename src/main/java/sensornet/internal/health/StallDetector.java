@@ -9,7 +9,7 @@ import java.util.Map;
  * it also covers unforeseen failures. Times are on this host's steady clock. Not thread-safe.
  */
 public final class StallDetector {
-    /** The wait before a takeover. It is longer than any request to send an alarm takes, so a working host is not preempted. */
+    /** The wait before a takeover. It exceeds the timeout of each request that sends an alarm, to let a working host finish. */
     public static final long TAKEOVER_MS = 60_000;
     /** The extra wait for each successive member, long enough for it to learn that the previous member has acted. */
     private static final long STAGGER_MS = 15_000;

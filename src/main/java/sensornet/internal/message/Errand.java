@@ -8,7 +8,7 @@ import sensornet.base.Internal;
 
 /**
  * A background request to a notification service, such as sending a summary or checking the connection: anything except a new alarm
- * message. Errands run in parallel with the channel's alarms, and never delay them.
+ * message. Errands run in parallel with alarms, but a rate-limited errand can pause people's ntfy channels (see {@code SharedPause}).
  */
 public sealed interface Errand {
 

@@ -9,7 +9,7 @@ public sealed interface ServiceAnswer {
     record Quota(double left) implements ServiceAnswer {
         /** When less than this fraction of the quota is left, fewer messages are sent to conserve it. */
         public static final double SCARCE = 0.5;
-        /** The fraction of the quota that is reserved for new alarms. */
+        /** The fraction of the quota that {@code dark=} renewals try to leave for alarms. */
         public static final double RESERVE = 0.25;
     }
 

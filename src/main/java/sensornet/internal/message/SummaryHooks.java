@@ -2,7 +2,7 @@ package sensornet.internal.message;
 
 import java.io.IOException;
 
-/** Callbacks from notification channels to the summary feature. Called on the channels' threads, with no lock held. */
+/** Callbacks from notification channels to the summary feature. Called on the notifier's background threads, with no lock held. */
 public interface SummaryHooks {
 
     /** An HTML file to attach to an email. */

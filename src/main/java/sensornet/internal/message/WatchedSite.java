@@ -3,7 +3,7 @@ package sensornet.internal.message;
 import java.util.List;
 import java.util.Map;
 
-/** Callbacks from notification channels to the running peer. Called on the channels' threads, with no lock held. */
+/** Callbacks from notification channels to the running peer. Several threads may call them at the same time. */
 public interface WatchedSite {
     String group();
 

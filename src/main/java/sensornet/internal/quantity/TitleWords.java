@@ -56,7 +56,7 @@ public final class TitleWords {
             + "|living|(?:bed|bath)(?:room)?|office|lab|garden|greenhouse|house|cabin|box|oven|incubator|soil|boden|ground|floor|pool|sea"
             + "|surface|object|body|avg|average|mean|now|abs(?:olute?)?|rel.*|station|level|[mp]?sl|qnh|qfe"
             + "|" + CHIP);
-    /** Words that mark a logger's internal temperature, which becomes the main temperature only if there is no other. */
+    /** Words that mark a logger's internal temperature. Imports prefer other temperatures; live input keeps it as an extra column. */
     public static final Pattern OF_LOGGER = Pattern.compile("cpu|gpu|chip|soc|board|panel|batt?(?:ery)?|rtc|mcu");
     /** Words that mark a humidity as something other than the relative humidity of the air. */
     static final Pattern OTHER_HUMIDITY = Pattern.compile("abs.*|specific|soil|boden|sol|suelo|leaf|blatt|ratio|g|kg");

@@ -8,7 +8,7 @@ package sensornet.internal.series;
  * rate.
  */
 public final class CounterGrowth {
-    /** A drop below this fraction of the previous level may be a reset. A smaller drop is jitter. */
+    /** A drop to less than this fraction of the previous level may be a reset. A smaller drop is jitter. */
     private static final double RESET_RATIO = 0.9;
     /** After the counter drops, an increase is accepted only up to this multiple of the fastest rate seen so far. */
     private static final double MAX_SPEEDUP = 10;

@@ -10,7 +10,7 @@ import sensornet.internal.quantity.ValueKind;
 
 /**
  * Remembers the newest value of each probe of a sensor, so that a reading of a cold probe does not end the excursion of a warm one. A value
- * stays in effect for at most three of its probe's intervals. Times are milliseconds since 1970, and must not decrease.
+ * stays in effect for at most its probe's {@link SilenceLimit#missedMs}. Times are milliseconds since 1970, and must not decrease.
  */
 public final class LatestProbeValues {
     /**

@@ -179,7 +179,7 @@ public final class SensorTimeline {
     /** The sensor that has this id today. */
     public SensorLife sensor(String id) throws IOException {
         return family(id).stream().filter(sensor -> sensor.idsAt(TODAY).contains(id)).findAny()
-                // The argument is a name rather than an id.
+                // If no sensor has this id, the argument is a name rather than an id.
                 .orElseGet(() -> new SensorLife(this, id).join(id, Long.MIN_VALUE, Long.MIN_VALUE, id));
     }
 

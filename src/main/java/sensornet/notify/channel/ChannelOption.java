@@ -37,7 +37,7 @@ public record ChannelOption(String name, String after, List<Sender> senders) {
         return parse(text, new HashMap<>());
     }
 
-    /** @param logins a map shared by all of a host's options, so that options with the same mail account share one login */
+    /** @param logins one map for all of a host's {@code --notify} values, so that those with the same mail account share one login */
     @Internal
     public static ChannelOption parse(String text, Map<List<?>, MailLogin> logins) {
         require(text.length() <= MAX_LENGTH, "is longer than " + MAX_LENGTH + " characters");

@@ -90,7 +90,7 @@ final class MailSender extends ReadableSender {
     }
 
     private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
-        // Use the shared login check first. Otherwise a wrong password would cause one failed login for each recipient.
+        // Use the shared login check first, so that a wrong password does not cause one failed login for each recipient.
         SendResult check = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
         if (SendProblem.parse(check.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
             return check;

@@ -28,7 +28,7 @@ public enum NotificationService {
             new WebUrl(DiscordSender.WEB_URL, url -> new DiscordSender(url, ""))),
     TEAMS("workflows://... (Teams)", List.of("workflows://", "workflow://"), Secret.addressAnd("id", "workflow", "sig", "signature"),
             byParts(TeamsSender::of), new WebUrl(TeamsSender.WEB_URL, TeamsSender::new)),
-    /** A webhook's address is not redacted, because it looks like a sensor's or peer's URL, which error messages must show. */
+    /** Usage errors do not hide a webhook's address, because it looks like a sensor's or peer's URL, which they must show. */
     WEBHOOK("http[s]://... (a JSON webhook)", List.of("http://", "https://"), Secret.only(), (url, logins) -> List.of(webSender(url))),
     RUN("run:COMMAND (gets the same JSON)", List.of("run:"), Secret.only(), command(false)),
     TEXT("text:COMMAND (gets plain text, such as for an SMS)", List.of("text:"), Secret.only(), command(true));

@@ -170,7 +170,7 @@ final class PushoverSender extends ReadableSender {
         } else {
             return super.perform(errand, context);
         }
-        // A refusal means that Pushover no longer knows the receipt, so nothing is left to do.
+        // Any refusal is taken to mean that Pushover no longer knows the receipt, so nothing is left to do.
         return result.verdict() == Verdict.FORBIDDEN ? SendResult.SENT : result;
     }
 

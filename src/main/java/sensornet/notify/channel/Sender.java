@@ -16,7 +16,7 @@ public interface Sender {
 
     ChannelSpec.Kind kind();
 
-    /** Returns a string that is equal for URLs with the same recipient. It has no password but may still be secret: never show it. */
+    /** Returns a string that is equal for URLs with the same recipient. It may contain a token or a whole command: never show it. */
     String destination();
 
     /** Returns the server's host and port for display, or "" if there is none to show. */

@@ -65,7 +65,7 @@ final class WebCall {
 
         /**
          * Returns whether the server was reached but declined a connection check's request, because it is busy or is a relay that accepts
-         * only POST. The check still passes then. A wrong address gives 404 instead, which fails the check.
+         * only POST. The check usually passes then. Status 404 is not included, because it indicates a wrong address.
          */
         boolean declinesCheck() {
             return status == 405 || status == 429 || status == 501;

@@ -83,7 +83,7 @@ final class Admissions {
             return Verdict.FULL;
         }
         if (mayWait && !isCurrent && pending.size() >= Math.max(MIN_STALLED_WINDOW, max / WINDOW_DIVISOR)) {
-            return Verdict.WAIT; // Otherwise a host that is slow to join could double the group's number of sensors.
+            return Verdict.WAIT; // Without this wait, a host that is slow to join could double the group's number of sensors.
         }
         pending.put(id, nanos.getAsLong());
         return Verdict.ADMITTED;

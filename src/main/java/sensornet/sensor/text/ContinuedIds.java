@@ -19,7 +19,7 @@ final class ContinuedIds {
     private final FormerIds former;
     /** Caches the chosen ids, so that the disk is checked only once for each sensor. */
     private final Map<String, String> decided = BoundedMap.of(MAX_CACHED);
-    /** Maps each file's id to the current id of the sensor that claimed the file, so that two sensors never share a file. */
+    /** Maps each file's id to the current id of the sensor that claimed the file, so that no other sensor can claim it. */
     private final Map<String, String> writers = BoundedMap.of(MAX_CACHED);
 
     ContinuedIds(FormerIds former) {

@@ -6,8 +6,8 @@ import sensornet.base.BoundedMap;
 
 /**
  * Looks up what a source's fields mean. A field's name usually decides, but a meaning can also be learned from a line: for example, that
- * {@code room} is a measurement, or that a name is already in use. Learned meanings are kept per sensor, so that they cannot change another
- * sensor's columns. Only meanings learned before a line's sensor is identified are shared. Not thread-safe.
+ * {@code room} is a measurement, or that a name is already in use. A learned meaning is kept for one sensor, or is shared. Shared meanings
+ * apply until a line's sensor is identified, and are inherited by sensors without an explicit id. Not thread-safe.
  */
 final class FieldMeanings {
     private static final int MAX_NAMES = 2000;
@@ -36,7 +36,7 @@ final class FieldMeanings {
         return learned == null ? of(field.path(), field.name()) : learned;
     }
 
-    /** Remembers the field's meaning for one sensor, or as a shared meaning if {@code sensor} is null (not identified yet). */
+    /** Remembers the field's meaning for one sensor, or as a shared meaning if {@code sensor} is null. */
     void learn(String sensor, Field field, Meaning meaning) {
         if (field.path().length() > NamedFields.LONG_NAME) {
             return;
@@ -49,8 +49,8 @@ final class FieldMeanings {
     }
 
     /**
-     * Copies to the sensor the meanings that were learned for the line's fields before any sensor was identified. The sensor's own meanings
-     * take precedence. It is called for lines without an explicit sensor id.
+     * Copies the shared meanings of the line's fields to the sensor. The sensor's own meanings take precedence. This method is called for
+     * lines without an explicit sensor id.
      */
     void inherit(String sensor, List<Field> line) {
         for (Field field : line) {

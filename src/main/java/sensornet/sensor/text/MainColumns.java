@@ -66,7 +66,7 @@ final class MainColumns {
      */
     private final Map<Slot, Offer> last = BoundedMap.of(MAX_REMEMBERED);
 
-    /** @param otherLines returns a sensor's fields in each line of the current request */
+    /** @param otherLines returns a sensor's fields in each of the first lines of the current request */
     MainColumns(KeptColumns kept, Omissions omissions, MappedColumns mapped, Function<String, List<List<NamedField>>> otherLines) {
         this.otherLines = otherLines;
         this.kept = kept;

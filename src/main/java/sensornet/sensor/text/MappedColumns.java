@@ -13,8 +13,8 @@ import sensornet.sensor.source.Quantity;
 
 /**
  * Reserves the target column of a user's {@code map} option for the mapped field. With {@code map=probe:temperature}, for example, no other
- * field may fill the temperature column. Otherwise the column would keep getting values after the probe failed, and no silence alarm would
- * be raised. The reservation begins once the sensor has sent the mapped field. Not thread-safe.
+ * field may fill the temperature column. If one could, the column would keep getting values after the probe failed, and no silence alarm
+ * would be raised. The reservation begins once the sensor has sent the mapped field. Not thread-safe.
  */
 final class MappedColumns {
     private static final List<String> LISTS = Stream.concat(ChosenTitle.COLUMNS.stream(), Stream.of(SeenFields.EXTRA)).toList();

@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 import sensornet.sensor.source.FieldNames;
 
 /**
- * Previews the items of a JSON list with the {@code map} options applied. The preview only decides whether the list holds readings. The
- * real fields keep their names until their sensor is known.
+ * Previews the items of a JSON list with the {@code map} options applied. The preview decides how the list is split into readings, and
+ * whether an item has its own time. The real fields keep their names until their sensor is known.
  *
  * @param maps returns the mappings for a device in the message, or for the sender if the argument is null
  */

@@ -20,7 +20,7 @@ record Series(String measurement, List<Map.Entry<String, String>> tags) {
         return name.toString();
     }
 
-    /** The field that names the sensor. */
+    /** Returns the field that names the sensor. */
     Field field() {
         return new Field("name", "name", sorted().name(), false, this, null);
     }

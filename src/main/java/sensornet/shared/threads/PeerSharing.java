@@ -126,7 +126,7 @@ public final class PeerSharing implements SourceSharing, Follower, Logbook.Liste
         rank();
     }
 
-    /** Ranks only the members that have shared sources. Otherwise the last of 30 hosts would hold readings for half a minute. */
+    /** Ranks only the members that have shared sources. If all were ranked, the last of 30 would hold readings for half a minute. */
     private synchronized void rank() {
         Roster roster = logbook.roster();
         Map<String, Declaration> members = declared(host -> roster.members().contains(host));

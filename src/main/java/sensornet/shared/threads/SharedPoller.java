@@ -48,7 +48,7 @@ final class SharedPoller implements SensorSource {
                 sensors = shared.stream().map(PollTurn.Polled::sensor).distinct().toList();
             }
             boolean isNeeded = finish(readings.isEmpty(), shared, began);
-            // An empty poll without an error means that dedup dropped a repeated value, so the source is not down.
+            // An empty poll without an error does not mean that the source is down: dedup may have dropped a repeated value.
             group.polled(setup, sensors, !hasAnswered || (isFailing() && poll.trouble() != null));
             out.putAll(readings.stream().filter(r -> isNeeded || !isShared(r.sensor())).map(Reading::payload).toList(), sink);
         }

@@ -16,7 +16,7 @@ import sensornet.store.file.LineScanner;
  * hole between entries 40 and 46 held entries 41 to 45.
  */
 final class Holes {
-    /** A file with more holes than this is considered beyond repair. */
+    /** The scan stops after this many holes, so later holes are not repaired. */
     private static final int MAX_HOLES = 1_000;
 
     /**

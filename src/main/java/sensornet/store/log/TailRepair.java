@@ -54,7 +54,7 @@ final class TailRepair {
         try (SideFile file = new SideFile(disk, Journal.NAME)) {
             file.copy(growing, 0);
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
-            // A new view signals to followers that these sequence numbers may have belonged to different rows before.
+            // A new view signals to readers of the feed that these sequence numbers may have belonged to different rows before.
             JournalLine.mark(file.buffer(), new ViewMark(new ViewId(numbers.views().tag().epoch() + 1, leader), last + 1));
             boolean extraFieldsDeclared = numbers.further();
             for (; found.length > 0; found = tail.nextRows()) {

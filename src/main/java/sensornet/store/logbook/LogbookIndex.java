@@ -76,7 +76,7 @@ final class LogbookIndex implements Past.Indexed {
         }
     }
 
-    /** The cached lines of one index. Each cache has its own lock, so an alarm never waits while a report's index is built. */
+    /** The cached lines of one index. Each cache has its own lock, so building one index does not block queries of another. */
     private static final class IndexCache<T> {
         private final Past.Index<T> index;
         private final int maxLines;
@@ -91,7 +91,7 @@ final class LogbookIndex implements Past.Indexed {
 
         /** Indexes newly appended lines. Stops before a damaged line, since a repair may replace it with an event. */
         synchronized Covered<T> extend(FileChannel channel) throws IOException {
-            // Create the view under the lock, or it could end before lines that another query has already indexed.
+            // Create the FileView under the lock, or it could end before lines that another query has already indexed.
             DiskFile file = new FileView(channel).salvaged();
             if (last != null && !last.isIn(file)) {
                 known.clear();
