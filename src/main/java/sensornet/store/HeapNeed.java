@@ -9,9 +9,9 @@ import sensornet.csvfile.CsvName;
  */
 final class HeapNeed {
     /** The minimum heap that startup needs per sensor. */
-    private static final long MIN_BYTES = 640;
+    private static final long MIN_BYTES_PER_SENSOR = 640;
     /** The recommended heap per sensor, which also lets the peer run and answer queries. */
-    private static final long RECOMMENDED_BYTES = 2_048;
+    private static final long RECOMMENDED_BYTES_PER_SENSOR = 2_048;
 
     private HeapNeed() {
     }
@@ -19,9 +19,9 @@ final class HeapNeed {
     /** @throws IOException if the heap is too small, with a one-line message that explains the fix */
     static void check(Disk disk, long heapBytes) throws IOException {
         long sensors = disk.count(CsvName.SUFFIX);
-        if (sensors * MIN_BYTES > heapBytes) {
+        if (sensors * MIN_BYTES_PER_SENSOR > heapBytes) {
             throw new IOException("data directory " + disk + " holds " + sensors + " sensors, too many for a heap of " + (heapBytes >> 20)
-                    + " MB: start with java -Xmx" + (sensors * RECOMMENDED_BYTES >> 20)
+                    + " MB: start with java -Xmx" + (sensors * RECOMMENDED_BYTES_PER_SENSOR >> 20)
                     + "m (for the service, set JAVA_OPTS in peer.env); --max-sensors "
                     + "limits the number of sensors, and --keep-for lets old ones expire; nothing was changed");
         }

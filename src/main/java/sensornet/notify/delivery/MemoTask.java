@@ -21,7 +21,6 @@ import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec.Kind;
-import sensornet.sensor.source.Reading;
 
 /**
  * Sends the notifications that are not alarms. Each {@link Memo}, such as a summary, goes once to each of its channels. People who were

@@ -86,7 +86,7 @@ final class SketchLine {
     static List<Field> bare(String line) {
         Matcher one = WITH_UNIT.matcher(line);
         if (one.matches()) {
-            return List.of(Field.of(VALUE, one.group(1) + ' ' + normaliseUnit(one.group(2))));
+            return List.of(Field.of(VALUE, one.group(1) + ' ' + normalizeUnit(one.group(2))));
         }
         List<Field> fields = new ArrayList<>();
         for (String number : SEPARATORS.split(line)) {
@@ -129,7 +129,7 @@ final class SketchLine {
 
     private static Field field(String label, String digits, String written) {
         String number = digits.replace(',', '.');
-        String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : normaliseUnit(written);
+        String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : normalizeUnit(written);
         Matcher sentence = SENTENCE.matcher(label);
         String name = sentence.matches() ? sentence.group(1) : LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);
         Field both = Field.of(name, number + ' ' + unit);
@@ -143,7 +143,7 @@ final class SketchLine {
     }
 
     /** Normalises the many spellings of °C and °F. Degrees without a scale become "", and other units are unchanged. */
-    private static String normaliseUnit(String unit) {
+    private static String normalizeUnit(String unit) {
         if (IS_CELSIUS.matcher(unit).matches()) {
             return "\u00b0C";
         }
