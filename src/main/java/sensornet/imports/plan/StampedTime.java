@@ -52,6 +52,7 @@ final class StampedTime implements RowTime {
     /** The time zone for timestamps that do not state their own, or null if it is unknown. */
     private final ZoneId zone;
     private final String zoneText;
+    private final boolean isZoneGiven;
     /** Whether {@link #zone} also overrides the zone in a timestamp. False for Unix times, which have no zone to override. */
     private final boolean isForced;
     private boolean usesGiven;
@@ -73,6 +74,7 @@ final class StampedTime implements RowTime {
         TableZone.Chosen chosen = new TableZone(options, sampleTimes(table), needsZone ? findings : new Findings())
                 .choose(titles, table.head().remarks(), table.otherZoneHints());
         zone = chosen.zone();
+        isZoneGiven = needsZone && chosen.isGiven();
         zoneText = needsZone ? chosen.describe() : "each timestamp includes its time zone";
         long[] times = table.sample().stream().mapToLong(this::roughTime).filter(time -> time != NONE).toArray();
         descending = runsBackwards(times);
@@ -141,7 +143,7 @@ final class StampedTime implements RowTime {
         if (own == null) {
             throw new OpenQuestions(List.of(OpenQuestion.zone("the time in line " + row.line() + " has a missing or ambiguous time zone")));
         }
-        usesGiven = usesGiven || (stamp.zone().isEmpty() && zoneText.endsWith(ImportOptions.ZONE));
+        usesGiven = usesGiven || (stamp.zone().isEmpty() && isZoneGiven);
         ZoneOffset offset = own instanceof ZoneOffset fixed ? fixed : offset(own, localNanos, stamp.hasClock(), row, series, content);
         return localNanos - offset.getTotalSeconds() * Stamp.SECOND;
     }

@@ -26,9 +26,13 @@ final class TableZone {
     private static final Pattern STATION_ZONE = Pattern.compile("(?i)(?:station|site|local)[ _]time[ _]?zone");
     private static final String ABOVE = "a line above the table";
 
-    /** The chosen time zone, or null if the user has to be asked, with the reason to show in the import plan. */
-    record Chosen(ZoneId zone, String reason) {
-        static final Chosen UNKNOWN = new Chosen(null, "");
+    /**
+     * The chosen time zone, or null if the user has to be asked, with the reason to show in the import plan.
+     *
+     * @param isGiven whether the zone comes from {@code --time-zone}
+     */
+    record Chosen(ZoneId zone, String reason, boolean isGiven) {
+        static final Chosen UNKNOWN = new Chosen(null, "", false);
 
         /** Describes the choice for the import plan. */
         String describe() {
@@ -50,7 +54,7 @@ final class TableZone {
     /** @param elsewhere text from the footer and zone columns, which never decides the zone because it may refer to other times */
     Chosen choose(String titles, List<String> lines, List<String> elsewhere) {
         if (options.forcedZone().isPresent()) {
-            return new Chosen(options.forcedZone().get(), "by " + ImportOptions.FORCED_ZONE);
+            return new Chosen(options.forcedZone().get(), "by " + ImportOptions.FORCED_ZONE, false);
         }
         List<ZoneId> titled = ZoneNames.find(titles);
         if (!titled.isEmpty()) {
@@ -70,7 +74,7 @@ final class TableZone {
             return given;
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC)) {
-            return new Chosen(ZoneOffset.UTC, "as is usual for this kind of file");
+            return new Chosen(ZoneOffset.UTC, "as is usual for this kind of file", false);
         }
         return ask("the times have no time zone" + (remarks.isEmpty() ? "" : ", though the file says " + quoted(remarks)));
     }
@@ -95,7 +99,7 @@ final class TableZone {
             reportConflict(first, given.get());
         }
         findings.note(two + ", so --time-zone decides");
-        return new Chosen(given.get(), "by " + ImportOptions.ZONE);
+        return new Chosen(given.get(), "by " + ImportOptions.ZONE, true);
     }
 
     private Chosen fromFile(List<ZoneId> meanings, String where) {
@@ -108,7 +112,7 @@ final class TableZone {
             findings.note("--time-zone " + given.get() + " is not used: " + where + " says " + name(zone) + "; if that is wrong, give "
                     + ImportOptions.FORCED_ZONE);
         }
-        return new Chosen(zone, "as " + where + " says");
+        return new Chosen(zone, "as " + where + " says", false);
     }
 
     private Chosen given(ZoneId zone, String titles, List<String> lines) {
@@ -116,12 +120,12 @@ final class TableZone {
         if (!times.isEmpty() && (isTitled || lines.stream().anyMatch(line -> NO_SUMMER_TIME.matcher(line).find()))) {
             return new Chosen(zone.getRules().getStandardOffset(times.get(0).toInstant(ZoneOffset.UTC)),
                     "from " + ImportOptions.ZONE + ", ignoring summer time because " + (isTitled ? "the column title" : ABOVE)
-                            + " specifies standard time");
+                            + " specifies standard time", true);
         }
         if (titles.contains(Vocabulary.TIME_IN_UTC) && !zone.normalized().equals(ZoneOffset.UTC)) {
             findings.note("files of this kind usually have their times in UTC; omit --time-zone to use UTC");
         }
-        return new Chosen(zone, "by " + ImportOptions.ZONE);
+        return new Chosen(zone, "by " + ImportOptions.ZONE, true);
     }
 
     private void reportConflict(ZoneRemark remark, ZoneId given) {
