@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.internal.health.DegradedHosts;
+import sensornet.internal.health.Part;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
@@ -30,6 +31,21 @@ class AlarmTakeoverTest extends FreezerScenario {
         heard();
         g.view("b", "c");
         heard("raised", "cleared");
+    }
+
+    @Test
+    void aStandbyRaisesTheAlarmOfAStalledWatcherAfterAMinuteAndRecordsTheTakeover() throws RuleException {
+        watch("freezer above -15");
+        g.member("a").hung.add(Part.ALARM);
+        g.run(3 * SECOND);
+        g.reports("freezer", -1);
+        g.run(30 * SECOND);
+        g.member("b").wake(); // The standby's routine step then no longer coincides with the deadline.
+        g.run(29 * SECOND);
+        heard();
+        g.run(2 * SECOND);
+        heard("raised");
+        assertEquals(DegradedHosts.Standing.RELIEVED, new DegradedHosts(g.member("b").logbook).standing("a", 0));
     }
 
     @Test
