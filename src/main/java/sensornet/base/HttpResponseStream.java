@@ -3,23 +3,18 @@ package sensornet.base;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ConnectionClosedException;
-import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.MalformedChunkCodingException;
-import org.apache.hc.core5.http.ParseException;
 import org.apache.hc.core5.http.TruncatedChunkException;
 import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.io.AbstractMessageParser;
 import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
 import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
 import org.apache.hc.core5.http.impl.io.IdentityInputStream;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
-import org.apache.hc.core5.http.message.BasicHeader;
-import org.apache.hc.core5.http.message.HeaderGroup;
-import org.apache.hc.core5.http.message.LazyLaxLineParser;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
@@ -30,18 +25,17 @@ import org.apache.hc.core5.util.CharArrayBuffer;
  */
 @Internal
 public final class HttpResponseStream extends InputStream {
-    /** Unlike the library's parser, this pattern accepts a version without a minor number. */
     private static final Pattern STATUS_LINE = Pattern.compile("(?s)HTTP/\\d(?:\\.\\d)? +([1-9]\\d\\d)(?: .*)?");
     private static final int MAX_HEAD_BYTES = 128 * 1024;
+    private static final int MAX_LINE_BYTES = 2 * MAX_HEAD_BYTES;
     private static final int MAX_TRAILERS = 16;
     /** The shortest separator between two chunks: a line end, one digit and a line end. */
     private static final int MIN_CHUNK_SEPARATOR_BYTES = 5;
     private static final String CLOSED = "it closed the connection";
-    private static final String NOT_HTTP = "its answer is not HTTP";
 
     private final InputStream in;
     private final Buffer buffer = new Buffer();
-    private final HeaderGroup headers = new HeaderGroup();
+    private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final int status;
     private final boolean isHeadTruncated;
     private final InputStream body;
@@ -65,24 +59,28 @@ public final class HttpResponseStream extends InputStream {
 
     /** Returns the value of the last header with this name, or an empty string if there is none. */
     public String header(String name) {
-        Header header = headers.getLastHeader(name);
-        return header == null ? "" : header.getValue();
+        return headers.getOrDefault(name, "");
     }
 
+    /** Tolerates malformed headers, unlike the library's parser. A failure would resend an alarm that the device has accepted. */
     private int readHead() throws IOException {
-        CharArrayBuffer line = new CharArrayBuffer(64);
-        buffer.readLine(line, in);
-        Matcher statusLine = STATUS_LINE.matcher(line.toString().strip());
+        Matcher statusLine = STATUS_LINE.matcher(readLine());
         if (!statusLine.matches()) {
-            throw buffer.hasEnded ? new EOFException(CLOSED) : new IOException(NOT_HTTP);
+            throw buffer.hasEnded ? new EOFException(CLOSED) : new IOException("its answer is not HTTP");
         }
-        try {
-            // The zeros turn off the parser's limits, since the buffer limits the whole head.
-            headers.setHeaders(AbstractMessageParser.parseHeaders(buffer, in, 0, 0, new LenientHeaderParser()));
-        } catch (HttpException e) {
-            throw new IOException(NOT_HTTP, e);
+        headers.clear();
+        for (String line = readLine(); !line.isEmpty(); line = readLine()) {
+            int colon = line.indexOf(':');
+            headers.put(line.substring(0, Math.max(0, colon)).strip(), line.substring(colon + 1).strip());
         }
         return Integer.parseInt(statusLine.group(1));
+    }
+
+    /** Strips the line, because some devices indent their headers or end a line with CR CR LF. Returns "" at the end of the stream. */
+    private String readLine() throws IOException {
+        CharArrayBuffer line = new CharArrayBuffer(64);
+        buffer.readLine(line, in);
+        return line.toString().strip();
     }
 
     private InputStream openBody() {
@@ -90,7 +88,7 @@ public final class HttpResponseStream extends InputStream {
             return InputStream.nullInputStream();
         }
         if (header("Transfer-Encoding").equalsIgnoreCase("chunked")) {
-            Http1Config trailerLimits = Http1Config.custom().setMaxHeaderCount(MAX_TRAILERS).setMaxLineLength(MAX_HEAD_BYTES).build();
+            Http1Config trailerLimits = Http1Config.custom().setMaxHeaderCount(MAX_TRAILERS).setMaxLineLength(MAX_LINE_BYTES).build();
             return new ChunkedInputStream(buffer, in, trailerLimits);
         }
         String length = header("Content-Length");
@@ -141,7 +139,7 @@ public final class HttpResponseStream extends InputStream {
         private boolean hasEnded;
 
         Buffer() {
-            super(16 * 1024, MAX_HEAD_BYTES);
+            super(16 * 1024, MAX_LINE_BYTES);
         }
 
         @Override
@@ -152,18 +150,6 @@ public final class HttpResponseStream extends InputStream {
             int count = super.fillBuffer(source);
             hasEnded = count < 0;
             return count;
-        }
-    }
-
-    /** Ignores a malformed header. Rejecting the response would resend an alarm that the device has accepted. */
-    private static final class LenientHeaderParser extends LazyLaxLineParser {
-        @Override
-        public Header parseHeader(CharArrayBuffer line) {
-            try {
-                return super.parseHeader(line);
-            } catch (ParseException e) {
-                return new BasicHeader("Malformed", "");
-            }
         }
     }
 }

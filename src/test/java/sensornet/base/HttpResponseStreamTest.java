@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +43,8 @@ class HttpResponseStreamTest {
             assertEquals(200, response(wire).status(), wire);
         }
         assertEquals("on", body(OK + "Content-Length: two\r\n\r\non"));
+        assertEquals("on", body("HTTP/1.1 200 OK\r\r\nContent-Length: 2\r\r\n\r\r\non and more"));
+        assertEquals("°", body(OK + "  Content-Length: 1\r\n  Content-Length: 2\r\n  \r\n° and more"));
     }
 
     @Test
@@ -58,6 +61,7 @@ class HttpResponseStreamTest {
         assertEquals("it closed the connection", failure(CHUNKED + "1\r\na\r\n"));
         assertEquals("the answer broke off", failure(CHUNKED + "2\r\na"));
         assertEquals("the answer broke off", failure(OK + "Content-Length: 2\r\n\r\na"));
+        assertEquals("a line of its answer is too long", failure("x".repeat(300_000)));
         assertEquals("a chunk of its answer has no size", failure(CHUNKED + "zz\r\n"));
     }
 
@@ -96,11 +100,11 @@ class HttpResponseStreamTest {
 
     private static String body(String wire) throws IOException {
         InputStream response = response(wire);
-        StringBuilder body = new StringBuilder();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
         for (int c = response.read(); c >= 0; c = response.read()) {
-            body.append((char) c);
+            body.write(c);
         }
-        return body.toString();
+        return body.toString(UTF_8);
     }
 
     private static String failure(String wire) {
