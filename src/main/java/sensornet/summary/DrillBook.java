@@ -127,7 +127,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
         return Notice.digest("drill " + plan.schedule().text() + "\n" + day);
     }
 
-    /** Returns why drills are paused, or empty. Releases before 0.9.0 pause drills, as they cannot handle a drill's button taps. */
+    /** Drills are paused while any host runs a release before 0.9.0, which cannot handle a drill's button taps. */
     private Optional<String> pauseReason() {
         List<String> older = logbook.roster().withoutDrills();
         if (!older.isEmpty()) {

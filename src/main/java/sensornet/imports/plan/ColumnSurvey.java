@@ -220,7 +220,7 @@ final class ColumnSurvey {
         return isMostlyDates || wasClockSetLate();
     }
 
-    /** Whether a column of times has only dates from its first date on, and something like an uptime above it. */
+    /** Whether the logger's clock was set after logging began: the column starts with values such as uptimes, then has only dates. */
     private boolean wasClockSetLate() {
         return beforeDates + dates == filled && !beginsWithNumericTime() && title.namesTime();
     }

@@ -147,7 +147,9 @@ public final class FirstChoices {
 
     private void warnFull(String sensor, String key) {
         String what = isTitle(key) || isFields(key) ? "columns" : "ids";
-        if (!isModel(key) && warnedFull.add(what)) { // A Bluetooth model needs no warning: it is already logged, and map= cannot set it.
+        // Do not warn if a Bluetooth device's model cannot be stored. The model is already logged, and the suggested map= option cannot set
+        // one.
+        if (!isModel(key) && warnedFull.add(what)) {
             // The logger is not a constant, because this class is loaded with the options, before logging is configured.
             LoggerFactory.getLogger(FirstChoices.class)
                     .warn("The logbook takes no more choices of {}, from that for {} on: give new sensors map=", what, sensor);

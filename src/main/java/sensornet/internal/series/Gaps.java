@@ -129,8 +129,8 @@ public final class Gaps {
         int[] at = IntStream.rangeClosed(-1, counts.length).filter(i -> i < 0 || i == counts.length || counts[i] > 0).toArray();
         int filled = at.length - 2;
         long holes = IntStream.range(1, filled).filter(i -> at[i + 1] - at[i] > 1).count();
-        // If buckets average more than three readings, even one empty bucket means three missed readings, and so is a gap. This does not
-        // hold for a line with many holes, where each bucket's readings may be a single burst.
+        // If buckets average more than three readings, even one empty bucket means three missed readings, and so can be a gap. This does
+        // not hold for a line with many holes, where each bucket's readings may be a single burst.
         boolean isDense = filled > RECURRENCES && holes <= Math.max(1, filled / DENSE_RUN)
                 && Arrays.stream(counts).sum() > (long) UsualInterval.MISSED * filled;
         return IntStream.rangeClosed(0, filled).filter(i -> at[i + 1] - at[i] > 1)

@@ -14,7 +14,10 @@ import sensornet.internal.series.LatestProbeValues.Standing;
 public final class HeldValues {
     /** The default cap on how long a value stays in effect. It covers a daily reading on a 25-hour day, with some slack. */
     private static final long MAX_HOLD_MS = 26 * 3_600_000L;
-    /** How long an unconfirmed on/off value lasts. A door may stay shut for days, but a monthly report must show a failed contact. */
+    /**
+     * How long an on/off value stays in effect if the device sends no more readings. A door may stay shut for days, but a broken door
+     * sensor must show up as a gap in a monthly report.
+     */
     private static final long MAX_STATE_MS = 7 * 24 * 3_600_000L;
     /** The ring buffer's size: a power of two with room for {@link Gaps#NEIGHBOURS} readings on each side of a pause. */
     private static final int RING_SIZE = 256;

@@ -133,7 +133,10 @@ final class NamingHistory {
                 && timeline.rules().stream().noneMatch(each -> each.validity().from() >= first && each.validity().from() < second);
     }
 
-    /** Returns whether a rule has monitored the probe as a different sensor. If so, its earlier readings stay with that sensor. */
+    /**
+     * Returns whether a rule monitored the probe under its old name before this renaming. If so, the probe's earlier readings stay with the
+     * old sensor. For a previously unnamed probe, a rule that also matches the new name does not count.
+     */
     private boolean wasAnotherSensor(Naming naming, SensorLife old) {
         return timeline.rules().stream().filter(each -> each.validity().from() <= naming.time).map(each -> each.rule().subject())
                 .anyMatch(subject -> subject.matches(old.name()) && !(old.name().equals(naming.id) && subject.matches(naming.name)));

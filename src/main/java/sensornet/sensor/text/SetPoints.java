@@ -154,9 +154,9 @@ final class SetPoints {
     }
 
     /**
-     * Notes that the offered field fills the main column in place of the field {@code measured}. The offered field may be a set point,
-     * which could wrongly clear an alarm, so a finding is reported during its first few lines. The logbook stores that the finding is open,
-     * so that it survives a restart.
+     * Notes that the offered field replaces {@code measured} in the main column. The substitute may be a set point, which could wrongly
+     * clear an alarm, so a finding stays open for the first few input lines that use the substitute. The logbook keeps the finding open
+     * across a restart.
      */
     private void noteSubstitute(String id, String measured, Offer offer) {
         Quantity quantity = offer.unit().quantity();
