@@ -46,7 +46,8 @@ class JarContentsIT {
     private static final List<String> PACKAGES = List.of("sensornet/", "picocli/", "org/slf4j/", "ch/qos/logback/",
             "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/", "jakarta/mail/", "jakarta/activation/", "org/eclipse/angus/",
             "org/dhatim/fastexcel/", "com/github/rzymek/opczip/", "com/fasterxml/aalto/", "org/codehaus/stax2/",
-            "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/", "io/nayuki/qrcodegen/");
+            "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/", "io/nayuki/qrcodegen/",
+            "org/apache/hc/core5/");
     private static final List<String> BRIDGES_PACKAGES = List.of("com/hivemq/", "dagger/", "io/netty/", "io/reactivex/", "javax/inject/",
             "org/apache/kafka/", "org/intellij/lang/annotations/", "org/jctools/", "org/jetbrains/annotations/", "org/reactivestreams/");
 
