@@ -91,7 +91,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         watcher = new AlarmWatcher(logbook, lookback, this::channelNames, own, ZoneId.systemDefault());
         notifier = new Notifier(channels, logbook, watcher::isHushed, link, this::isMonitoring, site);
         notifier.repeatIf(watcher::needsAnswer);
-        watcher.setDelayLookup(notifier::firstDelayMs);
+        watcher.askForDelays(notifier::firstDelayMs);
         // If this host's watcher hangs at startup, the notifier must still send the messages that other hosts have written.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
         thread = new AlarmThread(watcher, notifier::wake);
@@ -240,8 +240,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     }
 
     @Override
-    public Map<String, List<Told>> notified() {
-        return notifier.notified();
+    public Map<String, List<Told>> told() {
+        return notifier.told();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class AlarmWatcher {
      * warn if a new rule notifies nobody immediately. Call before any thread starts.
      */
     @Internal
-    public void setDelayLookup(ToLongFunction<String> lookup) {
+    public void askForDelays(ToLongFunction<String> lookup) {
         firstDelayMs = lookup;
     }
 

@@ -152,7 +152,7 @@ public final class ChannelFindings {
         String text = "channel " + name + " is on " + String.join(", ", channel.hosts()) + ", but not on " + String.join(", ", without);
         String remedy = "run peer setup --join on the other hosts, with the join line of the host where you added or removed the channel";
         return Finding.advice(channel.hosts().size() == 1 ? Finding.CHANNEL_ON_ONE_HOST : Finding.CHANNELS_DIFFER, name, text, remedy)
-                .meaning("not every host can send messages to " + ChannelSpec.label(name));
+                .meaning("not every host can send messages to " + ChannelSpec.spoken(name));
     }
 
     /**

@@ -123,7 +123,7 @@ public final class AlarmRoutes {
     private void board(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "quiet", "unit");
         long quiet = query.number("quiet", MAX_SENSORS, 0);
-        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.notified(), catalog.get(), quiet,
+        Answers.json(exchange, AlarmJson.board(alarms.board(), alarms.channels(), alarms.told(), catalog.get(), quiet,
                 scale(query, alarms.scale())));
     }
 

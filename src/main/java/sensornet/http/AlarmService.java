@@ -79,7 +79,7 @@ public interface AlarmService {
 
     /** Returns each channel's notification state, by alarm id, for the open alarms that have a message. */
     @Internal
-    default Map<String, List<Told>> notified() {
+    default Map<String, List<Told>> told() {
         return Map.of();
     }
 

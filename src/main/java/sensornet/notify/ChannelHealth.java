@@ -63,7 +63,7 @@ public record ChannelHealth(String name, String kind, long afterMs, List<String>
         if (kind.equals("ping")) {
             return "the service that detects power failures";
         }
-        return person.isEmpty() ? ChannelSpec.label(name) : person;
+        return person.isEmpty() ? ChannelSpec.spoken(name) : person;
     }
 
     private String meaning() {

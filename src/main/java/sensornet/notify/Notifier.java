@@ -175,14 +175,14 @@ public final class Notifier implements AutoCloseable {
 
     /** Returns whether any open alarm is neither acknowledged nor snoozed. */
     @Internal
-    public boolean hasUnacknowledged() {
-        return state.hasUnsilencedAlarm(silenced);
+    public boolean isAnyRinging() {
+        return state.isAnyRinging(silenced);
     }
 
     /** Returns, for each open alarm's id, which channels have been notified and which are next. */
     @Internal
-    public Map<String, List<Told>> notified() {
-        return state.notifications(silenced, now(), System.currentTimeMillis());
+    public Map<String, List<Told>> told() {
+        return state.told(silenced, now(), System.currentTimeMillis());
     }
 
     /** Returns a finding for each channel name under which hosts send to different ntfy topics. */

@@ -38,7 +38,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     }
 
     public static DrillBook of(Logbook logbook, Notifier notifier) {
-        return new DrillBook(logbook, notifier::phones, notifier::hasUnacknowledged);
+        return new DrillBook(logbook, notifier::phones, notifier::isAnyRinging);
     }
 
     public Optional<Plan> plan() {

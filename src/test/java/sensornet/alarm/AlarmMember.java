@@ -61,7 +61,7 @@ public final class AlarmMember implements Logbook.Listener {
                 () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.repeatIf(watcher::needsAnswer);
         delivery.sendOnlyIf(watcher::isInformed);
-        drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.hasUnsilencedAlarm(watcher::isHushed));
+        drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.isAnyRinging(watcher::isHushed));
         drillTimer = new DrillTimer(drills);
         logbook.addListener(this);
     }

@@ -77,12 +77,12 @@ final class NtfyConnectionCheck {
         if (refusesButtons) {
             found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
                     + ", which send no credentials (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")
-                    .meaning("alarms to " + ChannelSpec.label(channel) + " cannot be acknowledged with their button"));
+                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " cannot be acknowledged with their button"));
         }
         if (traits.hasButtons() && isLoopback) {
             found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
                     + " phone is the phone itself", "run peer setup, and enter the server address that the phone uses")
-                    .meaning("the buttons in messages to " + ChannelSpec.label(channel) + ", such as Acknowledge, may not work"));
+                    .meaning("the buttons in messages to " + ChannelSpec.spoken(channel) + ", such as Acknowledge, may not work"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
             found.add(Finding.advice(Finding.DARK_LOCAL, channel, "the server of channel " + channel + " is in the local network,"

@@ -134,7 +134,7 @@ final class NtfySender extends ReadableSender {
         if (!priority.matches("max|urgent|5")) {
             found.add(Finding.advice("low_priority", channel, "alarms on channel " + channel + " have a priority below 5",
                     "set priority=5 in its URL, and let the ntfy app override Do Not Disturb")
-                    .meaning("alarms to " + ChannelSpec.label(channel) + " do not ring during Do Not Disturb"));
+                    .meaning("alarms to " + ChannelSpec.spoken(channel) + " do not ring during Do Not Disturb"));
         }
         return found;
     }

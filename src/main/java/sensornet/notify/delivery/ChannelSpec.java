@@ -27,7 +27,7 @@ public record ChannelSpec(String id, String name, Kind kind, long delayMs) {
 
     /** Returns a label such as "the phone" for a channel id, because users do not know generated ids like {@code ntfy-618df2}. */
     @Internal
-    public static String label(String id) {
+    public static String spoken(String id) {
         String service = id.replaceFirst("-[0-9a-f]{6}(#\\d+)?$", "");
         if (service.equals(id)) {
             return "channel " + id;

@@ -256,7 +256,7 @@ final class ChannelState {
         return Optional.of(Finding.advice(Finding.CHANNELS_DIFFER, spec.id(), "channel " + spec.id() + " uses different topics or"
                 + " servers: one on "
                 + sides, "run peer setup --join on each misconfigured host, with the join line of a correctly configured host")
-                .meaning("alarms to " + ChannelSpec.label(spec.id()) + " may go to the wrong destination"));
+                .meaning("alarms to " + ChannelSpec.spoken(spec.id()) + " may go to the wrong destination"));
     }
 
     Receipt receipt(Notice notice) {

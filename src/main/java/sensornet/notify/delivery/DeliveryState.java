@@ -173,7 +173,7 @@ public final class DeliveryState {
     }
 
     @Internal
-    public boolean hasUnsilencedAlarm(Predicate<String> silenced) {
+    public boolean isAnyRinging(Predicate<String> silenced) {
         return alarms.stream().anyMatch(alarm -> !alarm.isOver() && !silenced.test(alarm.id()));
     }
 
@@ -206,7 +206,7 @@ public final class DeliveryState {
 
     /** Returns the notification status of each open alarm's channels, by alarm id. Each list is sorted by state, then by time. */
     @Internal
-    public Map<String, List<Told>> notifications(Predicate<String> silenced, long now, long wallMs) {
+    public Map<String, List<Told>> told(Predicate<String> silenced, long now, long wallMs) {
         Map<String, List<Told>> byAlarm = new HashMap<>();
         alarms.stream().filter(alarm -> !alarm.isOver()).forEach(alarm -> byAlarm.put(alarm.id(), channels.values().stream()
                 .flatMap(channel -> DeliveryDecision.status(channel, alarm, route(alarm), silenced.test(alarm.id()), now, wallMs - now)

@@ -79,7 +79,7 @@ final class DrillTask implements BackgroundTask {
             return false;
         }
         boolean wasSent = DrillSent.last(logbook, traits.target()).filter(asked -> asked.drill().equals(drill.value().key())).isPresent();
-        return !wasSent && !state.hasUnsilencedAlarm(silenced);
+        return !wasSent && !state.isAnyRinging(silenced);
     }
 
     /**

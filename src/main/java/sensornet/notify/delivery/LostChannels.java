@@ -62,6 +62,6 @@ public final class LostChannels {
                 .map(lost -> Finding.trouble("channel_gone", lost.field(CHANNEL), "no running host has channel " + lost.field(CHANNEL),
                         lost.host() + " restarted without its data and lost the channel. Add the channel there again with peer setup,"
                                 + " or run peer retire " + lost.field(CHANNEL) + " if it was removed on purpose")
-                        .meaning(ChannelSpec.label(lost.field(CHANNEL)) + " gets no alarms")).toList();
+                        .meaning(ChannelSpec.spoken(lost.field(CHANNEL)) + " gets no alarms")).toList();
     }
 }

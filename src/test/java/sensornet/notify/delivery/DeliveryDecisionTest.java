@@ -30,7 +30,7 @@ class DeliveryDecisionTest {
 
     /** With the minutes since the alarm. */
     private String told() {
-        List<String> all = group.nodes.get("c").state.notifications(group.hushed::contains, group.now, group.now - MINUTE).get("f").stream()
+        List<String> all = group.nodes.get("c").state.told(group.hushed::contains, group.now, group.now - MINUTE).get("f").stream()
                 .map(told -> told.channel() + " " + told.state().word() + " " + told.at() / MINUTE).toList();
         return String.join(", ", all);
     }
