@@ -123,7 +123,11 @@ public final class AlarmWatcher {
      * @throws sensornet.logbook.LogbookFullException if the logbook is full, in which case nothing was written
      */
     public long step(Now now) {
-        restartTimersAfterPause(now);
+        boolean wasPaused = nextStepAt < now.steady() - PAUSE_MS;
+        if (wasPaused) {
+            presence.restart(now);
+        }
+        nextStepAt = Now.NEVER;
         Checked checked = check(now);
         Assessment result = checked.result();
         outage.noteStep(now);
@@ -143,14 +147,12 @@ public final class AlarmWatcher {
         if (!mayDecide && roster.caughtUp()) {
             watched.series().forEach(series -> series.spans.expire(now.steady()));
         }
-        return writeAndSchedule(edits, result, now);
-    }
-
-    private void restartTimersAfterPause(Now now) {
-        if (nextStepAt < now.steady() - PAUSE_MS) {
-            presence.restart(now);
+        if (!edits.isEmpty()) {
+            logbook.append("", edits, outcome -> { });
+            return now.steady();
         }
-        nextStepAt = Now.NEVER;
+        nextStepAt = book.rules.keys().isEmpty() ? result.wakeAt() : Math.min(result.wakeAt(), now.steady() + MAX_IDLE_MS);
+        return nextStepAt;
     }
 
     /** Returns the edits that publish this host's state and startup. A group without a notification channel needs neither. */
@@ -177,16 +179,6 @@ public final class AlarmWatcher {
         }
         DecisionStages stages = new DecisionStages(watched, presence, standby, logbook, result, allClear, roster.isWatcher());
         return stages.decide(checked.silence(), checked.missingHosts());
-    }
-
-    /** Writes the edits and returns the steady time of the next step, which is due at once if anything was written. */
-    private long writeAndSchedule(List<Edit> edits, Assessment result, Now now) {
-        if (!edits.isEmpty()) {
-            logbook.append("", edits, outcome -> { });
-            return now.steady();
-        }
-        nextStepAt = book.rules.keys().isEmpty() ? result.wakeAt() : Math.min(result.wakeAt(), now.steady() + MAX_IDLE_MS);
-        return nextStepAt;
     }
 
     private void renewGapLimits(Assessment result) {
