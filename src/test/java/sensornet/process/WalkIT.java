@@ -37,7 +37,9 @@ class WalkIT extends WalkSite {
 
     /** Fails unless a recipe has that text. */
     private static String recipe(String text) throws IOException {
-        assertTrue(Files.readString(Path.of("docs", "guide/troubleshooting.md")).contains(text), text);
+        String recipes = Files.readString(Path.of("docs", "guide/troubleshooting.md"))
+                + Files.readString(Path.of("docs", "guide/high-availability.md"));
+        assertTrue(recipes.contains(text), text);
         return text;
     }
 
@@ -325,9 +327,8 @@ class WalkIT extends WalkSite {
         PeerProcess.kill9(hosts);
         hosts.forEach(PeerProcess::exitCode);
         wipe(1);
-        String restore = first("restic -r REPOSITORY restore latest --tag sensornet --target /",
-                Files.readString(Path.of("docs", "guide/high-availability.md")))
-                .replace("REPOSITORY", "\"$0\"").replace("--target /", "--target \"$1\" --no-cache");
+        String restore = recipe("restic -r REPOSITORY restore latest --tag sensornet --target /").replace("REPOSITORY", "\"$0\"")
+                .replace("--target /", "--target \"$1\" --no-cache");
         Commands.run("env", "RESTIC_PASSWORD=on $ paper", "sh", "-c", restore, repository, etc(1).toString());
         try (TerminalSession setup = change(lan, 1, "setup --yes")) {
             restart(lan, hosts, 1, setup);
