@@ -221,12 +221,20 @@ final class OutageCheck {
         long from = lastRowAt(last, now);
         long to = members.stream().filter(host -> areAllObservers || !presence.isObserver(host))
                 .mapToLong(host -> startOf(host, now)).min().orElseThrow();
-        if (to - from <= RecordingCheck.MIN_OUTAGE_MS || to < started - CLOCK_SET_MS || endedAnAlarmJustBefore(to, now)
+        if (to - from <= RecordingCheck.MIN_OUTAGE_MS || to < earliestEnd() || endedAnAlarmJustBefore(to, now)
                 || !hasMissedReadings(witnesses(from, to, result), last.time(), to - from, now)) {
             return Optional.empty();
         }
         List<String> unheard = expectedHosts().filter(host -> !members.contains(host)).sorted().toList();
         return Optional.of(new Outage(Notice.digest("outage " + last.time()), now.toWall(from), to - from, unheard));
+    }
+
+    /**
+     * Returns the earliest end of an outage that this host may report. A host that has lost its history cannot show that it was running
+     * while another host restarted, so it considers only hosts that started at about the same time.
+     */
+    private long earliestEnd() {
+        return started - (lastRow.time() == 0 ? RecordingCheck.MIN_OUTAGE_MS : CLOCK_SET_MS);
     }
 
     private boolean endedAnAlarmJustBefore(long time, Now now) {

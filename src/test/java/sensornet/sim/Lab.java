@@ -81,6 +81,8 @@ final class Lab {
         set(name, Fact.INSTALLED, true);
         set(name, Fact.RUNNING, true);
         g.start(name);
+        // As in a real peer, the alarm engine reads the history before the host stores any new row.
+        hosts.run(hosts.of(name), this::send);
         nextReadings.put(name, now() + SECOND);
     }
 

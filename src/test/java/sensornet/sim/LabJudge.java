@@ -3,8 +3,6 @@ package sensornet.sim;
 import static sensornet.sim.Lab.MINUTE;
 import static sensornet.sim.Lab.SECOND;
 
-import java.time.Duration;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,9 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import sensornet.alarm.Notice;
 import sensornet.sim.LabWorld.Fact;
@@ -30,18 +25,15 @@ final class LabJudge {
     static final long DELAY_MS = 2 * MINUTE;
     static final String PHONE = "phone";
     /** This covers the heartbeat timeout, an election, the next reading, and the seconds in which messages are gathered. */
-    private static final long SLACK_MS = 50 * SECOND;
+    static final long SLACK_MS = 50 * SECOND;
     /** Hosts that have been connected for this long have found each other, and have exchanged their logbooks. */
     private static final long MERGE_MS = 10 * SECOND;
-    /** A power failure can lose the readings of this period. */
-    private static final long UNSYNCED_MS = 30 * SECOND;
     /** A host whose network has returned may be in the longest pause between two attempts to send. */
     private static final long RETRY_MS = 2 * MINUTE;
     /** A problem gets at most one alarm and one all-clear in this time. */
     private static final long FLAPPING_MS = 10 * MINUTE;
     /** People get the silences of several sensors in one message, which may take this much longer. */
     private static final long GATHERING_MS = 10 * MINUTE;
-    private static final Pattern OUTAGE = Pattern.compile("recorded nothing from \\S+ to (\\d\\d:\\d\\d) .*no host was running(.*)");
 
     enum Topic {
         THAW, SILENCE, MISSING_HOST, GROUP;
@@ -94,10 +86,13 @@ final class LabJudge {
     private final boolean hasSilentRule;
     private final long wallAtZero;
     private final BiConsumer<String, Boolean> check;
+    private final OutageJudge outages;
     private final Map<Problem, Phase> phases = new HashMap<>();
     private final Map<String, Map<Problem, Inbox>> inboxes = new HashMap<>();
     private final List<Raise> raises = new ArrayList<>();
     private final Set<Problem> withoutAllClears = new HashSet<>();
+    /** The hosts that were connected when a host was retired, by the retired host. */
+    private final Map<String, List<String>> retirementWitnesses = new HashMap<>();
     private Moment previous;
     /** From this time on, the hosts have had time to react to the last change of their power or network. */
     private long settledAt;
@@ -108,6 +103,7 @@ final class LabJudge {
         this.hasSilentRule = hasSilentRule;
         this.wallAtZero = wallAtZero;
         this.check = check;
+        outages = new OutageJudge(world, channels, wallAtZero, check);
         previous = world.now();
     }
 
@@ -122,9 +118,9 @@ final class LabJudge {
         } else {
             isTrue = switch (problem.topic()) {
                 case THAW -> world.at(since).is(host, Fact.WARM);
-                case SILENCE -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host) || !measures(host, moment));
+                case SILENCE -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host) || !moment.measures(host));
                 case MISSING_HOST -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host));
-                case GROUP -> isTrueOfGroup(notice, since);
+                case GROUP -> outages.isTrue(author, notice, now);
             };
         }
         check.accept("this is true: " + notice.text(), isTrue);
@@ -135,38 +131,11 @@ final class LabJudge {
 
     private static boolean allowsAllClear(Problem problem, Moment moment) {
         return switch (problem.topic()) {
-            case THAW -> measures(problem.host(), moment) && !moment.is(problem.host(), Fact.WARM);
-            case SILENCE -> measures(problem.host(), moment);
+            case THAW -> moment.measures(problem.host()) && !moment.is(problem.host(), Fact.WARM);
+            case SILENCE -> moment.measures(problem.host());
             case MISSING_HOST -> moment.is(problem.host(), Fact.RUNNING);
             case GROUP -> true;
         };
-    }
-
-    private static boolean measures(String host, Moment moment) {
-        return moment.is(host, Fact.RUNNING) && !moment.is(host, Fact.PROBE_BROKEN);
-    }
-
-    /**
-     * A reported outage begins at the last reading, so no host may have measured during it, and all must have been off at some time. The
-     * hosts that the message names as not heard do not count.
-     */
-    private boolean isTrueOfGroup(Notice notice, long since) {
-        Matcher outage = OUTAGE.matcher(notice.text());
-        if (!outage.find()) {
-            return true;
-        }
-        long until = Duration.between(LocalTime.MIDNIGHT, LocalTime.parse(outage.group(1))).toMillis();
-        Predicate<String> isClaimedOff = host -> !outage.group(2).contains(host);
-        boolean hasMeasured = world.now().hostsWith(Fact.INSTALLED).stream().filter(isClaimedOff)
-                .anyMatch(host -> hasStoredReading(host, since + SLACK_MS, until - SECOND));
-        boolean wereAllOff = world.wasEver(since, until + MINUTE,
-                moment -> moment.hostsWith(Fact.RUNNING).stream().noneMatch(isClaimedOff));
-        return wereAllOff && !hasMeasured;
-    }
-
-    private boolean hasStoredReading(String host, long from, long to) {
-        return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND)
-                .anyMatch(ms -> measures(host, world.at(ms)) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
     }
 
     /** A power failure can separate an alarm's first message from the alarm. Nothing ever clears such a message. */
@@ -180,6 +149,7 @@ final class LabJudge {
     }
 
     void arrives(String channel, Notice notice, String sender, long now) {
+        outages.arrives(channel, notice);
         Inbox inbox = inbox(channel, Problem.of(notice));
         inbox.isRepeatAfterAllClear = inbox.clearedAlarms.contains(notice.alarm());
         inbox.informedHosts.clear();
@@ -198,6 +168,7 @@ final class LabJudge {
     void checkLastMessages(long now) {
         Moment moment = world.now();
         noteHostChanges(moment, now);
+        outages.checkReported(settledAt, now);
         for (String host : moment.hostsWith(Fact.INSTALLED)) {
             for (Topic topic : List.of(Topic.THAW, Topic.SILENCE, Topic.MISSING_HOST)) {
                 Problem problem = new Problem(topic, host);
@@ -214,6 +185,8 @@ final class LabJudge {
         } else if (List.of(Fact.RUNNING, Fact.OFFLINE).stream().anyMatch(f -> !moment.hostsWith(f).equals(previous.hostsWith(f)))) {
             settledAt = Math.max(settledAt, now);
         }
+        retirementWitnesses.keySet().retainAll(moment.hostsWith(Fact.RETIRED));
+        moment.hostsWith(Fact.RETIRED).forEach(host -> retirementWitnesses.putIfAbsent(host, moment.connectedHosts()));
         previous = moment;
     }
 
@@ -249,7 +222,8 @@ final class LabJudge {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
-        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(problem));
+        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(problem)
+                || isRetirementUnknown(problem, connected));
         if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || isExcused) {
             return;
         }
@@ -260,6 +234,12 @@ final class LabJudge {
         if (now > deadline && now > deadline + silenceAllowance(channel, problem, phase)) {
             check.accept(channel + " has got the " + (isPresent ? "alarm" : "all-clear") + " for " + problem, false);
         }
+    }
+
+    /** A host that was absent during a retirement still reports the retired host as missing. */
+    private boolean isRetirementUnknown(Problem problem, List<String> connected) {
+        List<String> witnesses = retirementWitnesses.get(problem.host());
+        return problem.topic() == Topic.MISSING_HOST && witnesses != null && Collections.disjoint(witnesses, connected);
     }
 
     /** Returns the additional time that the manual allows for a message about a silence. */
@@ -274,12 +254,12 @@ final class LabJudge {
 
     private boolean isAnotherSensorSilent(String host, long around) {
         return world.wasEver(around - DELAY_MS, around + DELAY_MS, moment -> moment.hostsWith(Fact.INSTALLED).stream()
-                .anyMatch(other -> !other.equals(host) && !(measures(other, moment) && moment.isConnected(other))));
+                .anyMatch(other -> !other.equals(host) && !(moment.measures(other) && moment.isConnected(other))));
     }
 
     /** Unless it has had only one gap, a sensor's automatic silence limit may be twice its longest gap. */
     private long learnedSilenceLimit(String host, long until) {
-        List<Long> gaps = world.spellsUntil(until, moment -> moment.is(host, Fact.INSTALLED) && !measures(host, moment));
+        List<Long> gaps = world.spellsUntil(until, moment -> moment.is(host, Fact.INSTALLED) && !moment.measures(host));
         return gaps.size() < 2 ? 0 : 2 * Collections.max(gaps);
     }
 

@@ -1,6 +1,7 @@
 package sensornet.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static sensornet.sim.Lab.MINUTE;
 import static sensornet.sim.Lab.SECOND;
 
@@ -13,6 +14,20 @@ import sensornet.sim.LabWorld.Fact;
 @Tag("long")
 class LabScenarioTest {
     private final Lab lab = new Lab(List.of("A", "B"), false);
+
+    @Test
+    void hostWithAnEmptyDiskDoesNotReportAnotherHostsDowntimeAsAnOutage() {
+        lab.powerOff("B");
+        lab.pass(4 * MINUTE);
+        lab.start("B");
+        lab.pass(12 * MINUTE);
+        lab.powerOff("A");
+        lab.pass(MINUTE);
+        lab.eraseDisk("A");
+        lab.start("A");
+        lab.pass(2 * MINUTE);
+        assertNull(lab.seen.get("GROUP raised"));
+    }
 
     @Test
     void anAllClearFromTheOtherSideOfAPartitionDoesNotHideTheNextThaw() {

@@ -24,6 +24,10 @@ final class LabWorld {
             return is(host, Fact.RUNNING) && !is(host, Fact.OFFLINE);
         }
 
+        boolean measures(String host) {
+            return is(host, Fact.RUNNING) && !is(host, Fact.PROBE_BROKEN);
+        }
+
         List<String> connectedHosts() {
             return facts.keySet().stream().filter(this::isConnected).toList();
         }

@@ -1,0 +1,122 @@
+package sensornet.sim;
+
+import static sensornet.sim.Lab.MINUTE;
+import static sensornet.sim.Lab.SECOND;
+import static sensornet.sim.LabJudge.SLACK_MS;
+
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import sensornet.alarm.Notice;
+import sensornet.sim.LabWorld.Fact;
+import sensornet.sim.LabWorld.Moment;
+
+/** The part of {@link LabJudge} for power failures of the whole lab: each one must be reported, and each report must be true. */
+final class OutageJudge {
+    /** A power failure can lose the readings of this period. */
+    private static final long UNSYNCED_MS = 30 * SECOND;
+    /** The message waits this long for an absent host. */
+    private static final long HOLD_MS = 5 * MINUTE;
+    private static final Pattern OUTAGE = Pattern.compile("recorded nothing from .+ to (\\d\\d:\\d\\d) .*no host was running(.*)");
+
+    /** What a message says. Its end is rounded down to the minute, and its caveat names the hosts that were not heard. */
+    private record Claim(long from, long to, String caveat) {
+    }
+
+    /** A period in which no host ran, and of which the channel has not been notified. */
+    private record Unreported(String channel, long from, long to) {
+    }
+
+    private final LabWorld world;
+    private final List<String> channels;
+    private final long wallAtZero;
+    private final BiConsumer<String, Boolean> check;
+    private final List<Unreported> unreported = new ArrayList<>();
+    private long lastRunning;
+
+    OutageJudge(LabWorld world, List<String> channels, long wallAtZero, BiConsumer<String, Boolean> check) {
+        this.world = world;
+        this.channels = channels;
+        this.wallAtZero = wallAtZero;
+        this.check = check;
+    }
+
+    private Optional<Claim> claimOf(Notice notice) {
+        Matcher outage = OUTAGE.matcher(notice.text());
+        if (!outage.find()) {
+            return Optional.empty();
+        }
+        long to = Duration.between(LocalTime.MIDNIGHT, LocalTime.parse(outage.group(1))).toMillis();
+        return Optional.of(new Claim(notice.since() - wallAtZero, to, outage.group(2)));
+    }
+
+    boolean isTrue(String author, Notice notice, long now) {
+        return claimOf(notice).map(claim -> isTrue(author, claim, now)).orElse(true);
+    }
+
+    /**
+     * A reported outage begins at the last reading, so no host may have measured during it, and all must have been off at some time. The
+     * hosts that the message names as not heard do not count. Neither do those that were installed while its author was absent.
+     */
+    private boolean isTrue(String author, Claim claim, long now) {
+        Predicate<String> isClaimedOff = host -> !claim.caveat().contains(host)
+                && world.wasEver(0, now, moment -> moment.canReach(author, host));
+        boolean hasMeasured = world.now().hostsWith(Fact.INSTALLED).stream().filter(isClaimedOff)
+                .anyMatch(host -> hasStoredReading(host, claim.from() + SLACK_MS, claim.to() - SECOND));
+        boolean wereAllOff = world.wasEver(claim.from(), claim.to() + MINUTE,
+                moment -> moment.hostsWith(Fact.RUNNING).stream().noneMatch(isClaimedOff));
+        return wereAllOff && !hasMeasured;
+    }
+
+    private boolean hasStoredReading(String host, long from, long to) {
+        return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND)
+                .anyMatch(ms -> world.at(ms).measures(host) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
+    }
+
+    void arrives(String channel, Notice notice) {
+        claimOf(notice).ifPresent(claim -> unreported.removeIf(outage -> outage.channel().equals(channel)
+                && claim.from() <= outage.from() + SLACK_MS && claim.to() + MINUTE + SLACK_MS >= outage.to()));
+    }
+
+    /**
+     * Checks that each outage is reported in time. Call it every second.
+     *
+     * @param settledAt the time from which the hosts have been able to react to the last change of their power, network or clock
+     */
+    void checkReported(long settledAt, long now) {
+        Moment moment = world.now();
+        if (moment.hostsWith(Fact.RUNNING).isEmpty()) {
+            return;
+        }
+        if (needsMessage(lastRunning, now)) {
+            channels.forEach(channel -> unreported.add(new Unreported(channel, lastRunning, now)));
+        }
+        lastRunning = now;
+        if (!moment.connectedHosts().isEmpty() && now > settledAt + HOLD_MS + SLACK_MS) {
+            unreported.forEach(outage -> check.accept(outage.channel() + " has got the message about the outage from minute "
+                    + outage.from() / MINUTE + " to " + outage.to() / MINUTE, false));
+        }
+    }
+
+    /** An outage needs a message if it is longer than the silence limit of a sensor that was reporting before it. */
+    private boolean needsMessage(long from, long to) {
+        return to - from > LabJudge.DELAY_MS + 2 * SECOND && world.now().hostsWith(Fact.INSTALLED).stream()
+                .filter(host -> !world.wasEver(from - SLACK_MS, from - SECOND, moment -> !moment.measures(host)))
+                .anyMatch(host -> to - from > learnedSilenceLimit(host, from));
+    }
+
+    /** Repeated gaps can pass for a sensor's usual interval, and its silence limit is three such intervals. */
+    private long learnedSilenceLimit(String host, long until) {
+        List<Long> gaps = world.spellsUntil(until,
+                moment -> moment.is(host, Fact.INSTALLED) && !(moment.measures(host) && moment.isConnected(host)));
+        return gaps.size() < 2 ? 0 : 3 * (Collections.max(gaps) + SLACK_MS);
+    }
+}
