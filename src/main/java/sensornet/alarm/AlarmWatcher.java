@@ -107,7 +107,7 @@ public final class AlarmWatcher {
             isAwaited = recording.take(reading.sensor(), reading.sequence(), now.toSteady(dated.heard()));
         }
         long next = watched.take(reading, dated, presence.isCatchingUp(now), now);
-        return isAwaited ? now.steady() : next;
+        return isAwaited || outage.hasClockJumped(now) ? now.steady() : next;
     }
 
     /** Handles a merge that has replaced the replicated log after the given sequence number. */

@@ -27,6 +27,8 @@ final class Arrivals {
      * would mistake a slow clock for silence.
      */
     private long clockError;
+    /** The steady time at which the reading that gave {@link #clockError} was measured. */
+    private long heard = Now.LONG_AGO;
     private boolean endsInBacklog;
 
     /** Estimates the usual pause between uploads. */
@@ -69,6 +71,7 @@ final class Arrivals {
     void take(String from, long time, Arrival arrival, boolean mayHaveWaited, Now now) {
         if (arrival.isPresent()) {
             clockError = Math.abs(arrival.heard() - time) > SensorClock.PUNCTUAL_MS ? arrival.heard() - time : 0;
+            heard = now.toSteady(arrival.heard());
             endsInBacklog = arrival.kind() == Arrival.Kind.BACKLOG;
         }
         rows++;
@@ -147,6 +150,10 @@ final class Arrivals {
     /** Returns the host that took the last reading, or {@code remembered} if the feed has not delivered a reading yet. */
     String host(String remembered) {
         return origin.isEmpty() ? remembered : origin.substring(0, Math.max(0, origin.indexOf('/')));
+    }
+
+    boolean wasHeardSince(long steady) {
+        return heard >= steady;
     }
 
     boolean hasNewOriginSince(long steady) {

@@ -1,15 +1,12 @@
 package sensornet.alarm;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import sensornet.feed.CommittedReading;
-import sensornet.internal.series.SilenceLimit;
-import sensornet.internal.series.UsualInterval;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
@@ -26,7 +23,9 @@ final class OutageCheck {
     /** How long after startup a clock correction is expected. A board without a real-time clock needs the network to get the time. */
     private static final long CLOCK_SET_MS = Spans.HOUR;
     private static final int LAST_ROWS = 8;
-    private static final Set<Alarm.Kind> NON_SILENCE_KINDS = Set.of(Alarm.Kind.LIMIT, Alarm.Kind.UNCHANGED, Alarm.Kind.DISK);
+
+    private record Row(String sensor, long time) {
+    }
 
     private final WatchList watched;
     private final HostPresence presence;
@@ -34,9 +33,13 @@ final class OutageCheck {
     private long started = Now.LONG_AGO;
     private long lastStep = Now.LONG_AGO;
     /** The newest row in the history before {@link #started}. */
-    private HostStart lastRow;
+    private Row lastRow;
     private boolean isUnwritten;
-    private long checkedStartWall;
+    private boolean hasWritten;
+    /** The wall time of {@link #started}, and the steady time at which it last changed because the clock was set. */
+    private long startedWall;
+    private long clockSet = Now.LONG_AGO;
+    private boolean isChecked;
     /** The members whose {@link HostStart} entries the last check took into account. */
     private List<String> checkedMembers = List.of();
     /** The latest downtime of the other hosts in {@link #checkedMembers}, except observers. */
@@ -52,19 +55,34 @@ final class OutageCheck {
     }
 
     /**
-     * Detects a startup or a long process pause, and remembers the last row before it. Call this in every alarm step, and for the first
-     * time before this process stores any new rows.
+     * Detects a startup or a long process pause, and remembers the last row before it. Also detects that the clock was set since. Call this
+     * in every alarm step, and for the first time before this process stores any new rows.
      */
     void noteStart(Now now) {
         // Ignore short process pauses. A slow host stalls while it boots, and that must not be recorded as a second startup.
         if (started != presence.started() && presence.started() - lastStep > RecordingCheck.MIN_OUTAGE_MS) {
-            boolean interruptsStart = checkedStartWall == Now.LONG_AGO && lastStep - started < RecordingCheck.MIN_OUTAGE_MS;
+            boolean interruptsStart = lastRow != null && !isChecked && lastStep - started < RecordingCheck.MIN_OUTAGE_MS;
             lastRow = interruptsStart ? lastRow : lastRow(now);
             started = presence.started();
-            checkedStartWall = Now.LONG_AGO;
-            checkedMembers = List.of();
-            isUnwritten = true;
+            hasWritten = false;
+            checkAfresh(now);
+        } else if (hasClockJumped(now)) {
+            clockSet = now.steady();
+            unreported = null;
+            checkAfresh(now);
         }
+    }
+
+    private void checkAfresh(Now now) {
+        startedWall = now.toWall(started);
+        isChecked = false;
+        checkedMembers = List.of();
+        isUnwritten = true;
+    }
+
+    /** Returns whether the wall clock has been set soon after startup, and {@link #noteStart} has yet to handle that. */
+    boolean hasClockJumped(Now now) {
+        return now.steady() - started <= CLOCK_SET_MS && Math.abs(now.toWall(started) - startedWall) >= Spans.MINUTE;
     }
 
     /**
@@ -75,26 +93,29 @@ final class OutageCheck {
         lastStep = now.steady();
     }
 
-    private HostStart lastRow(Now now) {
+    private Row lastRow(Now now) {
         // After a pause, skip rows that have just arrived. At startup, allow future rows: a board without a real-time clock boots with a
         // time slightly before its last row.
         long latest = now.wall() + (started == Now.LONG_AGO ? CLOCK_SET_MS : -CATCH_UP_MS);
         List<String> ids = book.permanent.keys().isEmpty() ? List.of() : watched.reader.ids(now);
-        return ids.stream().flatMap(id -> rows(id, LAST_ROWS, now).stream())
-                .map(row -> new HostStart(row.sensor(), row.millis(), 0)).filter(row -> row.time() < latest)
-                .max(Comparator.comparingLong(HostStart::time)).orElse(new HostStart("", 0, 0));
+        return ids.stream().flatMap(id -> watched.reader.measuredRows(id, LAST_ROWS, now).stream())
+                .map(row -> new Row(row.sensor(), row.millis())).filter(row -> row.time() < latest)
+                .max(Comparator.comparingLong(Row::time)).orElse(new Row("", 0));
     }
 
-    private List<CommittedReading> rows(String id, int depth, Now now) {
-        return watched.reader.recentRows(id, depth, now).stream().filter(watched.reader.lookback::isMeasured).toList();
-    }
-
-    /** Returns the edit that writes this host's {@link HostStart}, once after each startup or long pause. */
+    /** Returns the edit that writes this host's {@link HostStart} after a startup or long pause, or rewrites it once the clock is set. */
     List<Edit> edits(String self, Now now) {
-        HostStart own = isUnwritten ? lastRow : null;
+        if (!isUnwritten) {
+            return List.of();
+        }
+        Map<String, String> fields = new HashMap<>(Map.of("sensor", lastRow.sensor(), "time", Long.toString(lastRow.time()),
+                "up", Long.toString(now.steady() - started)));
+        if (hasWritten && book.starts.has(self)) {
+            fields.put(HostStart.FIRST_CLOCK, Long.toString(book.starts.get(self).value().firstClock()));
+        }
         isUnwritten = false;
-        return own == null ? List.of() : List.of(book.starts.put(self, Map.of("sensor", own.sensor(), "time", Long.toString(own.time()),
-                "up", Long.toString(now.steady() - started))));
+        hasWritten = true;
+        return List.of(book.starts.put(self, fields));
     }
 
     /**
@@ -115,7 +136,8 @@ final class OutageCheck {
         Outage next = hold.interrupted().orElse(unreported);
         if (next != null) {
             Assessment.Late message = message(next, result);
-            long due = Math.max(hold.endsAt(next), sensorsAwaitedUntil(message.raised(), allClear, roster));
+            long heldUntil = Math.max(hold.endsAt(next), clockAwaitedUntil(result.now));
+            long due = Math.max(heldUntil, sensorsAwaitedUntil(message.raised(), allClear, roster));
             if (result.isDue(due)) {
                 return report.apply(message);
             }
@@ -138,6 +160,18 @@ final class OutageCheck {
         return new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false);
     }
 
+    /**
+     * Delays the message while this host's clock seems to have stopped during the outage, and another member's clock is ahead. The message
+     * would give the wrong times of day.
+     */
+    private long clockAwaitedUntil(Now now) {
+        if (startedWall - lastRow.time() > RecordingCheck.MIN_OUTAGE_MS) {
+            return Now.LONG_AGO;
+        }
+        return book.starts.all().stream().filter(start -> now.toSteady(start.event().timeMs()) > start.seen() + Spans.MINUTE)
+                .mapToLong(start -> start.seen() + OutageHold.MAX_HOLD_MS).min().orElse(Now.LONG_AGO);
+    }
+
     private long sensorsAwaitedUntil(Alarm outage, AllClear allClear, Roster roster) {
         if (roster.isWatcher()) {
             if (allClear.hasHeardAllSensors(outage.source())) {
@@ -149,10 +183,7 @@ final class OutageCheck {
     }
 
     private void checkWhenCaughtUp(Assessment result, Roster roster) {
-        Now now = result.now;
-        boolean isChecked = Math.abs(now.toWall(started) - checkedStartWall) < Spans.MINUTE
-                || (checkedStartWall != Now.LONG_AGO && now.steady() - started > CLOCK_SET_MS);
-        long caughtUp = presence.viewChanged() + CATCH_UP_MS;
+        long caughtUp = Math.max(presence.viewChanged(), clockSet) + CATCH_UP_MS;
         if (!isChecked) {
             boolean hasSeenAll = expectedHosts().allMatch(presence::hasSeen);
             result.whenDue(Math.max(caughtUp, hasSeenAll ? started : started + RECONNECT_MS), () -> check(result, roster));
@@ -166,14 +197,14 @@ final class OutageCheck {
     }
 
     private void check(Assessment result, Roster roster) {
-        checkedStartWall = result.now.toWall(started);
+        isChecked = true;
         Optional<Outage> found = find(result, roster.members());
         found.ifPresent(outage -> presence.addOutage(outage.lengthMs()));
-        // This check runs again after a clock correction, which often coincides with reconnecting to other hosts. If it finds no outage
-        // this time, drop the earlier result only if a previously absent host has joined.
+        // This check runs again after a process pause. If it finds no outage this time, drop the earlier result only if a previously absent
+        // host has joined.
         boolean hasNewWitness = unreported != null && unreported.unheard().stream().anyMatch(presence::isMember);
         unreported = found.orElse(hasNewWitness ? null : unreported);
-        noteMembers(roster, result.now);
+        noteMembers(roster, result);
         awaitSensors(roster, result.now);
     }
 
@@ -182,17 +213,17 @@ final class OutageCheck {
         if (unreported != null) {
             unreported = find(result, roster.members()).orElse(null);
         }
-        noteMembers(roster, result.now);
+        noteMembers(roster, result);
         if (result.isDue(reportBy)) {
             awaitSensors(roster, result.now);
         }
     }
 
-    private void noteMembers(Roster roster, Now now) {
+    private void noteMembers(Roster roster, Assessment result) {
         checkedMembers = roster.members();
         otherDowntimes = checkedMembers.stream()
                 .filter(host -> !host.equals(roster.self()) && !presence.isObserver(host) && book.starts.has(host))
-                .map(host -> new OutageHold.Downtime(host, lastRowAt(book.starts.get(host).value(), now), startOf(host, now)))
+                .map(new OutageFinder(watched, presence, result, checkedMembers)::downtimeOf)
                 .toList();
     }
 
@@ -200,86 +231,11 @@ final class OutageCheck {
         reportBy = now.steady() + SENSOR_WAIT_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
     }
 
-    private long lastRowAt(HostStart start, Now now) {
-        return now.toSteady(watched.arrivals(start.sensor()).toWall(start.time()));
-    }
-
-    private long startOf(String host, Now now) {
-        LogbookEntry<HostStart> start = book.starts.get(host);
-        return start.at(now) - start.value().upMs();
-    }
-
     private Optional<Outage> find(Assessment result, List<String> members) {
-        Now now = result.now;
-        if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
-            return Optional.empty(); // An absent host, or one with an older release, may have been running all the time.
-        }
-        // An observer (a retired host without channels) that kept running does not shorten the outage, because it could notify nobody.
-        boolean areAllObservers = members.stream().allMatch(presence::isObserver);
-        HostStart last = members.stream().map(book.starts::get).map(LogbookEntry::value)
-                .max(Comparator.comparingLong(HostStart::time)).orElseThrow();
-        long from = lastRowAt(last, now);
-        long to = members.stream().filter(host -> areAllObservers || !presence.isObserver(host))
-                .mapToLong(host -> startOf(host, now)).min().orElseThrow();
-        if (to - from <= RecordingCheck.MIN_OUTAGE_MS || to < earliestEnd() || endedAnAlarmJustBefore(to, now)
-                || !hasMissedReadings(witnesses(from, to, result), last.time(), to - from, now)) {
-            return Optional.empty();
-        }
+        // A host that has lost its history cannot show that it was running while another host restarted. So it considers only hosts that
+        // started at about the same time.
+        long earliestEnd = started - (lastRow.time() == 0 ? RecordingCheck.MIN_OUTAGE_MS : CLOCK_SET_MS);
         List<String> unheard = expectedHosts().filter(host -> !members.contains(host)).sorted().toList();
-        return Optional.of(new Outage(Notice.digest("outage " + last.time()), now.toWall(from), to - from, unheard));
-    }
-
-    /**
-     * Returns the earliest end of an outage that this host may report. A host that has lost its history cannot show that it was running
-     * while another host restarted, so it considers only hosts that started at about the same time.
-     */
-    private long earliestEnd() {
-        return started - (lastRow.time() == 0 ? RecordingCheck.MIN_OUTAGE_MS : CLOCK_SET_MS);
-    }
-
-    private boolean endedAnAlarmJustBefore(long time, Now now) {
-        return book.cleared.all().stream().anyMatch(over -> over.at(now) > time - RecordingCheck.MIN_OUTAGE_MS && over.at(now) <= time);
-    }
-
-    /**
-     * Returns the probes whose missing readings can prove that no host ran between {@code from} and {@code to}. Normally any probe can. But
-     * if a silence or missing-host alarm was raised in that period, a host was still running, and the sensors may simply have failed. Then
-     * a probe counts only if its silence should have raised an alarm too, and did not.
-     */
-    private List<String> witnesses(long from, long to, Assessment result) {
-        Now now = result.now;
-        if (book.raised.all().stream().noneMatch(open -> !NON_SILENCE_KINDS.contains(open.value().source().kind())
-                && open.at(now) > from + SilenceLimit.MIN_MS / 2 && open.at(now) < to)) {
-            return watched.reader.ids(now);
-        }
-        List<Alarm.Source> reported = Stream.concat(book.raised.all().stream(),
-                book.cleared.all().stream().filter(over -> over.at(now) > from))
-                .map(alarm -> alarm.value().source()).filter(source -> !NON_SILENCE_KINDS.contains(source.kind())).toList();
-        return watched.ids().stream().filter(id -> wouldRaiseAlarm(id, result)
-                && reported.stream().noneMatch(source -> source.sensor().isEmpty()
-                ? source.host().isEmpty() || source.host().equals(id.host()) : result.names.ids(source.sensor()).contains(id.id)))
-                .map(id -> id.id).toList();
-    }
-
-    private boolean wouldRaiseAlarm(WatchedId id, Assessment result) {
-        return !book.retired.has(id.host()) && id.series().stream().filter(series -> series.newest() != null)
-                .flatMap(series -> series.rules().onValues().stream())
-                .anyMatch(rule -> book.snoozedUntil(rule.source(id.id, ""), result.names, result.now) <= result.now.steady());
-    }
-
-    /**
-     * Returns whether the gap in the history exceeds the silence limit of a sensor that was reporting before it. A long gap alone proves
-     * nothing: with hourly readings, the last row may be an hour old even after a quick reboot.
-     */
-    private boolean hasMissedReadings(List<String> ids, long last, long gapMs, Now now) {
-        return last != 0 && ids.stream().anyMatch(id -> {
-            List<CommittedReading> rows = rows(id, Lookback.depth(ids.size()), now);
-            // Estimate the usual interval from earlier rows, so that the gap itself does not inflate it.
-            List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
-            long allowed = watched.allowedSilenceMs(id, before.size() > 1 ? before : rows);
-            // Add the time that this sensor was already silent before the gap. Cap it at one interval, since its clock may be behind.
-            long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
-            return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;
-        });
+        return new OutageFinder(watched, presence, result, members).find(earliestEnd, unheard);
     }
 }

@@ -16,7 +16,7 @@ import sensornet.logbook.Edit;
  * @param others the latest downtime of each other member
  */
 record OutageHold(HostPresence presence, Assessment result, String self, long started, List<Downtime> others) {
-    private static final long MAX_HOLD_MS = 5 * Spans.MINUTE;
+    static final long MAX_HOLD_MS = 5 * Spans.MINUTE;
 
     /** The period between a host's last reading before a restart and that restart, in steady time. */
     record Downtime(String host, long from, long to) {

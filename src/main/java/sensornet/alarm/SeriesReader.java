@@ -103,6 +103,11 @@ final class SeriesReader {
         return orElse(id, () -> lookback.recentRows(id, depth, now), List::of, now);
     }
 
+    /** Like {@link #recentRows}, but without imported rows and rows that have no time. */
+    List<CommittedReading> measuredRows(String id, int depth, Now now) {
+        return recentRows(id, depth, now).stream().filter(lookback::isMeasured).toList();
+    }
+
     /** Initializes a new series from its recent rows, as if they had been received at the steady time {@code arrived}. */
     void fill(WatchedSeries series, List<CommittedReading> rows, long arrived, Now now) {
         List<CommittedReading> measured = rows.stream().filter(lookback::isMeasured).toList();

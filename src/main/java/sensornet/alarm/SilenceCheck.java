@@ -141,8 +141,9 @@ final class SilenceCheck {
             return false;
         }
         long at = retired.at(now);
-        LogbookEntry<?> start = result.book.starts.get(id.host());
-        boolean isBack = id.arrivals.hasNewOriginSince(at) || (start != null && start.at(now) > at && id.heard() >= start.at(now));
+        LogbookEntry<HostStart> start = result.book.starts.get(id.host());
+        long started = start == null ? Now.LONG_AGO : HostStart.startedAt(start, now);
+        boolean isBack = id.arrivals.hasNewOriginSince(at) || (started > at && id.heard() >= started);
         boolean keptRunning = retired.event().field("running").equals("true") && !isBack;
         return id.heard() <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
     }

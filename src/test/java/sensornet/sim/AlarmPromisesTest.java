@@ -28,6 +28,7 @@ class AlarmPromisesTest {
     @Test
     void messagesAreTrueAndTimelyThroughHostFaults() {
         List<String> cases = new ArrayList<>(List.of("THAW raised", "SILENCE raised", "MISSING_HOST raised", "GROUP raised"));
+        cases.add("stopped clock");
         List.of(HostFaultRun.HostFault.values()).forEach(fault -> cases.add(fault.name()));
         runSeeds(10, cases, seed -> {
             HostFaultRun run = new HostFaultRun(seed);

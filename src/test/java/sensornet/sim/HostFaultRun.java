@@ -34,11 +34,15 @@ final class HostFaultRun {
     private final List<String> inService;
     /** Until this time a host is busy with a fault, and gets no other. */
     private final Map<String, Long> busyUntil = new HashMap<>();
+    /** The hosts whose clock stops without power, as a Raspberry Pi's does. */
+    private final List<String> withoutRealTimeClock;
     private int events;
 
     HostFaultRun(long seed) {
         random = new Random(new Rng(seed).fork("host faults").nextLong());
         inService = new ArrayList<>(Lab.NAMES.subList(0, 2 + random.nextInt(2)));
+        boolean hasPis = random.nextBoolean();
+        withoutRealTimeClock = Lab.NAMES.stream().filter(host -> hasPis && random.nextInt(4) > 0).toList();
         lab = new Lab(inService, random.nextBoolean());
     }
 
@@ -107,12 +111,22 @@ final class HostFaultRun {
     /** The host boots after that time, and gets its network a little later. */
     private void switchOff(String host, long lengthMs, long networkLagMs) {
         lab.powerOff(host);
+        if (withoutRealTimeClock.contains(host)) {
+            stopClock(host, lengthMs, lengthMs + networkLagMs + draw(SECOND, 90 * SECOND));
+        }
         after(lengthMs, () -> {
             lab.connect(host, networkLagMs == 0);
             lab.start(host);
         });
         after(lengthMs + networkLagMs, () -> lab.connect(host, true));
         occupy(host, lengthMs + networkLagMs);
+    }
+
+    private void stopClock(String host, long lengthMs, long setAfterMs) {
+        lab.count("stopped clock");
+        after(lengthMs, () -> lab.setClockLag(host, lengthMs));
+        after(setAfterMs, () -> lab.setClockLag(host, 0));
+        occupy(host, setAfterMs);
     }
 
     private void disconnect(String host, long lengthMs) {

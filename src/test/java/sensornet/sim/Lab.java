@@ -42,6 +42,7 @@ final class Lab {
     private final ScenarioGroup g = ScenarioGroup.forLongRuns(NAMES.toArray(String[]::new));
     private final long wallAtZero = g.sim.time.of(g.host("A")) - g.nowMs();
     private final LabWorld world = new LabWorld();
+    private final LabClocks clocks = new LabClocks(wallAtZero);
     private final AlarmHosts hosts = new AlarmHosts(g, this::temperature, this::appended);
     private final DuplicateJudge duplicates = new DuplicateJudge();
     private final LabJudge judge;
@@ -93,6 +94,13 @@ final class Lab {
             set(name, Fact.RUNNING, false);
             g.powerCut(name);
         }
+    }
+
+    /** Sets how far the host's clock is behind. A clock that has stopped without power is behind by the host's downtime. */
+    void setClockLag(String name, long lagMs) {
+        set(name, Fact.CLOCK_BEHIND, lagMs > 0);
+        clocks.setLag(id(name), lagMs, now());
+        g.setClock(name, -lagMs);
     }
 
     /** The host must be off. */
@@ -155,7 +163,7 @@ final class Lab {
     }
 
     private double temperature(String host, long wall) {
-        return world.at(wall - wallAtZero).is(host, Fact.WARM) ? -5 : -20;
+        return world.at(clocks.trueTime(host, wall)).is(host, Fact.WARM) ? -5 : -20;
     }
 
     private void endRequests() {

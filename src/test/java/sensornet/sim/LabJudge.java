@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.sim.LabWorld.Fact;
 import sensornet.sim.LabWorld.Moment;
@@ -94,7 +95,7 @@ final class LabJudge {
     /** The hosts that were connected when a host was retired, by the retired host. */
     private final Map<String, List<String>> retirementWitnesses = new HashMap<>();
     private Moment previous;
-    /** From this time on, the hosts have had time to react to the last change of their power or network. */
+    /** From this time on, the hosts have had time to react to the last change of their power, network or clock. */
     private long settledAt;
 
     LabJudge(LabWorld world, List<String> channels, boolean hasSilentRule, long wallAtZero, BiConsumer<String, Boolean> check) {
@@ -117,7 +118,7 @@ final class LabJudge {
             isTrue = notice.unresolved() || world.wasEver(since, now, moment -> allowsAllClear(problem, moment));
         } else {
             isTrue = switch (problem.topic()) {
-                case THAW -> world.at(since).is(host, Fact.WARM);
+                case THAW -> wasWarm(host, since, now);
                 case SILENCE -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host) || !moment.measures(host));
                 case MISSING_HOST -> world.wasEver(now - SLACK_MS, now, moment -> !moment.canReach(author, host));
                 case GROUP -> outages.isTrue(author, notice, now);
@@ -127,6 +128,12 @@ final class LabJudge {
         if (notice.state() == Notice.State.RAISED) {
             raises.add(new Raise(author, problem, now));
         }
+    }
+
+    /** A clock that is behind dates the beginning of a thaw too early. */
+    private boolean wasWarm(String host, long since, long now) {
+        boolean mayBeMisdated = world.wasEver(since, now, moment -> !moment.hostsWith(Fact.CLOCK_BEHIND).isEmpty());
+        return world.wasEver(since, mayBeMisdated ? now : since, moment -> moment.is(host, Fact.WARM));
     }
 
     private static boolean allowsAllClear(Problem problem, Moment moment) {
@@ -140,6 +147,7 @@ final class LabJudge {
 
     /** A power failure can separate an alarm's first message from the alarm. Nothing ever clears such a message. */
     void lostPower(String host, long now) {
+        outages.lostPower(host, now);
         raises.stream().filter(raise -> raise.author().equals(host) && raise.at() == now)
                 .forEach(raise -> withoutAllClears.add(raise.problem()));
     }
@@ -182,7 +190,8 @@ final class LabJudge {
     private void noteHostChanges(Moment moment, long now) {
         if (!moment.hostsWith(Fact.OFFLINE).containsAll(previous.hostsWith(Fact.OFFLINE))) {
             settledAt = now + RETRY_MS;
-        } else if (List.of(Fact.RUNNING, Fact.OFFLINE).stream().anyMatch(f -> !moment.hostsWith(f).equals(previous.hostsWith(f)))) {
+        } else if (Stream.of(Fact.RUNNING, Fact.OFFLINE, Fact.CLOCK_BEHIND)
+                .anyMatch(fact -> !moment.hostsWith(fact).equals(previous.hostsWith(fact)))) {
             settledAt = Math.max(settledAt, now);
         }
         retirementWitnesses.keySet().retainAll(moment.hostsWith(Fact.RETIRED));

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /** What was true in a simulated lab, second by second. Each host has one freezer. The product never sees this class. */
 final class LabWorld {
     /** What can be true of a host and its freezer. */
-    enum Fact { INSTALLED, RUNNING, OFFLINE, RETIRED, PROBE_BROKEN, WARM }
+    enum Fact { INSTALLED, RUNNING, OFFLINE, RETIRED, CLOCK_BEHIND, PROBE_BROKEN, WARM }
 
     /** The facts of each host, by its id. */
     record Moment(Map<String, Set<Fact>> facts) {

@@ -81,6 +81,11 @@ final class OutageJudge {
                 .anyMatch(ms -> world.at(ms).measures(host) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
     }
 
+    /** Only the host whose clock was set last may know of an outage, and it may not return from another power failure. */
+    void lostPower(String host, long now) {
+        unreported.removeIf(outage -> world.wasEver(outage.to(), now, moment -> moment.is(host, Fact.CLOCK_BEHIND)));
+    }
+
     void arrives(String channel, Notice notice) {
         claimOf(notice).ifPresent(claim -> unreported.removeIf(outage -> outage.channel().equals(channel)
                 && claim.from() <= outage.from() + SLACK_MS && claim.to() + MINUTE + SLACK_MS >= outage.to()));
