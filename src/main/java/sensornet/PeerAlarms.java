@@ -128,6 +128,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                 thread.wake(0);
             }
         });
+        notifier.trustOpenAlarmsIf(selfCheck::canEvaluateRules);
         notifier.start();
         thread.start();
         selfCheckThread.start();

@@ -45,6 +45,9 @@ final class AlarmBook {
     final LogbookTable<Alarm> raised = new LogbookTable<>(RAISED, Alarm::of);
     /** The recently cleared alarms, by id. They are kept in order to hold back a flapping sensor's next messages. */
     final LogbookTable<Alarm> cleared = new LogbookTable<>(CLEARED, Alarm::of);
+    /** The messages that announce the end of an alarm. Each value is the alarm's id. */
+    final LogbookTable<String> endMessages = new LogbookTable<>(Notice.KIND,
+            e -> e.field("state").equals(Notice.State.CLEARED.word()) ? Optional.of(e.field("alarm")) : Optional.empty());
     /**
      * The ids of ended alarms whose cause may be detected again, for example when a rename is undone or a sensor is unhidden. These ids
      * must not be reused, or the new alarm's message would count as already sent.
@@ -100,8 +103,8 @@ final class AlarmBook {
     }
 
     void read(Logbook logbook, Now now, boolean isWitness) {
-        for (LogbookTable<?> table : List.of(rules, raised, cleared, usedIds, reminders, acks, snoozes, permanent, gone, retired, disks,
-                stillOpen, metadata, starts, restartWaits, losses, recorded, held, outages)) {
+        for (LogbookTable<?> table : List.of(rules, endMessages, raised, cleared, usedIds, reminders, acks, snoozes, permanent, gone,
+                retired, disks, stillOpen, metadata, starts, restartWaits, losses, recorded, held, outages)) {
             table.read(logbook, now, isWitness);
         }
     }

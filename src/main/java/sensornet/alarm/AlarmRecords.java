@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import sensornet.base.Internal;
 import sensornet.internal.past.Past;
 import sensornet.internal.past.Past.Entry;
@@ -119,6 +121,12 @@ public final class AlarmRecords {
     @Internal
     public static boolean isOpen(Logbook logbook, String alarm) {
         return logbook.get(AlarmBook.RAISED, alarm).isPresent();
+    }
+
+    /** Returns the ids of the alarms that have been raised and have not ended. */
+    @Internal
+    public static Set<String> openIds(Logbook logbook) {
+        return logbook.all(AlarmBook.RAISED).stream().map(LogbookEvent::key).collect(Collectors.toSet());
     }
 
     private static Alarm read(Entry<AlarmOutline> entry) {

@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -57,6 +58,7 @@ final class Decisions {
         book.gone.keys().stream().filter(presence::isMember).forEach(host -> edits.add(book.gone.remove(host,
                 "Host " + host + " is back")));
         book.raised.all().forEach(this::remindOrEnd);
+        book.endMessages.all().forEach(this::finishInterruptedEnd);
         result.reraising.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.alarms.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
@@ -88,6 +90,8 @@ final class Decisions {
             raise(late.raised(), 0, 0, true);
             clear(late.ending(), true, Map.of("open", "0", "recovered", Boolean.toString(late.isFlapping()), "late", "true"));
         }
+        // Write the messages first, so that a power failure cannot leave such an alarm open without the message about its end.
+        edits.sort(Comparator.comparing(edit -> !edit.kind().equals(Notice.KIND)));
         return edits;
     }
 
@@ -157,6 +161,22 @@ final class Decisions {
         } else {
             end(open, ending);
         }
+    }
+
+    /**
+     * Ends an alarm whose problem has returned after a power failure that let only its all-clear be written. Nothing is sent for an alarm
+     * after its all-clear, so the problem needs a new alarm.
+     */
+    private void finishInterruptedEnd(LogbookEntry<String> message) {
+        String id = message.value();
+        LogbookEntry<Alarm> open = book.raised.get(id);
+        if (open == null || book.cleared.has(id) || result.isEnding(open.value()) || !result.isFound(open.value())) {
+            return;
+        }
+        Alarm last = book.lastReported(open).value();
+        long lastedMs = Math.max(0, message.at(now) - result.since(open));
+        Alarm ended = new Alarm(id, last.source(), last.since(), lastedMs, last.evidence(), message.event().field(Edit.SUMMARY));
+        edits.addAll(List.of(book.usedIds.put(id, Map.of()), book.cleared.put(id, ended.fields()), book.raised.forget(id)));
     }
 
     private long allClearAt(LogbookEntry<Alarm> open) {

@@ -121,6 +121,12 @@ public final class Notifier implements AutoCloseable {
         delivery.repeatIf(needsAnswer);
     }
 
+    /** See {@link Delivery#trustOpenAlarmsIf}. Call before {@link #start}. */
+    @Internal
+    public void trustOpenAlarmsIf(BooleanSupplier condition) {
+        delivery.trustOpenAlarmsIf(condition);
+    }
+
     public void start() {
         logbook.addListener(new Logbook.Listener() {
             // Wake on every kind of event: for example, the end of a snooze can make an escalation due.

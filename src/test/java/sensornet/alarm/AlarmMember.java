@@ -60,6 +60,7 @@ public final class AlarmMember implements Logbook.Listener {
         delivery = new Delivery(logbook, channels, traits, watcher::isHushed,
                 () -> watcher.hearsSensors(clock.get()) && canJudge.getAsBoolean());
         delivery.repeatIf(watcher::needsAnswer);
+        delivery.trustOpenAlarmsIf(() -> canJudge.getAsBoolean());
         delivery.sendOnlyIf(watcher::isInformed);
         drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.isAnyRinging(watcher::isHushed));
         drillTimer = new DrillTimer(drills);

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -20,6 +21,8 @@ import java.util.function.Predicate;
 public final class MemoryLogbooks {
     /** From the next view on, these hosts count as release 0.4.0. */
     public final Set<String> noDeputies = new HashSet<>();
+    /** Gets an append's edits and the number written so far, before and after each event. It may throw, to simulate a power failure. */
+    public ObjIntConsumer<List<Edit>> onProgress = (edits, written) -> { };
     private final LongSupplier wallClock;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private long origins;
@@ -157,10 +160,12 @@ public final class MemoryLogbooks {
             synchronized (MemoryLogbooks.this) {
                 state.checkRoom(edits);
                 List<LogbookEvent> made = new ArrayList<>();
+                onProgress.accept(edits, 0);
                 for (Edit edit : edits) {
                     LogbookEvent event = state.next(new EventId(origin, ++counter), wallClock.getAsLong(), roster.self(), author, edit);
                     take(event);
                     made.add(event);
+                    onProgress.accept(edits, made.size());
                 }
                 waiting.add(done);
                 return made;

@@ -59,7 +59,7 @@ final class LabJudge {
     private record Phase(State state, long since) {
     }
 
-    private record Raise(String author, Problem problem, long at) {
+    private record Raise(String author, String alarm, long at) {
     }
 
     /** What one channel has received about one problem. */
@@ -70,6 +70,7 @@ final class LabJudge {
          */
         private final Set<String> informedHosts = new HashSet<>();
         private final Set<String> clearedAlarms = new HashSet<>();
+        private String lastAlarmId = "";
         private boolean isInAlarm;
         /** A host that has missed the end of an alarm may repeat its messages. The all-clear is then not sent again. */
         private boolean isRepeatAfterAllClear;
@@ -91,7 +92,7 @@ final class LabJudge {
     private final Map<Problem, Phase> phases = new HashMap<>();
     private final Map<String, Map<Problem, Inbox>> inboxes = new HashMap<>();
     private final List<Raise> raises = new ArrayList<>();
-    private final Set<Problem> withoutAllClears = new HashSet<>();
+    private final Set<String> withoutAllClears = new HashSet<>();
     /** The hosts that were connected when a host was retired, by the retired host. */
     private final Map<String, List<String>> retirementWitnesses = new HashMap<>();
     private Moment previous;
@@ -126,7 +127,7 @@ final class LabJudge {
         }
         check.accept("this is true: " + notice.text(), isTrue);
         if (notice.state() == Notice.State.RAISED) {
-            raises.add(new Raise(author, problem, now));
+            raises.add(new Raise(author, notice.alarm(), now));
         }
     }
 
@@ -145,11 +146,11 @@ final class LabJudge {
         };
     }
 
-    /** A power failure can separate an alarm's first message from the alarm. Nothing ever clears such a message. */
+    /** A power failure can separate an alarm's first message from the alarm. That one message gets no all-clear. */
     void lostPower(String host, long now) {
         outages.lostPower(host, now);
         raises.stream().filter(raise -> raise.author().equals(host) && raise.at() == now)
-                .forEach(raise -> withoutAllClears.add(raise.problem()));
+                .forEach(raise -> withoutAllClears.add(raise.alarm()));
     }
 
     void lostDisk(String host) {
@@ -163,6 +164,7 @@ final class LabJudge {
         inbox.informedHosts.clear();
         inbox.informedHosts.add(sender);
         inbox.lastMessageAt = now;
+        inbox.lastAlarmId = notice.alarm();
         inbox.isInAlarm = notice.state() != Notice.State.CLEARED;
         if (inbox.isInAlarm) {
             inbox.lastAlarmAt = now;
@@ -231,7 +233,7 @@ final class LabJudge {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
-        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(problem)
+        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(inbox.lastAlarmId)
                 || isRetirementUnknown(problem, connected));
         if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || isExcused) {
             return;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -58,6 +59,7 @@ public final class Delivery {
     /** The send records that a full logbook rejected, by key. They still count on this host, so that it does not send again. */
     private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
     private BooleanSupplier maySend = () -> true;
+    private BooleanSupplier knowsOpenAlarms = () -> false;
     private DeliveryState state = DeliveryState.empty();
     private long sendsSince = Long.MAX_VALUE;
 
@@ -116,6 +118,15 @@ public final class Delivery {
     }
 
     /**
+     * While the condition holds, a message whose alarm is not open in the logbook a minute later counts as ended. The condition must be
+     * false while this host lags behind the logbook, so that it still escalates.
+     */
+    @Internal
+    public void trustOpenAlarmsIf(BooleanSupplier condition) {
+        knowsOpenAlarms = condition;
+    }
+
+    /**
      * Decides what to send, and writes to the logbook.
      *
      * @param now the time on this host's steady (monotonic) clock, in milliseconds
@@ -131,13 +142,13 @@ public final class Delivery {
             localChannels.begun(sends);
             return new Step(sends, nextReadAt, state);
         }
-        read(now, wallMs);
+        read(timer, wallMs);
         expiry.renew(state.alarms.size(), timer);
         // A peer that has not caught up would resend messages that other hosts have already sent.
         if (state.roster.caughtUp()) {
             boolean hasWritten = offer.write(state, timer);
             if (hasWritten) {
-                read(now, wallMs);
+                read(timer, wallMs);
             }
             if (maySend.getAsBoolean()) {
                 sendsSince = Math.min(sendsSince, now);
@@ -162,7 +173,8 @@ public final class Delivery {
                 && Stream.of(messages, offers, people, turns).allMatch(reader -> reader.isUpToDate(logbook));
     }
 
-    private void read(long now, long wallMs) {
+    private void read(StepTimer timer, long wallMs) {
+        long now = timer.now;
         localChannels.forEach(local -> local.queued.clear());
         Roster roster = logbook.roster();
         boolean catchingUp = !roster.caughtUp() || !state.roster.caughtUp();
@@ -172,11 +184,13 @@ public final class Delivery {
         List<Seen<Turn>> senders = turns.read(logbook, now, wallMs, catchingUp);
         List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
         sent.addAll(unrecorded.values());
+        // An alarm is removed after its all-clear is written, so in this order an alarm that is just ending does not look forgotten.
+        Set<String> open = AlarmRecords.openIds(logbook);
         List<Seen<Notice>> notices = messages.read(logbook, now, wallMs, catchingUp);
         // Read people last, so that each message is routed with all changes to people that preceded it.
         List<PersonChannel> personChannels = PersonChannel.of(people.read(logbook, now, wallMs, catchingUp), hosts);
         localChannels.syncPeople(personChannels);
-        List<AlarmMessages> alarms = AlarmMessages.group(notices, alarm -> AlarmRecords.isOpen(logbook, alarm));
+        List<AlarmMessages> alarms = AlarmMessages.group(notices, open, roster.caughtUp() && knowsOpenAlarms.getAsBoolean(), timer);
         DeliveryState before = state;
         state = new DeliveryState(roster, PersonChannel.addTo(hosts, personChannels, roster), personChannels, senders, alarms, sent);
         errands.read(state, new BackgroundTask.LogbookRead(logbook, now, wallMs, catchingUp));
