@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -196,6 +197,12 @@ public record Rule(String text, Selector subject, String quantity, Condition con
     public boolean means(Rule other) {
         return subject.text().equals(other.subject.text())
                 && equals(new Rule(text, subject, other.quantity, other.condition, other.forMs, other.during, other.channel));
+    }
+
+    /** Like {@link #means}, but {@code to a,b} equals {@code to b,a}. Only new rules are compared so, since a logbook may hold both. */
+    boolean meansInAnyChannelOrder(Rule other) {
+        return Set.copyOf(channels()).equals(Set.copyOf(other.channels()))
+                && new Rule(text, subject, quantity, condition, forMs, during, other.channel).means(other);
     }
 
     /** Returns the text for display, with the given sensor name as its subject. Host and pattern rules are returned unchanged. */

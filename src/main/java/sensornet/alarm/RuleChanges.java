@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
@@ -24,6 +25,9 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         String words = Sentences.describe(rule, rule.isAboutHosts() ? rule.subject().text() : names().name(rule.subject().text()), scale);
         List<Rule> all = new ArrayList<>(book.ruleList());
         Rule same = sameAs(rule);
+        if (same == null && old == null) {
+            same = sameAs(rule::meansInAnyChannelOrder);
+        }
         if (same != null) {
             if (!replacesDuplicate(old, rule, same)) {
                 return new AlarmDesk.Accepted(List.of(), words + "\nThis rule already exists.");
@@ -62,7 +66,11 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
 
     /** Returns an existing rule that is equivalent, as written or under its sensor's current name, or null if there is none. */
     Rule sameAs(Rule rule) {
-        return book.ruleList().stream().filter(each -> rule.means(each) || rule.means(shown(each))).findFirst().orElse(null);
+        return sameAs(rule::means);
+    }
+
+    private Rule sameAs(Predicate<Rule> isSame) {
+        return book.ruleList().stream().filter(each -> isSame.test(each) || isSame.test(shown(each))).findFirst().orElse(null);
     }
 
     private boolean hasSeveralTemperatures(Rule rule) {

@@ -2,6 +2,7 @@ package sensornet.alarm;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.series.SilenceLimit;
@@ -16,7 +17,7 @@ import sensornet.internal.series.SilenceLimit;
  * @param shortestForMs the shortest delay of the limit rules, or 0 if there are none
  */
 record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, double calmLow, double calmHigh, long minSilenceMs,
-               long shortestForMs) {
+               boolean hasLimits, long shortestForMs) {
     /** @param rules one or more rules, all for the same quantity */
     static RuleSet of(List<Rule> rules) {
         double low = Double.NEGATIVE_INFINITY;
@@ -32,9 +33,10 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
                 silence = Math.min(silence, rule.forMs());
             }
         }
+        OptionalLong shortestFor = rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min();
         return new RuleSet(rules.get(0).quantity(), rules.stream().filter(Rule::isAboutValues).toList(),
                 rules.stream().filter(r -> r.condition() instanceof Condition.Silent).toList(), low, high, silence,
-                rules.stream().filter(r -> r.condition() instanceof Condition.Limits).mapToLong(Rule::forMs).min().orElse(0));
+                shortestFor.isPresent(), shortestFor.orElse(0));
     }
 
     static List<RuleSet> byQuantity(Stream<Rule> rules) {
@@ -58,11 +60,13 @@ record RuleSet(String quantity, List<Rule> onValues, List<Rule> onSilence, doubl
 
     /**
      * Returns the settings for the silence limit that applies without a {@code silent} rule. They hold the shortest "for" delay of this
-     * set's limit rules. If this set is for the whole sensor ({@link Rule#ANY}), they hold the shortest delay in {@code sets} instead.
+     * set's limit rules. If this set is for the whole sensor ({@link Rule#ANY}), or its value rules are all {@code unchanged} rules, they
+     * hold the shortest delay of the limit rules in {@code sets} instead.
      */
     SilenceLimit.Terms defaultTerms(List<RuleSet> sets) {
-        return new SilenceLimit.Terms(0, !quantity.equals(Rule.ANY) ? shortestForMs
-                : sets.stream().filter(set -> !set.onValues.isEmpty()).mapToLong(RuleSet::shortestForMs).min().orElse(0));
+        boolean usesOtherSets = quantity.equals(Rule.ANY) || (!onValues.isEmpty() && !hasLimits);
+        return new SilenceLimit.Terms(0,
+                usesOtherSets ? sets.stream().filter(RuleSet::hasLimits).mapToLong(RuleSet::shortestForMs).min().orElse(0) : shortestForMs);
     }
 
     Stream<Rule> all() {

@@ -10,6 +10,8 @@ import static sensornet.alarm.AlarmGroup.MINUTE;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +19,8 @@ import sensornet.http.AlarmService;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.logbook.Edit;
+import sensornet.notify.delivery.ChannelSpec;
 
 /** Refusals, and trials of a rule. */
 class AlarmDeskTest {
@@ -24,6 +28,33 @@ class AlarmDeskTest {
 
     private void refused(String line, AlarmService.Request request) {
         assertEquals(line, assertThrows(RuleException.class, () -> g.ask(request)).getMessage());
+    }
+
+    private List<String> rules() {
+        return g.board("c").rules().stream().map(listed -> listed.rule().text()).toList();
+    }
+
+    private void addRuleForTwoOfThreeChannels() throws RuleException {
+        g.channels = Stream.of("a", "b", "x").map(name -> ChannelSpec.of(name, ChannelSpec.Kind.WEBHOOK, 0)).toList();
+        g.start("c").reports("f", 0);
+        g.add("f above 5 to a,b");
+    }
+
+    @Test
+    void ruleWithReorderedChannelsIsNotAddedAgain() throws RuleException {
+        addRuleForTwoOfThreeChannels();
+        assertTrue(g.add("f above 5 to b,a").endsWith("This rule already exists."));
+        g.add("f above 5 to b,a,x");
+        g.add("f above 6 to b,a");
+        assertEquals(List.of("f above 5 to a,b", "f above 5 to b,a,x", "f above 6 to b,a"), rules());
+    }
+
+    @Test
+    void storedRulesWithReorderedChannelsAreRemovedSeparately() throws RuleException {
+        addRuleForTwoOfThreeChannels();
+        g.member("c").logbook.append("anna", Edit.put(AlarmBook.RULE, "f above 5 to b,a", Map.of()));
+        g.ask((desk, now) -> desk.remove("f above 5 to b,a", now));
+        assertEquals(List.of("f above 5 to a,b"), rules());
     }
 
     @Test

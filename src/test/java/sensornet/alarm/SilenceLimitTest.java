@@ -57,6 +57,19 @@ class SilenceLimitTest extends FreezerScenario {
         assertEquals(List.of(), advice());
     }
 
+    @ParameterizedTest
+    @CsvSource({"humidity unchanged for 6h, 30", "humidity above 90 for 5m, 5", "humidity above 90, 1"})
+    void onlyALimitOnAnotherQuantityShortensTheSilenceLimit(String condition, long minutes) throws RuleException {
+        for (int i = 0; i < 30; i++) {
+            send("u", "humidity_pct", 50 + i, 0);
+            send("u", Rule.TEMPERATURE, 4, MINUTE / 6);
+        }
+        g.add("u " + condition);
+        g.add("u above 8 for 30m");
+        assertEquals(minutes * MINUTE, shown("u"));
+        after(minutes * MINUTE - MINUTE / 6, "raised");
+    }
+
     @Test
     void theStrictestRuleCountsAndASilentRuleOverrulesAll() throws RuleException {
         watch("freezer above -15 for 30m");
