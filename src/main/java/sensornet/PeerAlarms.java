@@ -283,7 +283,12 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     @Override
     public List<AlarmRecords.PastAlarm> history(String sensor, int max) {
         List<String> ids = sensor == null ? List.of() : lookback.names().ids(sensor);
-        return AlarmRecords.outlines(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), max, past -> true);
+        return AlarmRecords.outlines(logbook, alarm -> sensor == null || ids.contains(alarm.source().sensor()), max, past -> true).stream()
+                .map(past -> past.endedUnless(this::isCurrent)).toList();
+    }
+
+    boolean isCurrent(String alarm) {
+        return watcher.isCurrent(alarm);
     }
 
     @Override

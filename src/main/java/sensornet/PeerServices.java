@@ -128,7 +128,7 @@ final class PeerServices implements AutoCloseable {
     private ReportSource reportSource() {
         long expired = held().before();
         return new ReportSource(config.group(), config.peerDir(), new RecordView(history, delivered.getAsLong(), catalog.get(), () -> { }),
-                expired + 1, logbook, catalog, System.currentTimeMillis());
+                expired + 1, logbook, catalog, System.currentTimeMillis(), alarms::isCurrent);
     }
 
     private DiskSpace.Held held() {
@@ -157,7 +157,7 @@ final class PeerServices implements AutoCloseable {
         PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
         PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
         PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
-                new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held));
+                new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
         PeerPages.servePeople(http, sources, logbook, config.notifySettings(), alarms.notifier());
     }
 

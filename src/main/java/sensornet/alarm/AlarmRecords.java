@@ -38,6 +38,23 @@ public final class AlarmRecords {
         public PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending) {
             this(alarm, raised, acknowledgements, ending, "");
         }
+
+        /**
+         * Adds an ending to an alarm that was acknowledged while its message was held back, if that alarm is over. The logbook has no event
+         * for such an end, so the alarm counts as having lasted until its last acknowledgement.
+         *
+         * @param isCurrent see {@link AlarmWatcher#isCurrent}
+         */
+        @Internal
+        public PastAlarm endedUnless(Predicate<String> isCurrent) {
+            if (raised != 0 || ending != null || isCurrent.test(alarm.id())) {
+                return this;
+            }
+            long firstToLastMs = acknowledgements.get(acknowledgements.size() - 1).time() - acknowledgements.get(0).time();
+            Wording text = alarm.sentence().inThePast().then(". The alarm has ended");
+            return new PastAlarm(alarm, raised, acknowledgements, new Alarm(alarm.id(), alarm.source(), alarm.since(),
+                    alarm.lastedMs() + Math.max(0, firstToLastMs), alarm.evidence(), text), outage);
+        }
     }
 
     private AlarmRecords() {
@@ -121,6 +138,15 @@ public final class AlarmRecords {
     @Internal
     public static boolean isOpen(Logbook logbook, String alarm) {
         return logbook.get(AlarmBook.RAISED, alarm).isPresent();
+    }
+
+    /**
+     * Approximates {@link AlarmWatcher#isCurrent} for an acknowledged alarm, from the logbook alone. An acknowledgement is removed at most
+     * ten minutes after its alarm has ended.
+     */
+    @Internal
+    public static Predicate<String> stillAcknowledged(Logbook logbook) {
+        return alarm -> logbook.get(AlarmBook.ACK, alarm).isPresent();
     }
 
     /** Returns the ids of the alarms that have been raised and have not ended. */

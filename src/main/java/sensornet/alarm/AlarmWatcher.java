@@ -54,6 +54,7 @@ public final class AlarmWatcher {
     private volatile boolean isInformed;
     private volatile Set<String> silenced = Set.of();
     private volatile Set<String> stillBad = Set.of();
+    private volatile Set<String> detected = Set.of();
     private volatile String recordTrouble;
     private volatile Map<String, Long> gapLimits = Map.of();
     private long limitsRenewed = Now.LONG_AGO;
@@ -242,6 +243,7 @@ public final class AlarmWatcher {
         }
         silenced = silencedIds;
         stillBad = result.stillBad();
+        detected = result.alarms.values().stream().map(Alarm::id).collect(Collectors.toSet());
         recordTrouble = watched.reader.warning(now);
         return new Checked(result, silence, missingHosts);
     }
@@ -284,6 +286,12 @@ public final class AlarmWatcher {
     @Internal
     public boolean needsAnswer(String alarm) {
         return stillBad.contains(alarm) && !isHushed(alarm);
+    }
+
+    /** Returns whether the alarm is open, even if a snooze or flapping has kept it out of the logbook. Thread-safe. */
+    @Internal
+    public boolean isCurrent(String alarm) {
+        return detected.contains(alarm) || AlarmRecords.isOpen(logbook, alarm);
     }
 
     /**

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import sensornet.alarm.AlarmRecords;
+import sensornet.base.Internal;
 import sensornet.catalog.LiveCatalog;
 import sensornet.export.table.ExportRequest;
 import sensornet.export.table.RecordView;
@@ -46,6 +49,7 @@ public final class ExportRoutes {
     private final LiveCatalog catalog;
     private final LongSupplier delivered;
     private final Supplier<DiskSpace.Held> held;
+    private final Predicate<String> isCurrentAlarm;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
 
     /**
@@ -54,6 +58,13 @@ public final class ExportRoutes {
      */
     public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LiveCatalog catalog, LongSupplier delivered,
             Supplier<DiskSpace.Held> held) {
+        this(group, directory, history, logbook, catalog, delivered, held, AlarmRecords.stillAcknowledged(logbook));
+    }
+
+    /** @param isCurrentAlarm see {@link sensornet.alarm.AlarmWatcher#isCurrent} */
+    @Internal
+    public ExportRoutes(String group, Path directory, SensorHistory history, Logbook logbook, LiveCatalog catalog, LongSupplier delivered,
+            Supplier<DiskSpace.Held> held, Predicate<String> isCurrentAlarm) {
         this.group = group;
         this.directory = directory;
         this.history = history;
@@ -61,6 +72,7 @@ public final class ExportRoutes {
         this.catalog = catalog;
         this.delivered = delivered;
         this.held = held;
+        this.isCurrentAlarm = isCurrentAlarm;
     }
 
     public void serve(HttpFront front) {
@@ -103,7 +115,7 @@ public final class ExportRoutes {
         long now = System.currentTimeMillis();
         ReportRequest request = ReportRequest.of(options(exchange, ReportRequest.OPTIONS), now);
         SensorReport report = new SensorReport(request,
-                new ReportSource(group, directory, recordView(exchange), held.get().before() + 1, logbook, catalog, now));
+                new ReportSource(group, directory, recordView(exchange), held.get().before() + 1, logbook, catalog, now, isCurrentAlarm));
         if (request.isCsv()) {
             attach(exchange, "report.csv");
         }

@@ -14,7 +14,6 @@ import sensornet.export.table.NamedSensor;
 import sensornet.internal.choice.SensorOrigins;
 import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.timeline.PastRules;
-import sensornet.logbook.Logbook;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Excursion;
 
@@ -29,15 +28,15 @@ final class PeriodAlarms {
     /** The history of which host read which sensor id. Loaded only if an alarm names a host. */
     private final List<ValidityPeriod> origins;
 
-    PeriodAlarms(Logbook logbook, List<NamedSensor> sensors, ReportPeriod period, long now) {
+    PeriodAlarms(ReportSource source, List<NamedSensor> sensors, ReportPeriod period) {
         Set<String> ids = sensors.stream().flatMap(sensor -> sensor.ids().stream()).collect(Collectors.toSet());
         Predicate<PastAlarm> reachesPeriod = past -> end(past) > period.from();
         Predicate<Alarm> isWanted = alarm -> (ids.contains(alarm.source().sensor()) || isOutage(alarm)) && start(alarm) < period.to();
-        List<PastAlarm> last = AlarmRecords.outlines(logbook, isWanted, MAX_ALARMS, reachesPeriod);
+        List<PastAlarm> last = AlarmRecords.outlines(source.logbook(), isWanted, MAX_ALARMS, reachesPeriod);
         isTruncated = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
-        alarms = last.stream().filter(reachesPeriod).toList();
+        alarms = last.stream().map(past -> past.endedUnless(source.isCurrentAlarm())).filter(reachesPeriod).toList();
         boolean namesHost = alarms.stream().anyMatch(past -> !past.alarm().source().host().isEmpty());
-        origins = namesHost ? ValidityPeriod.all(logbook, Set.of(SensorOrigins.MEMO), now) : List.of();
+        origins = namesHost ? ValidityPeriod.all(source.logbook(), Set.of(SensorOrigins.MEMO), source.now()) : List.of();
     }
 
     /** Returns whether the alarm reports a missing host, or that the whole group recorded nothing. */
@@ -73,12 +72,16 @@ final class PeriodAlarms {
 
     /** Returns the outage of the sensor's host or of the group that was under way as the gap began and covers at least half of it. */
     Optional<PastAlarm> causeOf(NamedSensor sensor, Span gap) {
-        Predicate<PastAlarm> coversGap =
-                past -> start(past.alarm()) <= gap.from() + DETECTION_DELAY_MS && 2 * overlapMs(past, gap) >= Silences.length(gap);
+        Predicate<PastAlarm> coversGap = past -> start(past.alarm()) <= gap.from() + DETECTION_DELAY_MS && mayCoverHalf(past, gap);
         Predicate<PastAlarm> hitsSensor =
                 past -> past.alarm().source().host().isEmpty() || wasReadBy(past.alarm().source().host(), sensor, gap.from());
         return alarms.stream().filter(past -> isOutage(past.alarm())).filter(coversGap).filter(hitsSensor)
                 .max(Comparator.comparingLong(past -> start(past.alarm())));
+    }
+
+    /** An alarm that was never raised may have lasted longer than is known. */
+    private static boolean mayCoverHalf(PastAlarm past, Span gap) {
+        return past.raised() == 0 ? overlapMs(past, gap) > 0 : 2 * overlapMs(past, gap) >= Silences.length(gap);
     }
 
     private boolean wasReadBy(String host, NamedSensor sensor, long time) {

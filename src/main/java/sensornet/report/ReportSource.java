@@ -1,7 +1,10 @@
 package sensornet.report;
 
 import java.nio.file.Path;
+import java.util.function.Predicate;
+import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.SensorNames;
+import sensornet.base.Internal;
 import sensornet.export.table.RecordView;
 import sensornet.logbook.Logbook;
 
@@ -11,7 +14,15 @@ import sensornet.logbook.Logbook;
  * @param directory the peer's data directory
  * @param firstSequence the first sequence number that has not expired
  * @param now the current time in milliseconds since 1970
+ * @param isCurrentAlarm see {@link sensornet.alarm.AlarmWatcher#isCurrent}
  */
 public record ReportSource(String group, Path directory, RecordView record, long firstSequence, Logbook logbook, SensorNames names,
-        long now) {
+        long now, @Internal Predicate<String> isCurrentAlarm) {
+    @Internal
+    public ReportSource {
+    }
+
+    public ReportSource(String group, Path directory, RecordView record, long firstSequence, Logbook logbook, SensorNames names, long now) {
+        this(group, directory, record, firstSequence, logbook, names, now, AlarmRecords.stillAcknowledged(logbook));
+    }
 }

@@ -161,7 +161,7 @@ public final class SensorReport {
                 hash.add(sensor, digest);
             }
         }
-        PeriodAlarms alarms = new PeriodAlarms(source.logbook(), sensors, period, source.now());
+        PeriodAlarms alarms = new PeriodAlarms(source, sensors, period);
         new ReportPage(out, request, source, period, alarms).write(all, expiredBefore,
                 hashesRows ? hash.fingerprint(Fingerprint.LARGE_HISTORY_NOTE) : Fingerprint.ofHistory(source, sensors, period));
     }

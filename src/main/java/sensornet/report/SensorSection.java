@@ -179,11 +179,17 @@ final class SensorSection {
         HtmlTable table = new HtmlTable(out, List.of(Column.time("Start"), Column.time("Length"), Column.text("What"),
                 Column.text("Alarm")));
         for (PastAlarm past : otherAlarms) {
-            table.row(List.of(period.moment(PeriodAlarms.start(past.alarm())),
-                    past.ending() == null ? "still open" : DurationText.words(past.ending().lastedMs()), isolated(past.alarm().text()),
+            table.row(List.of(period.moment(PeriodAlarms.start(past.alarm())), length(past), isolated(past.alarm().text()),
                     handling(past)));
         }
         table.end();
+    }
+
+    private static String length(PastAlarm past) {
+        if (past.ending() == null) {
+            return "still open";
+        }
+        return (past.raised() == 0 ? "at least " : "") + DurationText.words(past.ending().lastedMs());
     }
 
     private void snoozes() throws IOException {

@@ -94,6 +94,37 @@ class VerdictTest {
                 "f3 had no data on Tue 3 Jun from 10:00, for 3 days. There was no alarm."), verdict());
     }
 
+    /** Writes the only events of an alarm that a snooze held back, and that Ben acknowledged after 40 minutes. */
+    private void suppressedAlarm(Map<String, String> source, String since) {
+        Map<String, String> fields = new HashMap<>(source);
+        fields.putAll(Map.of("alarm", "held", "since", "" + Instant.parse(since).toEpochMilli(), "lasted", "2400000"));
+        record.change(Instant.parse(since).plusSeconds(2_400).toString(), "Ben", Edit.put("alarm.ack", "held", fields));
+        record.change(Instant.parse(since).plusSeconds(3_000).toString(), "lab1", Edit.remove("alarm.ack", "held"));
+    }
+
+    @Test
+    void suppressedAlarmOfAnEarlierMonthIsNotInTheReport() throws IOException, UsageException {
+        probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 24 ? "-5" : "-80");
+        suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), "2025-05-02T10:00:00Z");
+        assertFalse(page().contains("Ben"), verdict()::toString);
+    }
+
+    @Test
+    void suppressedAlarmThatIsOverShowsItsKnownLength() throws IOException, UsageException {
+        probe("f2", "lab1", THREE_DAYS_SILENT);
+        suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T09:55:00Z");
+        assertTrue(page().contains("at least 40 min"), page());
+        assertTrue(verdict().get(0).contains("acknowledged by Ben"), verdict()::toString);
+    }
+
+    @Test
+    void suppressedHostAlarmExplainsOnlyItsOwnGap() throws IOException, UsageException {
+        probe("f1", "lab2", THREE_DAYS_SILENT);
+        probe("f2", "lab2", i -> i >= 20 * DAY && i < 21 * DAY ? null : "-80");
+        suppressedAlarm(Map.of("type", "host", "host", "lab2"), TUESDAY_TIME);
+        assertEquals(List.of(true, false), verdict().stream().map(line -> line.contains("because host lab2")).toList());
+    }
+
     @Test
     void aSharedLineDoesNotGiveEachSensorTheLongestGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
