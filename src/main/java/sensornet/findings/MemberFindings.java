@@ -73,7 +73,7 @@ public final class MemberFindings {
         }
         // Omit the reason: it may quote a program's output that contains a password, and findings are stored and sent to phones.
         state.silent().stream().filter(sensor -> !names.isHidden(sensor.id()))
-                .forEach(sensor -> found.add(valueless(self, new SilentSensor(sensor.id(), sensor.source(), null), names::name)));
+                .forEach(sensor -> found.add(valueless(self, sensor, null, names::name)));
         // Report missing hosts too, because a member that joined after they left does not know about them.
         state.missing().forEach(host -> found.add(Finding.hostMissing(host)));
         return found;
@@ -98,7 +98,7 @@ public final class MemberFindings {
 
     /** @param names maps a sensor id to its display name */
     public static List<Finding> withReasons(PeerStatus status, UnaryOperator<String> names) {
-        return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor, names)).toList();
+        return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor, sensor.reason(), names)).toList();
     }
 
     /** Derives findings from {@code /status} and {@code /alarms}, for a peer whose release is too old to provide a findings list. */
@@ -142,13 +142,16 @@ public final class MemberFindings {
                         + " a restart also clears this finding");
     }
 
-    private static Finding valueless(String host, SilentSensor sensor, UnaryOperator<String> names) {
+    /** @param shownReason the failure to quote, or null to quote none */
+    private static Finding valueless(String host, SilentSensor sensor, String shownReason, UnaryOperator<String> names) {
         if (sensor.source().equals(BluetoothRadio.SOURCE)) {
-            return deaf(host, sensor.id(), sensor.reason() == null ? "sudo peer doctor on " + host + " says why" : sensor.reason());
+            return deaf(host, sensor.id(), shownReason == null ? "sudo peer doctor on " + host + " says why" : shownReason);
         }
+        boolean mayBuffer = sensor.source().equals("follow") && sensor.reason() == null;
+        String buffering = mayBuffer ? "the program may be buffering its output, so make it flush each line. Otherwise " : "";
         return Finding.trouble("no_value", sensor.id(), "host " + host + " reads this sensor from " + sensor.source()
-                + (sensor.reason() == null ? "" : ": " + sensor.reason()),
-                "check the device and the log of " + host
+                + (shownReason == null ? "" : ": " + shownReason),
+                buffering + "check the device and the log of " + host
                         + "; list the attached sensors with peer sensors, and choose which to read with peer setup")
                 .meaning("sensor " + names.apply(sensor.id()) + " has never reported a value, so it is not monitored");
     }

@@ -14,6 +14,7 @@ import sensornet.logbook.Roster;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
+import sensornet.sensor.SilentSensor;
 import sensornet.status.Snapshot;
 import sensornet.status.StatusSource;
 
@@ -34,5 +35,12 @@ class MemberFindingsTest {
     void theRemedyOfAnUnreachableHostEndsWithTheCause(String cause) {
         Finding finding = MemberFindings.ofSelf("a", new StatusSource.Troubles(cause, List.of(), Set.of()), Catalog.EMPTY).get(0);
         assertEquals("check its cable or Wi-Fi, or choose its network with peer setup. Cause: " + cause, finding.remedy());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"follow,,true", "follow,exit code 1,false", "exec,,false"})
+    void bufferingIsSuggestedOnlyForAFollowedProgramThatHasNotFailed(String source, String reason, boolean isSuggested) {
+        StatusSource.Troubles troubles = new StatusSource.Troubles(null, List.of(new SilentSensor("s", source, reason)), Set.of());
+        assertEquals(isSuggested, MemberFindings.ofSelf("a", troubles, Catalog.EMPTY).get(0).remedy().contains("buffering"));
     }
 }

@@ -53,7 +53,10 @@ final class Program {
     static Program start(String command, String threadName, Consumer<String> error) throws IOException {
         boolean windows = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
         List<String> shell = windows ? List.of("cmd", "/c", command) : List.of("/bin/sh", "-c", command);
-        ProgramTree tree = ProgramTree.start(Programs.builder(shell));
+        ProcessBuilder builder = Programs.builder(shell);
+        // Python buffers 8 KiB when it prints to a pipe, which would delay readings by hours.
+        builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
+        ProgramTree tree = ProgramTree.start(builder);
         tree.root().getOutputStream().close();
         return new Program(command, tree, threadName, error);
     }
