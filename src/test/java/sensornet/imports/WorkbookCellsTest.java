@@ -2,6 +2,7 @@ package sensornet.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,6 +19,9 @@ import org.dhatim.fastexcel.Workbook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.imports.file.UnreadableFile;
 
 /** Workbooks that the library cannot read by itself. */
 @Tag("long")
@@ -61,5 +65,32 @@ class WorkbookCellsTest {
         } finally {
             command.destroyForcibly();
         }
+    }
+
+    private Path workbookWithNotes(int columns, boolean hasIsoDates) throws IOException {
+        Path file = workbook("<si><t>" + "x".repeat(31_000) + "</t></si><si><t>Note</t></si>", "");
+        StringBuilder rows = new StringBuilder("<row r='1'><c t='s'><v>0</v></c><c t='s'><v>1</v></c><c t='s'><v>3</v></c></row>");
+        for (int minute = 10; minute < 60; minute++) {
+            rows.append("<row r='" + (minute - 8) + "'><c t='" + (hasIsoDates ? "d" : "str") + "'><v>2025-03-04T10:" + minute
+                    + ":00Z</v></c><c><v>41</v></c>" + "<c t='s'><v>2</v></c>".repeat(columns) + "</row>");
+        }
+        try (FileSystem zip = FileSystems.newFileSystem(file)) {
+            Files.writeString(zip.getPath("xl/worksheets/sheet1.xml"), "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
+        }
+        return file;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowThatSharedTextsMakeTooLongIsRefused(boolean hasIsoDates) throws IOException {
+        Path file = workbookWithNotes(20, hasIsoDates);
+        String refusal = assertThrows(UnreadableFile.class, () -> Imported.of(file, List.of())).getMessage();
+        assertTrue(refusal.contains("line 2 of sheet 'Sheet' is longer than 65536"), refusal);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void longNoteInEveryRowIsAccepted(boolean hasIsoDates) throws Exception {
+        assertEquals(50, Imported.of(workbookWithNotes(1, hasIsoDates), List.of()).rows().size());
     }
 }

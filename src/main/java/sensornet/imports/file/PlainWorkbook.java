@@ -30,6 +30,7 @@ final class PlainWorkbook {
     /** The byte offset of each shared string in {@link #texts}. */
     private int[] starts = {};
     private long written;
+    private long writtenBeforeRow;
 
     private PlainWorkbook(ScratchFile texts, long packed) {
         this.texts = texts;
@@ -93,6 +94,9 @@ final class PlainWorkbook {
         while (xml.hasNext()) {
             xml.next();
             if (xml.isStartElement()) {
+                if (xml.getLocalName().equals("row")) {
+                    writtenBeforeRow = written;
+                }
                 boolean isCell = xml.getLocalName().equals("c");
                 type = isCell ? String.valueOf(xml.getAttributeValue(null, "t")) : type;
                 boolean becomesText = type.equals("s") || type.equals("d");
@@ -118,6 +122,9 @@ final class PlainWorkbook {
         if (type.equals("d") || value.isEmpty()) {
             // Spreadsheets store a bare time of day with their day zero as the date, so remove that date.
             return value.replaceFirst("^(?:1899-12-3[01])?T", "");
+        }
+        if (written - writtenBeforeRow > FileLimits.LINE) {
+            return ""; // XlsxFile refuses this row anyway, but only after the library has loaded all of it.
         }
         String text = ScratchFile.text(texts.from(starts[Integer.parseInt(value)]));
         written += text.length();

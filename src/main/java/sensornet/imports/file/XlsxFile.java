@@ -30,6 +30,7 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import sensornet.base.file.FileChanges;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.UnitText;
+import sensornet.sensor.source.Texts;
 
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
 final class XlsxFile {
@@ -101,7 +102,7 @@ final class XlsxFile {
                     CellFile cells = new CellFile(scratch);
                     try (Stream<Row> rows = sheet.openStream()) {
                         for (Iterator<Row> each = rows.iterator(); each.hasNext();) {
-                            cells.add(record(each.next()));
+                            cells.add(record(each.next(), sheet.getName()));
                         }
                     }
                     sheets.add(Sheet.searched(sheet.getName(), () -> "XLSX", cells));
@@ -168,10 +169,17 @@ final class XlsxFile {
         return size;
     }
 
-    private TextRecord record(Row row) throws UnreadableFile {
+    private TextRecord record(Row row, String sheet) throws UnreadableFile {
         List<String> cells = new ArrayList<>();
+        int length = 0;
         for (Cell cell : row) {
-            cells.add(cell == null || cell.getValue() == null ? "" : text(cell));
+            String text = cell == null || cell.getValue() == null ? "" : text(cell);
+            length += text.length();
+            if (length > FileLimits.LINE) { // Cells can share one text, so the workbook's size does not bound a row's length.
+                throw new UnreadableFile("line " + row.getRowNum() + " of sheet " + Texts.shown(sheet) + " is longer than "
+                        + FileLimits.LINE + " characters: shorten or remove the long texts in that row");
+            }
+            cells.add(text);
         }
         return TextRecord.of(row.getRowNum(), cells);
     }
