@@ -49,6 +49,7 @@ final class ColumnSurvey {
     private final Set<String> words = new HashSet<>();
     private final TimeCells times = new TimeCells();
     private final List<Step> steps = new ArrayList<>();
+    private final List<Step> boundaries = new ArrayList<>();
     private long filled;
     private long numbers;
     private long texts;
@@ -100,7 +101,8 @@ final class ColumnSurvey {
         return label.isEmpty() ? unit : label + '\n' + unit;
     }
 
-    void add(TextRecord row, LabelColumns naming) throws UnreadableFile {
+    /** @param above the table's previous row, or null for its first row */
+    void add(TextRecord row, TextRecord above, LabelColumns naming) throws UnreadableFile {
         String cell = row.cell(index);
         if (cell.isEmpty()) {
             return;
@@ -108,7 +110,7 @@ final class ColumnSurvey {
         filled++;
         boolean isChange = previous == null || !cell.equals(previous.cell(index));
         if (isChange) {
-            change(row, cell);
+            change(row, above, cell);
         }
         previous = row;
         if (!words.isEmpty() && words.contains(cell)) {
@@ -147,11 +149,12 @@ final class ColumnSurvey {
         }
     }
 
-    private void change(TextRecord row, String cell) {
+    private void change(TextRecord row, TextRecord above, String cell) {
         if (previous == null) {
             first = cell;
         } else if (changes++ < MAX_STEPS) {
             steps.add(new Step(previous, row));
+            boundaries.add(new Step(above, row));
         }
         if (distinct.size() <= maxDistinct) {
             distinct.add(cell.hashCode());
@@ -276,6 +279,11 @@ final class ColumnSurvey {
     /** Returns the pairs of rows at which the column's value changes, up to the first {@link #MAX_STEPS}. */
     List<Step> steps() {
         return steps;
+    }
+
+    /** As {@link #steps}, but each pair begins with the row directly above the change, even if its cell is empty. */
+    List<Step> boundaries() {
+        return boundaries;
     }
 
     DateEvidence evidence() {

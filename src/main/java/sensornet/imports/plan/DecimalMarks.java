@@ -24,9 +24,8 @@ final class DecimalMarks {
                         List.of(new OpenQuestion.Choice("a decimal comma", ImportOptions.DECIMAL, "comma"),
                                 new OpenQuestion.Choice("a thousands separator", ImportOptions.DECIMAL, "point"))));
             }
-            if (comma.isPresent() && comma.get() != hasComma) {
-                column.groupsThousands();
-            }
+            comma.map(isDecimal -> isDecimal ? Mark.POINT_OR_THOUSANDS : Mark.COMMA_OR_THOUSANDS).filter(column.values()::has)
+                    .ifPresent(column::groupsThousands);
         }
     }
 

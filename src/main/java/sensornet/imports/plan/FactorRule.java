@@ -29,4 +29,9 @@ record FactorRule(String title, BigDecimal factor) {
                 || same.matches(column.column().title().text(), column.column().index(), table.head().titles())
                 || (!column.values().label().isEmpty() && same.matches(column.values().label(), -1, table.head().titles()));
     }
+
+    /** Chooses between two rules that match a column. The later rule wins, except that {@code *} never overrides a named column. */
+    static FactorRule preferred(FactorRule earlier, FactorRule later) {
+        return later.title.equals(ColumnRule.OTHERS) && !earlier.title.equals(ColumnRule.OTHERS) ? earlier : later;
+    }
 }

@@ -24,7 +24,7 @@ final class Factors {
         for (ValueColumn column : columns) {
             Optional<Legend> legend = Legend.find(legends, column);
             legend.ifPresent(own -> applyLegend(column, own, titled));
-            Optional<FactorRule> rule = rules.stream().filter(each -> each.matches(column, table)).reduce((earlier, later) -> later);
+            Optional<FactorRule> rule = rules.stream().filter(each -> each.matches(column, table)).reduce(FactorRule::preferred);
             if (rule.isPresent()) {
                 column.scale(rule.get().factor(), "by " + ImportOptions.FACTOR);
             } else if (legend.isPresent()) {

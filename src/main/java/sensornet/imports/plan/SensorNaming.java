@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sensornet.base.Checksum;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
@@ -25,6 +26,8 @@ import sensornet.sensor.source.SensorIds;
  */
 final class SensorNaming {
     private static final int CHECKSUM_LENGTH = 9;
+    /** A larger change of temperature from one row to the next suggests another logger. */
+    private static final double JUMP_DEGREES = 5;
 
     /** How strongly a column's title suggests that the column names sensors, from strongest to weakest. */
     private enum IdTitle {
@@ -82,7 +85,8 @@ final class SensorNaming {
             List<ColumnSurvey> shaped = byShape(free, findings);
             chosen = shaped.isEmpty() ? chosen : shaped;
         }
-        columns = chosen.stream().sorted(Comparator.comparingInt(ColumnSurvey::index)).toList();
+        List<ColumnSurvey> joined = mapped.isEmpty() ? byHeadings(free, chosen, findings) : List.of();
+        columns = Stream.concat(chosen.stream(), joined.stream()).sorted(Comparator.comparingInt(ColumnSurvey::index)).toList();
         columns.forEach(column -> roles.assign(column, "names the sensor"));
         columns.stream().filter(this::hasHeadings).forEach(column -> headings.put(column, ""));
         free.stream().filter(column -> IdTitle.of(column).isAtLeastLikely() && !isMeasured(column))
@@ -148,6 +152,54 @@ final class SensorNaming {
         boolean isFrequent = 3 * column.filled() > table.rows();
         boolean sharesItsTime = timeStalls(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
         return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
+    }
+
+    /**
+     * Returns a column that names each of several joined loggers once, if the chosen columns would mix those loggers. Such a column may
+     * also hold notes, so the rows must confirm that another logger begins. The user is asked if the evidence is weak.
+     */
+    private List<ColumnSurvey> byHeadings(List<ColumnSurvey> free, List<ColumnSurvey> chosen, Findings findings) {
+        List<ColumnSurvey> candidates = free.stream().filter(this::mayNameJoinedLoggers)
+                .filter(column -> column.steps().stream().anyMatch(step -> name(chosen, step.before()).equals(name(chosen, step.after()))))
+                .toList();
+        for (ColumnSurvey column : candidates) {
+            if (timeRestarts(column) || (chosen.isEmpty() && isTitledAsDevice(column) && temperatureJumps(column))) {
+                return List.of(column);
+            }
+        }
+        if (chosen.stream().allMatch(column -> column.distinct() == 1)) {
+            candidates.stream().filter(column -> temperatureJumps(column) || (chosen.isEmpty() && isTitledAsDevice(column))).findFirst()
+                    .ifPresent(column -> findings.ask(questionAbout(column)));
+        }
+        return List.of();
+    }
+
+    private boolean mayNameJoinedLoggers(ColumnSurvey column) {
+        if (IdTitle.of(column) == IdTitle.NONE || column.distinct() < 2 || !hasHeadings(column)) {
+            return false;
+        }
+        return !isMeasured(column) || (column.isWholeNumbers() && isTitledAsDevice(column));
+    }
+
+    /** Whether the title is that of a serial number, or is short for an unambiguous title, as "Logger" is for "Logger name". */
+    private static boolean isTitledAsDevice(ColumnSurvey column) {
+        return column.title().has(Vocabulary.NEVER_MEASURED) || Title.of(column.title().text() + " name").is(Vocabulary.SURE_ID);
+    }
+
+    /** Whether the time goes back at half of the column's changes or more. An equal time does not count, since a note may repeat it. */
+    private boolean timeRestarts(ColumnSurvey column) {
+        long restarts = column.boundaries().stream()
+                .filter(step -> timeStalls(step) && time.roughTime(step.before()) != time.roughTime(step.after())).count();
+        return 2 * restarts >= column.boundaries().size();
+    }
+
+    private boolean temperatureJumps(ColumnSurvey column) {
+        return temperatures().stream().anyMatch(measured -> meanChange(measured, column.boundaries()) > JUMP_DEGREES);
+    }
+
+    private List<ColumnSurvey> temperatures() {
+        return table.columns().stream().filter(ColumnSurvey::isNumbers)
+                .filter(column -> Measure.of(column.title().text(), "").quantity() == Quantity.TEMPERATURE).toList();
     }
 
     private boolean hasNamesInMostRows(ColumnSurvey column) {
@@ -248,8 +300,7 @@ final class SensorNaming {
      */
     private boolean isOneSeries(ColumnSurvey column) {
         List<ColumnSurvey> numbers = table.columns().stream().filter(ColumnSurvey::isNumbers).toList();
-        List<ColumnSurvey> temperatures = numbers.stream()
-                .filter(other -> Measure.of(other.title().text(), "").quantity() == Quantity.TEMPERATURE).toList();
+        List<ColumnSurvey> temperatures = temperatures();
         List<TextRecord> rows = table.sample();
         List<ColumnSurvey.Step> within = IntStream.range(1, rows.size()).mapToObj(i -> new ColumnSurvey.Step(rows.get(i - 1), rows.get(i)))
                 .filter(step -> step.before().cell(column.index()).equals(step.after().cell(column.index()))).toList();

@@ -27,6 +27,7 @@ final class TableSurvey {
     private LabelColumns naming;
     private TextRecord firstTooWide;
     private TextRecord last;
+    private TextRecord lastSurveyed;
     private long tooWide;
     private long rows;
     private List<String> footer = List.of();
@@ -78,8 +79,9 @@ final class TableSurvey {
 
     private void survey(TextRecord row) throws UnreadableFile {
         for (int i = 0; i < Math.min(columns.size(), row.width()); i++) {
-            columns.get(i).add(row, naming);
+            columns.get(i).add(row, lastSurveyed, naming);
         }
+        lastSurveyed = row;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import sensornet.imports.cell.NumberText;
+import sensornet.imports.cell.NumberText.Mark;
 import sensornet.imports.cell.Title;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.NoValueCodes;
@@ -32,7 +33,8 @@ final class ValueColumn {
     private final Map<String, NumberText> converted = new HashMap<>();
     private Measure measure;
     private String channel = "";
-    private boolean thousands;
+    /** The ambiguous mark that groups thousands in this column, or null if none does. */
+    private Mark thousands;
     private BigDecimal factor = BigDecimal.ONE;
     /** The description of the scale factor for the import plan. Empty if neither the file nor the user gave a factor. */
     private String scaling = "";
@@ -138,8 +140,8 @@ final class ValueColumn {
         return main == null || (value >= MIN_VALID[main.ordinal()] && value <= MAX_VALID[main.ordinal()]);
     }
 
-    void groupsThousands() {
-        thousands = true;
+    void groupsThousands(Mark mark) {
+        thousands = mark;
     }
 
     /** Makes this column a main quantity. {@code how} describes the conversion for the import plan. */
@@ -176,7 +178,7 @@ final class ValueColumn {
 
     /** Sets the "no value" codes to skip. If {@code check} is true, also detects such codes and skips impossible values. */
     void leaveOut(Iterable<Double> given, boolean check) {
-        codes = check ? values.codes(name, scale, thousands) : new TreeSet<>();
+        codes = check ? values.codes(name, scale, thousands != null) : new TreeSet<>();
         if (!factor.equals(BigDecimal.ONE)) {
             codes.removeIf(code -> Math.abs(code) < MIN_SCALED_CODE);
         }
@@ -205,7 +207,7 @@ final class ValueColumn {
 
     /** Returns the number in the stored unit, or null if it is a "no value" code or cannot be converted. */
     private NumberText toStored(NumberText cell) {
-        boolean isGrouped = thousands && cell.isOpen();
+        boolean isGrouped = cell.mark() == thousands;
         NumberText number = isGrouped ? cell.asThousands() : cell;
         if (!codes.isEmpty() && codes.contains(number.value())) {
             return null;
@@ -243,7 +245,7 @@ final class ValueColumn {
 
     TablePlan.Line line() {
         String target = (sensor().isEmpty() ? "" : sensor() + '/') + name + (channel.isEmpty() ? "" : " of channel " + channel);
-        String howRead = scaling + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands ? ", marks group thousands" : "");
+        String howRead = scaling + (conversion.isEmpty() ? "" : ", " + conversion) + (thousands == null ? "" : ", marks group thousands");
         String omissions = leftOut == 0 ? "" : leftOut + leftOutCells.stream().collect(Collectors.joining(" ", " (", ")"));
         return new TablePlan.Line(column.index() + 1, title, target + howRead, lowest, highest, omissions);
     }

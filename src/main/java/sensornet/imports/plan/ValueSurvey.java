@@ -1,5 +1,6 @@
 package sensornet.imports.plan;
 
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ final class ValueSurvey {
     private double min = Double.POSITIVE_INFINITY;
     private double max = Double.NEGATIVE_INFINITY;
     private double sum;
-    private double ambiguousSum;
+    private final Map<Mark, Double> ambiguousSums = new EnumMap<>(Mark.class);
     private long count;
     private boolean hasFractions;
     private String ambiguousExample = "";
@@ -47,7 +48,9 @@ final class ValueSurvey {
         sum += value;
         count++;
         if (number.isOpen()) {
-            ambiguousSum += value;
+            ambiguousSums.merge(number.mark(), value, Double::sum);
+        }
+        if (number.mark() == Mark.COMMA_OR_THOUSANDS) {
             ambiguousExample = cell;
         }
     }
@@ -71,14 +74,14 @@ final class ValueSurvey {
     /**
      * Returns the mean without the {@link #suspects}. If there are no other values, averages the plausible suspects instead.
      *
-     * @param thousands whether an ambiguous number such as 1,013 means 1013, although it was summed as 1.013
+     * @param thousands the mark that groups thousands, or null. A number such as 1,013 was summed as 1.013
      */
-    double mean(boolean thousands) {
+    double mean(Mark thousands) {
         if (count == 0) {
             return suspects.keySet().stream().mapToDouble(Double::doubleValue).filter(value -> value > -127 && value < 999).average()
                     .orElse(Double.NaN);
         }
-        return (sum + (thousands ? 999 * ambiguousSum : 0)) / count;
+        return (sum + 999 * ambiguousSums.getOrDefault(thousands, 0.0)) / count;
     }
 
     /** Whether all values are whole numbers, even if they are written as 23.0. */
