@@ -26,6 +26,8 @@ public final class SeenFields {
     public static final String IN_DOUBT = "in_doubt";
     /** The list of displaced fields. A field is displaced if another field in the same message is mapped to its name. */
     public static final String DISPLACED = "displaced";
+    /** The list of the first two labels in each array that is not split by label, as {@code ARRAY:LABEL}. */
+    public static final String LABELS = "labels";
     static final String SUBJECT = "fields";
 
     private static final int MAX_SENSORS = 3000;

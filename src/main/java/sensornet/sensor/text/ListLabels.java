@@ -9,6 +9,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sensornet.internal.choice.SeenFields;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
@@ -113,10 +115,23 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         return hasMain && kept.choice(sender, subject(path)).isEmpty();
     }
 
-    /** Reports a finding if a list that is not split has different labels, since its one sensor may then mix several probes. */
+    /**
+     * Reports a finding once a list that is not split has had a second label, since its one sensor may then mix several probes. The labels
+     * are stored, because each probe may come in a batch of its own, and the finding must return after a restart.
+     */
     void warnIfLabelsDiffer(List<Map<?, ?>> list, String path) {
-        if (list.stream().filter(item -> labelKey(item).isPresent()).map(item -> asName(item).get(NAME)).distinct().count() > 1) {
-            usableLabelKey(list, path).ifPresent(key -> doubt(key, path));
+        Optional<String> key = usableLabelKey(list, path);
+        if (key.isEmpty()) {
+            return;
+        }
+        String prefix = FieldNames.of(path) + ':';
+        Stream<String> earlier = kept.seen().get(sender, SeenFields.LABELS).stream().filter(label -> label.startsWith(prefix));
+        Stream<String> current = items(list.stream().filter(item -> labelKey(item).isPresent()).toList()).stream()
+                .map(item -> prefix + NamedIds.checked(item.label.name()));
+        List<String> labels = Stream.concat(earlier, current).distinct().limit(2).toList();
+        labels.forEach(label -> kept.seen().add(sender, SeenFields.LABELS, label));
+        if (labels.size() > 1) {
+            kept.doubtLabel(sender, FieldNames.of(key.get()), FieldNames.of(path));
         }
     }
 
@@ -137,7 +152,7 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         boolean mayBeStatus = repeats && !JsonNames.plain(key.get()).endsWith(NAME);
         String first = kept.keepFirst(sender, subject(path), mayBeStatus && !areProbes ? STATUS : NAME);
         if (first.equals(STATUS)) {
-            doubt(key.get(), path);
+            warnIfLabelsDiffer(list, path);
         }
         return areProbes || first.equals(NAME);
     }
@@ -162,10 +177,6 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     private Optional<String> usableLabelKey(List<Map<?, ?>> list, String path) {
         List<String> keys = list.stream().flatMap(item -> labelKey(item).stream()).distinct().toList();
         return keys.stream().anyMatch(key -> isDropped(senderRules, key, path)) ? Optional.empty() : keys.stream().findFirst();
-    }
-
-    private void doubt(String key, String path) {
-        kept.doubtLabel(sender, FieldNames.of(key), FieldNames.of(path));
     }
 
     private static boolean isMapped(FieldRules rules, String key, String path) {

@@ -227,4 +227,23 @@ class ListLabelsTest {
         assertEquals("gw=4 gw=9", post(host, "{`log`:[{`ts`:1767225600,`label`:`ok`,`x`:4},{`ts`:1767225660,`label`:`warm`,`x`:9}]}"));
         assertEquals(List.of("gw:map=label:name", "gw:drop=label"), host.remedies());
     }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void constantLabelRaisesNoDoubtUntilAnotherBatchHasASecond(boolean hasEarlierRows, boolean restarts) {
+        ParserHost host = new ParserHost();
+        if (hasEarlierRows) {
+            post(host, "{`temp`:20}");
+            host.restart();
+        }
+        for (int batch = 0; batch < 3; batch++) {
+            assertEquals(WHOLE, post(host, BATCH.replaceAll("Chest|Dairy", "Freezer 1")));
+        }
+        assertEquals(List.of(), host.doubts());
+        if (restarts) {
+            host.restart();
+        }
+        assertEquals(WHOLE, post(host, BATCH.replace("Chest", "Dairy")));
+        assertEquals(List.of("gw:map=label:name", "gw:drop=label"), host.remedies());
+    }
 }
