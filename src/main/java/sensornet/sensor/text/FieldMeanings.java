@@ -1,8 +1,12 @@
 package sensornet.sensor.text;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import sensornet.base.BoundedMap;
+import sensornet.base.Checksum;
+import sensornet.payload.Numbers;
 
 /**
  * Looks up what a source's fields mean. A field's name usually decides, but a meaning can also be learned from a line: for example, that
@@ -12,6 +16,8 @@ import sensornet.base.BoundedMap;
 final class FieldMeanings {
     private static final int MAX_NAMES = 2000;
     private static final int MAX_LEARNED = 9000;
+    /** Matches what a board prints when a probe fails. The board must keep its id, so that its other values stay monitored. */
+    private static final Pattern FAILED_READ = Pattern.compile("\\p{Punct}*|err(?:or)?|fail(?:ed)?|false|ovf|-?inf");
 
     /** The cache key of a field. The path alone is ambiguous, since {@code a.b} may be one key or a member of a nested object. */
     private record Name(String path, String leaf) {
@@ -34,6 +40,33 @@ final class FieldMeanings {
     Meaning of(String sensor, Field field) {
         Meaning learned = sensor == null ? shared.get(field.path()) : bySensor.get(new SensorField(sensor, field.path()));
         return learned == null ? of(field.path(), field.name()) : learned;
+    }
+
+    /**
+     * Returns a stand-in for the sensor of a line that is not identified yet, or null if the field's shared meaning applies. A field such
+     * as {@code room} is a measurement for one device and a name for another, so the line's other ids decide whose meaning applies.
+     */
+    String owner(Field field, List<Field> line) {
+        Meaning meaning = of(field.path(), field.name());
+        if (!NamedIds.mayBeMeasured(meaning)) {
+            return null;
+        }
+        List<String> device = line.stream().filter(other -> !other.equals(field) && namesDevice(other)).map(Field::text).sorted().toList();
+        if (device.isEmpty() && isName(field) && !NamedIds.isMeasured(meaning, field)) {
+            return null; // Lines without another id may come from different devices.
+        }
+        return '#' + Checksum.of(device.toString());
+    }
+
+    private boolean namesDevice(Field field) {
+        Meaning meaning = of(field.path(), field.name());
+        return NamedIds.mayBeMeasured(meaning) ? isName(field) : meaning.isId() && !meaning.name().equals("model");
+    }
+
+    private static boolean isName(Field field) {
+        String word = field.text().toLowerCase(Locale.ROOT);
+        boolean isMissing = Quantities.NO_NUMBERS.contains(word) || FAILED_READ.matcher(word).matches();
+        return !isMissing && (field.quoted() || !Numbers.isNumber(field.text()));
     }
 
     /** Remembers the field's meaning for one sensor, or as a shared meaning if {@code sensor} is null. */

@@ -47,8 +47,7 @@ final class JsonNames {
     }
 
     static boolean isId(Object key) {
-        Meaning.Kind kind = meaning(key).kind();
-        return kind == Meaning.Kind.ID || kind == Meaning.Kind.OTHER_ID || kind == Meaning.Kind.SERIAL;
+        return meaning(key).isId();
     }
 
     static boolean isScalar(Object value) {

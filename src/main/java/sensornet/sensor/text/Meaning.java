@@ -113,6 +113,10 @@ record Meaning(Kind kind, String name, Unit unit, boolean inner, boolean saysUni
         return new Meaning(Kind.QUANTITY, other, unit, inner, saysUnit);
     }
 
+    boolean isId() {
+        return kind == Kind.ID || kind == Kind.OTHER_ID || kind == Kind.SERIAL;
+    }
+
     /** Whether the name is a known one, which shows that a line is a header. */
     boolean isKnown() {
         return kind != Kind.QUANTITY && kind != Kind.SERIAL && !name.equals("row") || unit != null;

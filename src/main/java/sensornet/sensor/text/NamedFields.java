@@ -128,7 +128,7 @@ final class NamedFields {
         }
         String given = explicitId(named);
         String id = given == null ? sender(named) : given;
-        List<NamedField> times = times(named);
+        List<NamedField> times = times(id, fields, named);
         if (times.isEmpty() && hadTime && TOTAL.matcher(id).matches()) {
             throw new IllegalArgumentException("a row " + Texts.shown(id) + " without a time, after rows that have one, is no reading");
         }
@@ -251,7 +251,7 @@ final class NamedFields {
     Reading live(List<Field> fields, String line) {
         List<NamedField> named = named(fields, rules(own));
         String id = sender(named);
-        return reading(id, liveTime(id, times(named)), fields, named, line, false);
+        return reading(id, liveTime(id, times(id, fields, named)), fields, named, line, false);
     }
 
     /** The readings of a JSON message, which may tell of several devices or times. */
@@ -270,11 +270,8 @@ final class NamedFields {
                         + " map= gives a value another column");
             }
             List<Field> inner = innerTimes(id, named);
-            List<NamedField> times = times(named); // those of the top level come first
+            List<NamedField> times = times(id, part.fields(), named); // those of the top level come first
             times.addAll(times(inner.stream().map(each -> new NamedField(each, JsonNames.meaning(each.name()))).toList()));
-            if (times.isEmpty() && !rules(id).equals(rules(own))) { // a map for this sensor alone may name its time
-                times.addAll(times(named(part.fields(), rules(id))));
-            }
             List<Field> values = inner.isEmpty() ? part.fields() : part.fields().stream().filter(each -> !inner.contains(each)).toList();
             Reading reading = reading(id, liveTime(id, times), values, inner.isEmpty() ? named : named(values, rules(own)), line, false);
             if (reading != null) {
@@ -402,7 +399,7 @@ final class NamedFields {
     private List<NamedField> named(List<Field> fields, FieldRules wanted, String sensor) {
         List<NamedField> named = new ArrayList<>(fields.size());
         for (Field field : SingleValue.named(fields, wanted.names())) {
-            named.add(named(field, wanted, sensor));
+            named.add(named(field, wanted, sensor == null ? meanings.owner(field, fields) : sensor));
         }
         return named;
     }
@@ -412,7 +409,6 @@ final class NamedFields {
         if (NamedIds.isMeasured(own, field)) {
             own = own.called(own.name());
             meanings.learn(sensor, field, own); // from now on also if it has no fraction
-            meanings.learn(null, field, own);
         }
         String other = wanted.names().get(own.name());
         Meaning meaning = other == null ? own : meanings.of(other, other);
@@ -438,6 +434,17 @@ final class NamedFields {
             }
         }
         return known;
+    }
+
+    /** Returns the line's times under the sensor's own options, which {@code named} lacks because the sensor was not yet known. */
+    private List<NamedField> times(String id, List<Field> fields, List<NamedField> named) {
+        FieldRules wanted = rules(id);
+        if (wanted.names().values().stream().noneMatch(JsonNames::isTime)) {
+            return times(named);
+        }
+        List<NamedField> mappedFirst = named(fields, wanted);
+        mappedFirst.sort(Comparator.comparing(each -> !each.isMapped(wanted)));
+        return times(mappedFirst);
     }
 
     /** The time fields that are not empty. The first one is to be used. */

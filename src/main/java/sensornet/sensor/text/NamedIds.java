@@ -267,6 +267,11 @@ final class NamedIds {
                 && Numbers.isNumber(field.text());
     }
 
+    /** Whether a field of this name may hold either an id or a value, so that {@link #isMeasured} has to decide. */
+    static boolean mayBeMeasured(Meaning meaning) {
+        return meaning.kind() != Meaning.Kind.QUANTITY && (PLACES.contains(meaning.name()) || meaning.name().equals("sn"));
+    }
+
     private static int place(NamedField field) {
         return Meaning.OTHER_IDS.indexOf(name(field));
     }

@@ -43,7 +43,7 @@ final class Quantities {
     private static final Pattern WITH_UNIT = Pattern.compile("([-+]?\\d{1,9}(?:\\.\\d{1,12}|,\\d{1,2})?) ?([^\\d\\s.,].{0,9})?");
     private static final Pattern SETTINGS = Pattern.compile("(?i)display|setting");
     private static final Pattern LINK = Pattern.compile("(?i)linkquality|lqi");
-    private static final Set<String> NO_NUMBERS = Set.of("null", "nan", "-nan", "none", "unavailable", "unknown", "n/a", "na", "-", "--");
+    static final Set<String> NO_NUMBERS = Set.of("null", "nan", "-nan", "none", "unavailable", "unknown", "n/a", "na", "-", "--");
 
     private final Omissions omissions;
     private final FieldMeanings meanings;

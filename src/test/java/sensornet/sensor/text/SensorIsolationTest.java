@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
 import sensornet.sensor.source.Reading;
@@ -129,5 +130,29 @@ class SensorIsolationTest {
         host.post("logger", "temp,on_time");
         assertEquals("2026-01-01T00:00:00Z", host.read("4,1767225600").get(0).timestamp());
         assertEquals(Map.of("on_time", "35"), host.post("pump", "{`on_time`:35}").get(0).further());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "|`sensor_id`:`board`,`room`:21.5|`room`:`pantry`|pantry", "|`room`:21.5|`room`:`pantry`|pantry",
+        "|`device`:`board`,`room`:21.5|`room`:101|101", "board|`room`:21.5|`room`:101|101", "|`probe`:21.5|`probe`:`7`|7",
+        "|`model`:`esp`,`room`:21.5|`model`:`esp`,`room`:`pantry`|pantry",
+        "|`id`:7,`sn`:`12`|`sn`:`AB123456`|AB123456"})
+    void nameStaysANameAfterAnotherDeviceSentAValueThere(String path, String measuring, String named, String name) {
+        ParserHost host = new ParserHost();
+        host.post(path, "{`temp`:-20.5," + measuring + "}");
+        String message = "{`temp`:4," + named + "}";
+        assertEquals(new ParserHost().read(message), host.post(null, message));
+        assertEquals(name, host.read(message).get(0).sensor().replaceFirst(".*-", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"''|21", "''|null", "''|`nan`", "''|`ERR`", "`device`:`board`,|`unplugged`",
+        "`location`:`attic`,|21"})
+    void deviceThatMeasuresARoomKeepsItsId(String id, String later) {
+        ParserHost host = new ParserHost();
+        String sensor = host.read("{" + id + "`temp`:-20,`room`:21.5}").get(0).sensor();
+        host.read("{`room`:`pantry`,`temp`:12}");
+        assertEquals(sensor, host.read("{" + id + "`temp`:-20,`room`:" + later + "}").get(0).sensor());
     }
 }
