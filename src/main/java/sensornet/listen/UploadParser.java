@@ -24,6 +24,7 @@ import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SourceSetup;
 import sensornet.sensor.source.Timestamps;
 import sensornet.sensor.text.LineText;
+import sensornet.sensor.text.OverriddenIds;
 import sensornet.sensor.text.TextReadings;
 import sensornet.sensor.text.TextReadings.BadLine;
 
@@ -47,6 +48,7 @@ final class UploadParser {
     private final IntConsumer stamped;
     private final SourceSetup setup;
     private final Spells spells;
+    private final OverriddenIds overridden;
     private final RateLimitedLog log = new RateLimitedLog(LOG, 50, Duration.ofMinutes(10));
     private final boolean dropsRepeats;
     /** Whether the user's options filter out values, in which case a request that yields no reading can still be valid. */
@@ -72,6 +74,7 @@ final class UploadParser {
         String sensor = settings.sensor();
         setup = new SourceSetup(sensor, "", "listen", settings.options(), Duration.ZERO, null, new RequestClock(), null, null, former);
         spells = new Spells(sensor, line -> log.warn("range", settings.masked(line)), this::info);
+        overridden = new OverriddenIds(settings.options().choices(), clock);
         dropsRepeats = has(OptionKey.DEDUP);
         dropsValues = dropsRepeats || has(OptionKey.ONLY) || has(OptionKey.DROP);
     }
@@ -92,7 +95,7 @@ final class UploadParser {
     synchronized Upload text(String sensor, byte[] body) {
         boolean keepsValues = settings.options().all().stream().allMatch(option -> option.key() == OptionKey.SHARED)
                 && settings.options().calibrated().await().isEmpty();
-        Upload plain = keepsValues ? PlainLines.read(sensor, body) : null;
+        Upload plain = keepsValues && !overridden.hasSeenSensorId(sensor) ? PlainLines.read(sensor, body) : null;
         return plain != null ? plain : fullText(sensor, body);
     }
 
@@ -102,7 +105,7 @@ final class UploadParser {
         String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
         ThingsUplink uplink = ThingsUplink.parse(sensor, text);
         if (uplink == null) {
-            return parse(text.stripLeading().startsWith("{") ? Need.NO_LOSS : Need.READING, () -> lines(sensor, text));
+            return parse(text.stripLeading().startsWith("{") ? Need.NO_LOSS : Need.READING, sensor, () -> lines(sensor, text));
         }
         Upload decoded = uplink.json() == null ? new Upload() : values(uplink);
         decoded.markSentOnce();
@@ -167,7 +170,7 @@ final class UploadParser {
     }
 
     synchronized Upload values(String sensor, Map<String, String> values) {
-        return parse(Need.READING, () -> understood(readings.values(sensor, values)));
+        return parse(Need.READING, sensor, () -> understood(readings.values(sensor, values)));
     }
 
     synchronized Upload station(WeatherUpload station) {
@@ -181,9 +184,16 @@ final class UploadParser {
     }
 
     private Upload parse(Need need, Supplier<List<BadLine>> read) {
+        return parse(need, null, read);
+    }
+
+    /** @param pathId the id in the path if it overrides the ids in the content, or else null */
+    private Upload parse(Need need, String pathId, Supplier<List<BadLine>> read) {
+        overridden.beginRequest(pathId);
         if (readings == null) {
             readings = new TextReadings(setup, spells, this::info);
             readings.passTo(this::add);
+            readings.reportIdsTo(overridden);
         }
         now = clock.instant();
         nowText = Timestamps.format(now);

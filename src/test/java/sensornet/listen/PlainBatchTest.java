@@ -39,7 +39,7 @@ class PlainBatchTest {
                 String sensor = request % 3 == 0 ? input.id() : null;
                 String text = input.line() + "\n" + input.line() + "\r\n" + input.line();
                 byte[] body = text.getBytes(UTF_8);
-                assertNotNull(PlainLines.read(sensor, body), text);
+                assertNotNull(PlainLines.read(null, body), text);
                 assertEquals(payloads(() -> full.fullText(sensor, body)), payloads(() -> choosing.text(sensor, body)),
                         "seed " + seed + ", to " + sensor + ": " + text);
             }

@@ -36,12 +36,15 @@ public final class FirstChoices {
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private record Doubt(Finding finding, BooleanSupplier lasts) {
+    }
+
     private volatile Logbook logbook;
     private volatile OwnProbes probes;
     /** Whether this host has the group's history and logbook. Set to null after {@link #awaitRecord} has waited once. */
     private BooleanSupplier isCaughtUp;
     private final Set<String> warnedFull = ConcurrentHashMap.newKeySet();
-    private final Map<String, Finding> doubts = new ConcurrentSkipListMap<>();
+    private final Map<String, Doubt> doubts = new ConcurrentSkipListMap<>();
 
     /** @param caughtUp whether this host's files have caught up with the group's history */
     public synchronized void follow(Logbook followed, BooleanSupplier caughtUp) {
@@ -112,7 +115,15 @@ public final class FirstChoices {
     /** Adds a finding that a choice may be wrong, once per sensor and topic. It lasts until {@link #endDoubt} or a restart. */
     public void doubt(String topic, Finding finding) {
         if (logbook != null && doubts.size() < MAX_TITLES) {
-            doubts.putIfAbsent(finding.subject() + ' ' + topic, finding);
+            doubts.putIfAbsent(finding.subject() + ' ' + topic, new Doubt(finding, () -> true));
+        }
+    }
+
+    /** Adds or replaces a finding that ends by itself, even if the sensor sends nothing more. Any thread may call {@code lasts}. */
+    @Internal
+    public void doubtWhile(String topic, Finding finding, BooleanSupplier lasts) {
+        if (logbook != null && doubts.size() < MAX_TITLES) {
+            doubts.put(finding.subject() + ' ' + topic, new Doubt(finding, lasts));
         }
     }
 
@@ -122,7 +133,8 @@ public final class FirstChoices {
     }
 
     public List<Finding> doubts() {
-        return List.copyOf(doubts.values());
+        doubts.values().removeIf(doubt -> !doubt.lasts.getAsBoolean());
+        return doubts.values().stream().map(Doubt::finding).toList();
     }
 
     /** Whether the key's category is full. Bluetooth models have their own limit, so passing devices cannot crowd out sensor ids. */

@@ -100,7 +100,8 @@ public enum OptionKey {
                 return mapping(value);
             }
             case ONLY, DROP -> {
-                return Arrays.stream(value.split(",", -1)).map(name -> quantity(name.strip())).collect(Collectors.joining(","));
+                return Arrays.stream(value.split(",", -1)).map(String::strip)
+                        .map(name -> this == DROP && name.equals("sensor_id") ? name : quantity(name)).collect(Collectors.joining(","));
             }
             case TIME_ZONE -> {
                 return ZoneNames.parse(value, ZoneId.systemDefault()).map(ZoneId::getId)

@@ -73,6 +73,8 @@ final class NamedFields {
     private boolean tableHasTimes;
     /** The id of all readings, whatever their lines say; or null. */
     private String forced;
+    /** Null unless the lines come from HTTP requests. */
+    private OverriddenIds overridden;
     /** By sensor, the first date of the present request that could not be used; null for a stream of lines. */
     private Map<String, String> unusableDates;
     private Supplier<List<List<Field>>> firstLines = List::of;
@@ -157,6 +159,10 @@ final class NamedFields {
         forced = sensor;
         firstLines = lines;
         unusableDates = new HashMap<>();
+    }
+
+    void reportIdsTo(OverriddenIds ids) {
+        overridden = ids;
     }
 
     private List<List<NamedField>> linesOf(String id) {
@@ -385,6 +391,9 @@ final class NamedFields {
         mapped.note(id, values, wanted);
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
         unmatched.check(id, values, reading, wanted);
+        if (overridden != null && reading != null) {
+            overridden.note(reading, values, named, wanted);
+        }
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;
     }

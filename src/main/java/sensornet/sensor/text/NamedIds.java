@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sensornet.base.Checksum;
 import sensornet.payload.Ids;
 import sensornet.payload.Numbers;
@@ -244,6 +245,13 @@ final class NamedIds {
         NamedField device = first(fields, Meaning.OTHER_IDS, isAlone);
         NamedField probe = first(fields, Meaning.PROBES, false);
         return device == null ? List.of() : probe == null || probe == device ? List.of(device) : List.of(device, probe);
+    }
+
+    /** Returns the fields that are certain to be part of the line's id. */
+    static List<NamedField> naming(List<NamedField> fields) {
+        List<NamedField> parts = fields.stream().filter(each -> each.meaning().kind() == Meaning.Kind.ID && !each.isNothing()).toList();
+        List<NamedField> whole = parts.stream().filter(each -> each.meaning().name().equals(Meaning.SENSOR_ID)).toList();
+        return whole.isEmpty() ? Stream.concat(parts.stream(), others(fields).stream()).toList() : whole;
     }
 
     private static NamedField first(List<NamedField> fields, List<String> names, boolean isAlone) {

@@ -345,6 +345,10 @@ final class StdinParser implements LinePump.Lines {
         fields.takeUnread();
     }
 
+    void reportIdsTo(OverriddenIds ids) {
+        fields.reportIdsTo(ids);
+    }
+
     private List<Field> fieldsOf(String line) {
         String text = line.strip();
         try {

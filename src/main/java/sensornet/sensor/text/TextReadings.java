@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.UnitOfMeasure;
 import sensornet.sensor.guard.Gate;
@@ -106,6 +107,12 @@ public final class TextReadings {
         sink = each;
     }
 
+    /** Passes on the ids in all later lines, so that probes which share a sensor are detected. */
+    @Internal
+    public void reportIdsTo(OverriddenIds ids) {
+        parser.reportIdsTo(ids);
+    }
+
     /** Returns the number of values omitted from recorded lines, plus the number of lines without any value. */
     public long omitted() {
         return parser.omitted() + parser.withoutValues();
@@ -148,7 +155,7 @@ public final class TextReadings {
         return hasMain || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);
     }
 
-    private static Stream<ColumnMeaning> measured(Reading reading) {
+    static Stream<ColumnMeaning> measured(Reading reading) {
         return reading.further().keySet().stream().map(ColumnMeaning::of)
                 .filter(each -> !each.isHousekeeping() && (each.isTemperature() || !JsonNames.isMetadata(each.label())));
     }
