@@ -106,6 +106,8 @@ a_script() {
     echo 48312 >/sys/class/thermal/thermal_zone0/temp
     type_in guide/sensors.md read-board
     records board 48.312,
+    type_in guide/sensors.md follow-cpu
+    records cpu 48.312,
 }
 
 # The attributes are those of the kernel's max31856.c.
