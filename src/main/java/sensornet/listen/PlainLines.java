@@ -26,8 +26,9 @@ final class PlainLines {
     private static final int EXACT_LENGTH = 15;
 
     private final Payload payload = new Payload();
-    private final byte[] line = new byte[Payload.MAX_LENGTH + DATA.length];
+    private final byte[] line = new byte[Payload.MAX_LENGTH + DATA.length + Ids.MAX_LENGTH];
     private final byte[] sensor;
+    private byte[] firstId;
 
     private PlainLines(String sensor) {
         this.sensor = sensor == null ? null : sensor.getBytes(StandardCharsets.US_ASCII);
@@ -72,11 +73,15 @@ final class PlainLines {
         if (rest == id || to - from > Payload.MAX_LENGTH) {
             return -1;
         }
-        if (sensor != null && !Arrays.equals(body, id, rest, sensor, 0, sensor.length)) {
+        if (firstId == null) {
+            firstId = Arrays.copyOfRange(body, id, rest);
+        }
+        if (sensor != null && !Arrays.equals(body, id, rest, firstId, 0, firstId.length)) {
             return -1; // The full parser checks whether the overridden ids belong to several probes.
         }
-        int at = DATA.length;
-        for (int i = id; i < to; i++) {
+        int at = DATA.length + (sensor == null ? rest - id : sensor.length);
+        System.arraycopy(sensor == null ? body : sensor, sensor == null ? id : 0, line, DATA.length, at - DATA.length);
+        for (int i = rest; i < to; i++) {
             if (!isData && (body[i] == Payload.BAR || body[i] == Payload.EQUALS)) {
                 return -1;
             }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.payload.Scan;
 import sensornet.sensor.guard.Spells;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.OptionKey;
@@ -95,7 +97,11 @@ final class UploadParser {
     synchronized Upload text(String sensor, byte[] body) {
         boolean keepsValues = settings.options().all().stream().allMatch(option -> option.key() == OptionKey.SHARED)
                 && settings.options().calibrated().await().isEmpty();
-        Upload plain = keepsValues && !overridden.hasSeenSensorId(sensor) ? PlainLines.read(sensor, body) : null;
+        Upload plain = keepsValues ? PlainLines.read(sensor, body) : null;
+        if (plain != null && sensor != null && plain.size() > 0) {
+            // All lines have the same id, so parsing the first is enough for OverriddenIds to compare it with other requests.
+            fullText(sensor, Arrays.copyOf(body, Scan.indexOf(body, 0, body.length, (byte) '\n')));
+        }
         return plain != null ? plain : fullText(sensor, body);
     }
 

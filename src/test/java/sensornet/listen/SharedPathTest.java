@@ -129,6 +129,12 @@ class SharedPathTest {
     }
 
     @Test
+    void plainLinesWithTwoIdsInOneRequestRaiseTheFinding() {
+        postRounds(3, "a,NOW,-20,,\nb,NOW,-4,,");
+        assertTrue(hasFinding());
+    }
+
+    @Test
     void replacedProbeRaisesNoFinding() {
         for (String id : "old old spare spare old new new".split(" ")) {
             postRounds(1, probe(id, -20));

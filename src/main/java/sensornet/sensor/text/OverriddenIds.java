@@ -28,7 +28,6 @@ public final class OverriddenIds {
     }
 
     private final Map<Tracked, IdAlternation> tracked = BoundedMap.of(MAX_TRACKED);
-    private final Map<String, Boolean> withSensorId = BoundedMap.of(MAX_TRACKED);
     private final FirstChoices group;
     private final Clock clock;
     private IdAlternation.Request request = new IdAlternation.Request(null, 0, 0);
@@ -41,11 +40,6 @@ public final class OverriddenIds {
     /** @param sensor the id in the request's path, or null if the path overrides no ids */
     public void beginRequest(String sensor) {
         request = new IdAlternation.Request(sensor, request.number() + 1, clock.millis());
-    }
-
-    /** Returns whether lines for this sensor have had a {@code sensor_id}, to which later lines must be compared. */
-    public boolean hasSeenSensorId(String sensor) {
-        return withSensorId.containsKey(sensor);
     }
 
     /**
@@ -64,9 +58,6 @@ public final class OverriddenIds {
             String key = id.sentName();
             if (rules.dropped().contains(key)) {
                 continue;
-            }
-            if (key.equals(Meaning.SENSOR_ID)) {
-                withSensorId.put(reading.sensor(), true);
             }
             for (String column : measuredColumns(reading)) {
                 IdAlternation ids = tracked.computeIfAbsent(new Tracked(reading.sensor(), key, column), absent -> new IdAlternation());
