@@ -73,10 +73,7 @@ final class PlainLines {
         if (rest == id || to - from > Payload.MAX_LENGTH) {
             return -1;
         }
-        if (firstId == null) {
-            firstId = Arrays.copyOfRange(body, id, rest);
-        }
-        if (sensor != null && !Arrays.equals(body, id, rest, firstId, 0, firstId.length)) {
+        if (overridesSecondId(body, id, rest)) {
             return -1; // The full parser checks whether the overridden ids belong to several probes.
         }
         int at = DATA.length + (sensor == null ? rest - id : sensor.length);
@@ -88,6 +85,14 @@ final class PlainLines {
             line[at++] = !isData && body[i] == ',' ? Payload.BAR : body[i];
         }
         return at;
+    }
+
+    /** Returns whether the path overrides an id that differs from the first line's id, which the first call stores. */
+    private boolean overridesSecondId(byte[] body, int from, int to) {
+        if (firstId == null) {
+            firstId = Arrays.copyOfRange(body, from, to);
+        }
+        return sensor != null && !Arrays.equals(body, from, to, firstId, 0, firstId.length);
     }
 
     private boolean isOrdinary(int length) {

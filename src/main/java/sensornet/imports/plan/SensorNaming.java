@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.base.Checksum;
 import sensornet.imports.cell.NumberText;
@@ -17,7 +16,6 @@ import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.payload.Ids;
-import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.SensorIds;
 
 /**
@@ -26,8 +24,6 @@ import sensornet.sensor.source.SensorIds;
  */
 final class SensorNaming {
     private static final int CHECKSUM_LENGTH = 9;
-    /** A larger change of temperature from one row to the next suggests another logger. */
-    private static final double JUMP_DEGREES = 5;
 
     /** How strongly a column's title suggests that the column names sensors, from strongest to weakest. */
     private enum IdTitle {
@@ -65,7 +61,7 @@ final class SensorNaming {
     }
 
     private final TableSurvey table;
-    private final RowTime time;
+    private final SeriesBreaks breaks;
     private final String fallback;
     private final List<ColumnSurvey> columns;
     /** The latest sensor name in each column that has a name only in the first row of a block. See {@link #hasHeadings}. */
@@ -76,7 +72,7 @@ final class SensorNaming {
     /** @param fallback the sensor id for rows that do not name a sensor */
     SensorNaming(TableSurvey table, ColumnRoles roles, RowTime time, String fallback, ImportOptions options, Findings findings) {
         this.table = table;
-        this.time = time;
+        this.breaks = new SeriesBreaks(table, time);
         this.fallback = fallback;
         List<ColumnSurvey> mapped = roles.mapped(ColumnRule.SENSOR);
         List<ColumnSurvey> free = roles.unassigned();
@@ -133,7 +129,7 @@ final class SensorNaming {
         boolean repeats = repeats(column, ColumnSurvey.MAX_IDS);
         return switch (IdTitle.of(column)) {
             case OWN, SURE -> varies || !hasHeadings(column); // A single heading is a remark, like a name above the table.
-            case LIKELY -> hasNamesInMostRows(column) && (repeats || timeStalls(column)) && !isOverruled;
+            case LIKELY -> hasNamesInMostRows(column) && (repeats || breaks.timeStalls(column)) && !isOverruled;
             case PARTIAL -> hasNamesInMostRows(column) && repeats && varies;
             case NONE -> false;
         };
@@ -150,7 +146,7 @@ final class SensorNaming {
         }
         // A repeated name may begin another export of the same logger, or it may alternate with an unnamed sensor.
         boolean isFrequent = 3 * column.filled() > table.rows();
-        boolean sharesItsTime = timeStalls(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
+        boolean sharesItsTime = breaks.timeStalls(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
         return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
     }
 
@@ -163,13 +159,13 @@ final class SensorNaming {
                 .filter(column -> column.steps().stream().anyMatch(step -> name(chosen, step.before()).equals(name(chosen, step.after()))))
                 .toList();
         for (ColumnSurvey column : candidates) {
-            if (timeRestarts(column) || (chosen.isEmpty() && isTitledAsDevice(column) && temperatureJumps(column))) {
+            if (breaks.timeRestarts(column) || (chosen.isEmpty() && isTitledAsDevice(column) && breaks.temperatureJumps(column))) {
                 return List.of(column);
             }
         }
         if (chosen.stream().allMatch(column -> column.distinct() == 1)) {
-            candidates.stream().filter(column -> temperatureJumps(column) || (chosen.isEmpty() && isTitledAsDevice(column))).findFirst()
-                    .ifPresent(column -> findings.ask(questionAbout(column)));
+            candidates.stream().filter(column -> breaks.temperatureJumps(column) || (chosen.isEmpty() && isTitledAsDevice(column)))
+                    .findFirst().ifPresent(column -> findings.ask(questionAbout(column)));
         }
         return List.of();
     }
@@ -184,22 +180,6 @@ final class SensorNaming {
     /** Whether the title is that of a serial number, or is short for an unambiguous title, as "Logger" is for "Logger name". */
     private static boolean isTitledAsDevice(ColumnSurvey column) {
         return column.title().has(Vocabulary.NEVER_MEASURED) || Title.of(column.title().text() + " name").is(Vocabulary.SURE_ID);
-    }
-
-    /** Whether the time goes back at half of the column's changes or more. An equal time does not count, since a note may repeat it. */
-    private boolean timeRestarts(ColumnSurvey column) {
-        long restarts = column.boundaries().stream()
-                .filter(step -> timeStalls(step) && time.roughTime(step.before()) != time.roughTime(step.after())).count();
-        return 2 * restarts >= column.boundaries().size();
-    }
-
-    private boolean temperatureJumps(ColumnSurvey column) {
-        return temperatures().stream().anyMatch(measured -> meanChange(measured, column.boundaries()) > JUMP_DEGREES);
-    }
-
-    private List<ColumnSurvey> temperatures() {
-        return table.columns().stream().filter(ColumnSurvey::isNumbers)
-                .filter(column -> Measure.of(column.title().text(), "").quantity() == Quantity.TEMPERATURE).toList();
     }
 
     private boolean hasNamesInMostRows(ColumnSurvey column) {
@@ -266,7 +246,7 @@ final class SensorNaming {
     /** Whether the column describes conditions during one continuous series, as recurring runs of "sunny" and "cloudy" do. */
     private boolean describesConditions(ColumnSurvey column) {
         boolean comesBackInRuns = column.changes() >= column.distinct() && 3 * column.changes() <= table.rows();
-        return comesBackInRuns && isOneSeries(column);
+        return comesBackInRuns && breaks.isOneSeries(column);
     }
 
     private static OpenQuestion questionAbout(ColumnSurvey column) {
@@ -291,29 +271,7 @@ final class SensorNaming {
         if (isTitledAsValue || !column.isWholeNumbers() || column.greatest() < 1) {
             return false;
         }
-        return changesEveryRow(column) && timeStalls(column);
-    }
-
-    /**
-     * Whether times and measurements continue smoothly where the column changes, for example from "sunny" to "cloudy". Times alone are not
-     * enough: a thermometer that is carried from room to room also has increasing times, but its values jump.
-     */
-    private boolean isOneSeries(ColumnSurvey column) {
-        List<ColumnSurvey> numbers = table.columns().stream().filter(ColumnSurvey::isNumbers).toList();
-        List<ColumnSurvey> temperatures = temperatures();
-        List<TextRecord> rows = table.sample();
-        List<ColumnSurvey.Step> within = IntStream.range(1, rows.size()).mapToObj(i -> new ColumnSurvey.Step(rows.get(i - 1), rows.get(i)))
-                .filter(step -> step.before().cell(column.index()).equals(step.after().cell(column.index()))).toList();
-        return column.steps().stream().noneMatch(this::timeStalls) && (temperatures.isEmpty() ? numbers : temperatures).stream()
-                .noneMatch(measured -> meanChange(measured, column.steps()) > 2 * meanChange(measured, within));
-    }
-
-    private static double meanChange(ColumnSurvey measured, List<ColumnSurvey.Step> steps) {
-        return steps.stream().mapToDouble(step -> {
-            NumberText before = NumberText.parse(step.before().cell(measured.index()));
-            NumberText after = NumberText.parse(step.after().cell(measured.index()));
-            return before == null || after == null ? Double.NaN : Math.abs(after.value() - before.value());
-        }).filter(Double::isFinite).average().orElse(0);
+        return changesEveryRow(column) && breaks.timeStalls(column);
     }
 
     /** Whether each name in the column has a clearly separate range of measurements, as a freezer and a refrigerator do. */
@@ -336,24 +294,12 @@ final class SensorNaming {
                         && Vocabulary.STATUS_VALUE.matcher(step.before().cell(column.index())).matches());
     }
 
-    /** Whether the time repeats or goes back in at least half of the column's first few changes. */
-    private boolean timeStalls(ColumnSurvey column) {
-        long stalls = column.steps().stream().filter(this::timeStalls).count();
-        return stalls > 0 && 2 * stalls >= column.steps().size();
-    }
-
-    private boolean timeStalls(ColumnSurvey.Step step) {
-        long before = time.roughTime(step.before());
-        long after = time.roughTime(step.after());
-        return before != RowTime.NONE && after != RowTime.NONE && (time.isDescending() ? after >= before : after <= before);
-    }
-
     /**
      * Whether the column splits the rows into separate time series. That is the case if the time does not advance where the column changes.
      * It is also the case for repeating whole numbers under an id-like title, if another column holds a measurement.
      */
     private boolean splitsSeries(ColumnSurvey column) {
-        if (timeStalls(column)) {
+        if (breaks.timeStalls(column)) {
             return true;
         }
         boolean isNumberedId = column.isWholeNumbers() && IdTitle.of(column) != IdTitle.NONE && repeats(column, ColumnSurvey.MAX_IDS);

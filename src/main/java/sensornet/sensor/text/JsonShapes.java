@@ -315,11 +315,7 @@ final class JsonShapes {
         if (!hasMainQuantity(items, scope)) {
             return false;
         }
-        boolean maySplit = maySplit(items, path, scope);
-        if (!maySplit && items.size() == 1) {
-            return false; // A lone item with a mapped value is the sender's current reading, and its label is taken for a status.
-        }
-        if (!maySplit || overrides.labels.hasFilledSender(path)) {
+        if (!maySplit(items, path, scope) || overrides.labels.hasFilledSender(path)) {
             overrides.labels.warnIfLabelsDiffer(items, path);
             return false;
         }

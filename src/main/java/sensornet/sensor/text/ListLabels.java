@@ -121,7 +121,9 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
      */
     void warnIfLabelsDiffer(List<Map<?, ?>> list, String path) {
         Optional<String> key = usableLabelKey(list, path);
-        if (key.isEmpty()) {
+        // A lone item whose value needs a map= option is the sender's current reading, and its label is taken for a status.
+        boolean isCurrentReading = list.size() == 1 && !JsonNames.hasMainQuantity(list, true);
+        if (key.isEmpty() || isCurrentReading) {
             return;
         }
         String prefix = FieldNames.of(path) + ':';
