@@ -289,8 +289,8 @@ public final class DirectoryRecord {
             problem("the journal is damaged after sequence " + journal.last()
                     + "; starting the peer with --keep-data repairs it from the CSV files, or fetches the rest from other peers");
         } else if (journal.last() == 0 && rows > 0) {
-            remark = "there is no journal,"
-                    + " so starting the peer with --keep-data moves the CSV rows to the file orphaned-rows-1 and begins a new history";
+            remark = "there is no journal; starting the peer with --keep-data usually restores it from the CSV files,"
+                    + " but with --quorum or a full disk it moves the rows to the file orphaned-rows-1 and begins a new history";
         }
     }
 

@@ -105,7 +105,7 @@ class VerifyTest {
         assertTrue(problem.startsWith("the journal is damaged after sequence "), problem);
         Files.delete(file);
         assertTrue(verify(peer).identical());
-        assertTrue(verify(peer).found().get(0).remark().startsWith("there is no journal"));
+        assertTrue(verify(peer).found().get(0).remark().matches("there is no journal.* usually restores it .* --quorum .*"));
     }
 
     @Test
