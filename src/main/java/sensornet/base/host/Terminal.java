@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
 import sensornet.base.Internal;
 
 /** Detects what the terminal on standard output can show. A Windows console uses a code page, such as 850, and garbles UTF-8. */
@@ -22,7 +21,7 @@ public final class Terminal {
         String named = System.getProperty("sun.stdout.encoding"); // Java 17 sets this if stdout is a terminal, even if stdin is a file.
         Console console = System.console();
         Charset found = StandardCharsets.UTF_8;
-        if (named == null && console != null && isSureOfConsole()) {
+        if (named == null && console != null) {
             found = console.charset();
         } else if (named != null && Charset.isSupported(named)) {
             found = Charset.forName(named);
@@ -30,9 +29,9 @@ public final class Terminal {
         return found.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : found;
     }
 
-    /** Returns whether both standard input and standard output are known to be a terminal. Java 22 to 24 may give a false negative. */
+    /** Returns whether both standard input and standard output are a terminal. */
     public static boolean isInteractive() {
-        return System.console() != null && isSureOfConsole();
+        return System.console() != null;
     }
 
     /** Returns whether the output reaches a terminal. {@code start-peers.sh} relays the output, so it sets a property instead. */
@@ -45,12 +44,6 @@ public final class Terminal {
         } catch (IOException e) {
             return false; // The output is a pipe, or the system has no /dev/stdout.
         }
-    }
-
-    /** Returns whether a console implies a terminal. Java 22 to 24 also have a console for file output, which must not be recoded. */
-    private static boolean isSureOfConsole() {
-        int java = Runtime.version().feature();
-        return java < 22 || java > 24 || !Objects.equals(System.getProperty("stdout.encoding"), System.getProperty("native.encoding"));
     }
 
     /** Converts a chunk of UTF-8 to the terminal's encoding. A character cut off at the end is completed from {@code rest}. */
