@@ -106,7 +106,7 @@ final class PeerHealth implements AutoCloseable {
                 whereabouts.lookForSigns();
                 reports.publish(ownFindings(), steady());
             } catch (RuntimeException e) { // The logbook may be full, for example. An uncaught exception would stop the peer.
-                limited.warn("report", "The other hosts do not learn this host's findings: " + e);
+                limited.warn("report", "The other hosts do not learn this host's findings: " + e, e);
             }
         }
     }

@@ -182,6 +182,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
      * that raises alarms for the whole group.
      */
     private long step() {
+        RuntimeException defect = null;
         try {
             synchronized (watcher) {
                 long next = watcher.step(now());
@@ -195,8 +196,9 @@ public final class AlarmThread implements Follower, AutoCloseable {
         } catch (RuntimeException e) {
             LOG.debug("a step of the watcher failed", e);
             lastFailure = "alarms are delayed by an internal error: " + e;
+            defect = e;
         }
-        limited.warn("step", "On this host, " + lastFailure);
+        limited.warn("step", "On this host, " + lastFailure, defect);
         return now().steady() + RETRY_MS;
     }
 

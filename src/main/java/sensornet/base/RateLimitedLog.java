@@ -12,10 +12,14 @@ import org.slf4j.event.Level;
  * send can fill the disk. Keys are constants of the code. Any thread.
  */
 public final class RateLimitedLog {
+    /** A stack trace is as long as dozens of lines, and an error may repeat for days. */
+    private static final long TRACE_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
+
     private static final class Window {
         private long end;
         private int logged;
         private long held;
+        private Long tracedAt;
     }
 
     private final Logger log;
@@ -42,19 +46,34 @@ public final class RateLimitedLog {
     }
 
     public void warn(String key, String line) {
-        log(Level.WARN, key, line);
+        log(Level.WARN, key, line, null);
+    }
+
+    /** Also writes the stack trace of {@code cause}, which may be null, to the log file: once per key in ten minutes. */
+    @Internal
+    public void warn(String key, String line, Throwable cause) {
+        log(Level.WARN, key, line, cause);
+    }
+
+    /** Logs an error with its stack trace, but without its message and causes, which may quote a secret. */
+    @Internal
+    public void warnRedacted(String key, String line, Throwable cause) {
+        Throwable redacted = new Throwable(cause.getClass().getName());
+        redacted.setStackTrace(cause.getStackTrace());
+        warn(key, line, redacted);
     }
 
     public void info(String key, String line) {
-        log(Level.INFO, key, line);
+        log(Level.INFO, key, line, null);
     }
 
     public void debug(String key, String line) {
-        log(Level.DEBUG, key, line);
+        log(Level.DEBUG, key, line, null);
     }
 
-    private void log(Level level, String key, String line) {
+    private void log(Level level, String key, String line, Throwable cause) {
         long held;
+        Throwable traced = null;
         synchronized (windows) {
             long now = nanos.getAsLong();
             Window window = windows.computeIfAbsent(key, k -> new Window());
@@ -68,8 +87,12 @@ public final class RateLimitedLog {
             window.logged++;
             held = window.held;
             window.held = 0;
+            if (cause != null && (window.tracedAt == null || now - window.tracedAt >= TRACE_INTERVAL_NANOS)) {
+                window.tracedAt = now;
+                traced = cause;
+            }
         }
-        write(level, line, held);
+        write(level, line, held, traced);
     }
 
     /** Call it at the end: logs this line if others with the key were left out, and says how many. */
@@ -79,11 +102,11 @@ public final class RateLimitedLog {
             window = windows.remove(key);
         }
         if (window != null && window.held > 0) {
-            write(Level.INFO, line, window.held);
+            write(Level.INFO, line, window.held, null);
         }
     }
 
-    private void write(Level level, String line, long held) {
-        log.atLevel(level).log(held == 0 ? line : line + " (and " + held + " more since the last such line)");
+    private void write(Level level, String line, long held, Throwable cause) {
+        log.atLevel(level).setCause(cause).log(held == 0 ? line : line + " (and " + held + " more since the last such line)");
     }
 }

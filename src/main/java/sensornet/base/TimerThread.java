@@ -38,7 +38,7 @@ public final class TimerThread implements AutoCloseable {
             } catch (RuntimeException | Error e) {
                 // Without ticks no deadline fires, so nothing may end this thread.
                 LOG.debug("tick failed", e);
-                failures.warn("tick", "a timer tick failed: " + e);
+                failures.warn("tick", "a timer tick failed: " + e, e);
             }
         }
     }

@@ -294,7 +294,7 @@ final class Dispatcher {
             try {
                 call.accept(follower);
             } catch (RuntimeException e) {
-                LOG.warn("follower", follower.getClass().getSimpleName() + " missed a reading because of a defect: " + e);
+                LOG.warn("follower", follower.getClass().getSimpleName() + " missed a reading because of a defect: " + e, e);
             }
         }
     }

@@ -212,7 +212,8 @@ public final class RecordFeed implements AutoCloseable {
                 release();
                 return PAUSE_MS;
             } catch (IOException | RuntimeException e) {
-                failureLog.warn("feed", "Cannot follow the record in " + directory + " (" + e + "): current values and alarms lag behind");
+                failureLog.warn("feed", "Cannot follow the record in " + directory + " (" + e + "): current values and alarms lag behind",
+                    e instanceof IOException ? null : e);
                 release();
                 return MAX_SKIP_REST_MS;
             } finally {

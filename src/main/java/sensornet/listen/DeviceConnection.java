@@ -11,10 +11,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
 
 /** One client's HTTP connection. Each has its own thread, so that a slow client does not delay the others. */
 final class DeviceConnection {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceConnection.class);
+    private static final RateLimitedLog DEFECTS = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final Duration IDLE = Duration.ofSeconds(75);
     private static final Duration LINGER = Duration.ofSeconds(2);
     private static final Duration MEMORY_WAIT = Duration.ofSeconds(2);
@@ -83,6 +85,7 @@ final class DeviceConnection {
         } catch (OutOfMemoryError e) {
             answer = routes.rejected(head, new Rejection(503, "this host is short of memory: send smaller batches"), client());
         } catch (RuntimeException | StackOverflowError e) { // A request must never crash the peer.
+            DEFECTS.warnRedacted("request", "Internal error while handling a request of " + client(), e);
             answer = routes.rejected(head, new Rejection(500, "this peer has failed on the request: " + e), client());
         } finally {
             memory.release(reserved);

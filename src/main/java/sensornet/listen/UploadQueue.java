@@ -214,7 +214,7 @@ final class UploadQueue implements AutoCloseable {
             submit(round);
         } catch (IOException | RuntimeException | OutOfMemoryError e) { // This thread must survive, or all uploads stop.
             times.forget();
-            warnings.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e);
+            warnings.warn("round", "Readings of " + round.size() + " requests of devices may not be recorded: " + e, e);
             round.forEach(ticket -> ticket.failure = new Rejection(503, "this host cannot record the readings now: send them again"));
         }
         for (Ticket ticket : round) {

@@ -2,6 +2,7 @@ package sensornet.notify;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.Notice;
+import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
@@ -27,6 +29,7 @@ import sensornet.notify.delivery.SendResult;
 /** One request to a notification service. {@link Notifier} runs each request on its own thread. */
 final class ChannelRequest implements Errand.Context {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRequest.class);
+    private static final RateLimitedLog DEFECTS = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final long ATTACHMENT_SECONDS = 300;
     /** The time after which a request counts as hung. It is well above the senders' own timeouts, which do not cover DNS lookups. */
     private static final long HUNG_MS = 90_000;
@@ -80,6 +83,7 @@ final class ChannelRequest implements Errand.Context {
             return result.isSent() && !send.stillOpen().isEmpty() ? sender.send(send.stillOpen().subList(0, 1), link()) : result;
         } catch (RuntimeException e) {
             // The exception's message may contain the secret URL.
+            DEFECTS.warnRedacted("request", "Internal error in a request to " + send.channel().id(), e);
             return SendResult.failed("internal error, " + e.getClass().getSimpleName());
         }
     }
@@ -127,7 +131,7 @@ final class ChannelRequest implements Errand.Context {
             try {
                 made.complete(hooks.attachment(memo.attachment()));
             } catch (IOException | RuntimeException e) {
-                LOG.warn("A mail to {} goes without its report: {}", send.channel().id(), e.toString());
+                LOG.warn("A mail to {} goes without its report: {}", send.channel().id(), e.toString(), e);
                 made.complete(null);
             }
         });

@@ -292,7 +292,7 @@ public final class Notifier implements AutoCloseable {
             return step.wakeAt();
         } catch (RuntimeException e) {
             // Keep this thread alive: without it, the host would stay responsible for its channels but send nothing.
-            limited.warn("fault", "Messages are delayed by an internal error: " + e);
+            limited.warn("fault", "Messages are delayed by an internal error: " + e, e);
             return now() + ERROR_RETRY_MS;
         }
     }

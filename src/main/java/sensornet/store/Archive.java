@@ -8,9 +8,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.base.file.FileChanges;
 import sensornet.csvfile.CsvName;
@@ -30,6 +32,7 @@ public final class Archive {
     /** In the data directory: the archive that was used last. */
     public static final String NOTE = "archive";
     private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
+    private static final RateLimitedLog DEFECTS = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final long RETRY_NANOS = 60_000_000_000L;
     /** A share that does not answer at all is reported after this time without progress. */
     private static final long HANGS_NANOS = 600_000_000_000L;
@@ -152,7 +155,7 @@ public final class Archive {
             fail(e instanceof FileSystemException f && f.getReason() == null ? DataDirectory.reason(e) : e.getMessage());
             end();
         } catch (RuntimeException | Error e) {
-            LOG.debug("archive", e);
+            DEFECTS.warn("copy", "Internal error while archiving: " + e, e);
             fail(e.toString());
             end();
         }

@@ -366,6 +366,7 @@ public final class StoreThread implements AutoCloseable {
         } catch (OutOfMemoryError e) {
             fail(e, "the store stopped on " + e + "; nothing more is stored or acknowledged; start again with a larger heap (java -Xmx)");
         } catch (RuntimeException e) {
+            LOG.error("Internal error in the store", e);
             fail(e, "the store stopped on a defect: " + e + "; nothing more is stored or acknowledged");
         }
     }

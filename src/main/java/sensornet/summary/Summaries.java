@@ -98,7 +98,7 @@ public class Summaries implements SummaryHooks, AutoCloseable {
         } catch (CancellationException e) {
             return 0;
         } catch (RuntimeException e) { // The logbook may be full, for example. An uncaught exception would stop the peer.
-            limited.warn("fault", "Summaries are delayed: " + e);
+            limited.warn("fault", "Summaries are delayed: " + e, e);
             return RETRY_MS;
         }
     }

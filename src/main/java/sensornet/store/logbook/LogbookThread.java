@@ -158,7 +158,7 @@ public final class LogbookThread implements LogbookEffects, AutoCloseable {
             task.run();
         } catch (RuntimeException e) {
             LOG.debug("logbook task failed", e);
-            failures.warn("task", "Internal error while handling a change of the logbook: " + e);
+            failures.warn("task", "Internal error while handling a change of the logbook: " + e, e);
         }
     }
 
