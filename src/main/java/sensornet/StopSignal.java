@@ -1,7 +1,9 @@
 package sensornet;
 
 import java.util.function.IntSupplier;
+import sensornet.base.Internal;
 import sensornet.base.Threads;
+import sensornet.base.host.Terminal;
 
 /**
  * Lets SIGTERM and Ctrl-C end the process cleanly, with exit code 0 instead of the JVM's 143 or 130. A second signal ends the
@@ -12,6 +14,7 @@ public final class StopSignal {
     private static final long LOOK_EVERY_MS = 20;
 
     private static volatile boolean failed;
+    private static volatile Runnable flushOutput = () -> System.out.flush();
 
     private StopSignal() {
     }
@@ -19,6 +22,13 @@ public final class StopSignal {
     /** From now on the process ends with exit code 1 at least, however cleanly it leaves: a service manager then starts it again. */
     public static void fail() {
         failed = true;
+    }
+
+    /** Runs {@code flush} when the process ends. A shutdown hook alone would miss the lines that a peer logs while it leaves. */
+    @Internal
+    public static void flushAtExit(Runnable flush) {
+        flushOutput = flush;
+        addHook(new Thread(flush, "flush"));
     }
 
     /**
@@ -42,7 +52,8 @@ public final class StopSignal {
                     while (System.nanoTime() - deadline < 0 && signals() <= first) {
                         Thread.sleep(LOOK_EVERY_MS);
                     }
-                    System.err.println(signals() <= first ? "not gone " + boundMillis + "ms after the signal: stopping at once"
+                    Terminal.printBeforeExit(System.err, signals() <= first
+                            ? "not gone " + boundMillis + "ms after the signal: stopping at once"
                             : "a second signal: stopping at once; the others have to find out");
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -60,7 +71,7 @@ public final class StopSignal {
             try {
                 code = leave.getAsInt();
             } finally {
-                System.out.flush();
+                flushOutput.run();
                 Runtime.getRuntime().halt(failed ? Math.max(1, code) : code);
             }
         }, "stop");

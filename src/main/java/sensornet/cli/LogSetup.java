@@ -14,8 +14,8 @@ import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import sensornet.StopSignal;
 import sensornet.base.host.Terminal;
 import sensornet.cli.log.LogCleanUp;
 import sensornet.cli.log.LogFile;
@@ -60,7 +60,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     private static void configurePeer(LoggerContext logging) {
         Appender<ILoggingEvent> file = file(logging);
-        Appender<ILoggingEvent> console = showsReadings || Terminal.showsOutput() ? terminal(logging) : console(logging);
+        Appender<ILoggingEvent> console = terminal(logging);
         Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         logging.getLogger(ElectionLog.class).setLevel(showsElection ? Level.DEBUG : null);
@@ -94,22 +94,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         logging.getLogger("org.apache.kafka").setLevel(Level.OFF);
     }
 
-    /** It does not write through {@code System.out}, whose lock a blocked write would keep from the rest of the program. */
+    /** A blocked write would keep the lock of {@code System.out}, so that is used only in another program, which may redirect it. */
     private static Appender<ILoggingEvent> terminal(LoggerContext logging) {
-        TerminalAppender terminal = new TerminalAppender(new FileOutputStream(FileDescriptor.out), Terminal.charset(),
-                Terminal.showsOutput() ? LogLine::brief : new LogLine(false)::doLayout);
+        TerminalAppender terminal = new TerminalAppender(ownsProcess ? new FileOutputStream(FileDescriptor.out) : System.out,
+                Terminal.charset(), Terminal.showsOutput() ? LogLine::brief : new LogLine(false)::doLayout);
         terminal.setContext(logging);
         terminal.start();
+        StopSignal.flushAtExit(terminal::drain);
         return terminal;
-    }
-
-    private static Appender<ILoggingEvent> console(LoggerContext logging) {
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-        console.setName("CONSOLE");
-        console.setContext(logging);
-        console.setEncoder(encoder(logging, false, Terminal.charset()));
-        console.start();
-        return console;
     }
 
     /** A new file begins each day and when the present one is full; the old ones are compressed. */
@@ -118,7 +110,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         file.setName("FILE");
         file.setContext(logging);
         file.setFile(Logging.file().toString());
-        file.setEncoder(encoder(logging, true, StandardCharsets.UTF_8));
+        file.setEncoder(encoder(logging));
         SizeAndTimeBasedRollingPolicy<ILoggingEvent> rolling = new SizeAndTimeBasedRollingPolicy<>();
         rolling.setContext(new LogCleanUp(logging));
         rolling.setParent(file);
@@ -132,11 +124,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return file;
     }
 
-    private static Encoder<ILoggingEvent> encoder(LoggerContext logging, boolean withTrace, Charset charset) {
+    private static Encoder<ILoggingEvent> encoder(LoggerContext logging) {
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(logging);
-        encoder.setCharset(charset);
-        encoder.setLayout(new LogLine(withTrace));
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setLayout(new LogLine(true));
         encoder.start();
         return encoder;
     }

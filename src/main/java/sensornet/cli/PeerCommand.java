@@ -143,7 +143,7 @@ public final class PeerCommand {
             return runner.run(config);
         } catch (Exception e) {
             LoggerFactory.getLogger(FAILURE).error("The peer failed: {}", reason(e), e);
-            tell(reason(e));
+            Terminal.printBeforeExit(err, oneLine(Sandbox.explain(reason(e))));
             return FAILED;
         }
     }
@@ -152,7 +152,7 @@ public final class PeerCommand {
     private static void dead(Thread thread, Throwable e) {
         String line = "thread " + thread.getName() + " failed: " + reason(e) + "; the peer stops, see its log";
         LoggerFactory.getLogger(PeerCommand.class).error(line, e);
-        System.err.println(oneLine(line));
+        Terminal.printBeforeExit(System.err, oneLine(line));
         StopSignal.fail();
         // Not on this thread: exit waits for the shutdown hooks, and this may be one of them.
         Thread exit = new Thread(() -> System.exit(FAILED), "exit");

@@ -5,14 +5,18 @@ import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import sensornet.base.Internal;
+import sensornet.base.Threads;
 
 /** Detects what the terminal on standard output can show. A Windows console uses a code page, such as 850, and garbles UTF-8. */
 @Internal
 public final class Terminal {
+    private static final long LAST_LINE_MS = 2_000;
+
     private Terminal() {
     }
 
@@ -43,6 +47,15 @@ public final class Terminal {
             return Path.of("/dev/stdout").toRealPath().toString().matches("/dev/(pts/|tty).*");
         } catch (IOException e) {
             return false; // The output is a pipe, or the system has no /dev/stdout.
+        }
+    }
+
+    /** Prints a peer's last line with a timeout. Standard error may share a full pipe with the log, which must not prevent the exit. */
+    public static void printBeforeExit(PrintStream err, String line) {
+        try {
+            Threads.join(LAST_LINE_MS, Threads.start("last-line", () -> err.println(line)));
+        } catch (OutOfMemoryError noThread) {
+            err.println(line);
         }
     }
 

@@ -17,23 +17,24 @@ import java.util.function.Function;
 import sensornet.base.Internal;
 
 /**
- * Writes log lines to an output that a user can pause, for example with Ctrl-S or a pager. The protocol logs while holding its monitor, so
- * a blocked write would stall the whole group. A separate thread therefore does the writing.
+ * Writes log lines to an output that can block, such as a paused terminal or an unread pipe. The protocol logs while holding its monitor,
+ * so a blocked write would stall the whole group. A separate thread therefore does the writing.
  *
- * <p>Unlike with Logback's AsyncAppender, the caller waits briefly for the write, so that the last lines are not lost at exit. Logback
- * calls {@link #append} from one thread at a time.
+ * <p>Unlike with Logback's AsyncAppender, the caller waits briefly for the write, so that a burst cannot overflow the queue while the
+ * reader keeps up. Logback calls {@link #append} from one thread at a time.
  */
 @Internal
 public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
-    static final int MAX_QUEUED = 1_000;
+    static final int MAX_QUEUED = 10_000;
     private static final long WRITE_WAIT_MS = 200;
+    private static final long EXIT_WAIT_MS = 2_000;
 
     private final OutputStream out;
     private final Charset charset;
     private final Function<ILoggingEvent, String> layout;
     private final ExecutorService writer = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED),
             TerminalAppender::daemon);
-    private Future<?> lastWrite = CompletableFuture.completedFuture(null);
+    private volatile Future<?> lastWrite = CompletableFuture.completedFuture(null);
     private long droppedLines;
 
     public TerminalAppender(OutputStream out, Charset charset, Function<ILoggingEvent, String> layout) {
@@ -56,12 +57,24 @@ public final class TerminalAppender extends AppenderBase<ILoggingEvent> {
         try {
             lastWrite = writer.submit(() -> {
                 out.write(text);
+                out.flush();
                 return null;
             });
             droppedLines = 0;
-            lastWrite.get(keepsUp ? WRITE_WAIT_MS : 0, TimeUnit.MILLISECONDS);
+            awaitLastWrite(keepsUp ? WRITE_WAIT_MS : 0);
         } catch (RejectedExecutionException full) {
             droppedLines++;
+        }
+    }
+
+    /** Gives a reader that has fallen behind some time to take the queued lines. Call it before the process exits. */
+    public void drain() {
+        awaitLastWrite(EXIT_WAIT_MS);
+    }
+
+    private void awaitLastWrite(long ms) {
+        try {
+            lastWrite.get(ms, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             // After a timeout, the line appears when the terminal resumes. After a write error, there is no reader left.
         } catch (InterruptedException e) {

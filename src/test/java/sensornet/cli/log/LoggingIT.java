@@ -15,6 +15,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,12 @@ class LoggingIT {
                     }
                     System.out.println("waits");
                     System.in.read();
+                }
+                if (config.group().startsWith("burst")) {
+                    for (int i = Integer.parseInt(config.group().substring("burst".length())); i > 0; i--) {
+                        LoggerFactory.getLogger("test").info("line {}", i);
+                    }
+                    throw new IllegalStateException("end of the burst");
                 }
                 if (config.group().equals("wait")) {
                     System.out.println("waits");
@@ -234,6 +241,34 @@ class LoggingIT {
         return dir.resolve("logs").resolve("p_log.txt");
     }
 
+    @Test
+    void readerThatKeepsUpGetsEveryLineOfABurstBeforeTheExit() throws Exception {
+        assertEquals(30_002, run(List.of(), "--group", "burst30000").out.lines().count());
+    }
+
+    @Test
+    void unreadPipeBlocksNeitherLoggingNorTheExit() throws Exception {
+        Process process = builder(List.of(), "--group", "burst30000").redirectErrorStream(true).start();
+        try {
+            Await.until("the process exits", () -> !process.isAlive());
+            assertTrue(Files.readString(dir.resolve("logs/p_log.txt")).contains("end of the burst"));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void readerThatFellBehindGetsTheQueuedLinesAtExit() throws Exception {
+        Process process = start(List.of(), "--group", "burst9000");
+        try {
+            BufferedReader err = process.errorReader();
+            CompletableFuture.supplyAsync(() -> err.lines().findFirst()).get(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            assertEquals(9_002, process.inputReader().lines().count());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
     private Ended run(List<String> jvm, String... args) throws IOException, InterruptedException {
         Process process = start(jvm, args);
         try {
@@ -248,6 +283,10 @@ class LoggingIT {
     }
 
     private Process start(List<String> jvm, String... args) throws IOException {
+        return builder(jvm, args).start();
+    }
+
+    private ProcessBuilder builder(List<String> jvm, String... args) throws IOException {
         // Without the test resources, whose logback-test.xml would come first.
         String classes = String.join(java.io.File.pathSeparator, List.of(System.getProperty("java.class.path")
                 .split(java.io.File.pathSeparator)).stream().filter(e -> !e.endsWith("test-classes")).toList());
@@ -258,7 +297,7 @@ class LoggingIT {
         command.addAll(List.of("-cp", copyOfProgram(program) + java.io.File.pathSeparator + classes, Program.class.getName(),
                 "--peer-id", "p", "--log-dir", dir.resolve("logs").toString()));
         command.addAll(List.of(args));
-        return new ProcessBuilder(command).start();
+        return new ProcessBuilder(command);
     }
 
     private static Path copyOfProgram(Path root) throws IOException {
