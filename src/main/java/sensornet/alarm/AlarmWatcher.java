@@ -39,6 +39,7 @@ public final class AlarmWatcher {
     final AlarmBook book = new AlarmBook();
     final HostPresence presence;
     final Logbook logbook;
+    /** Its names are pinned. Alarms are looked up by name, so a rename in the middle of a step would lose or duplicate them. */
     final Lookback lookback;
     final WatchList watched;
     final Supplier<Set<String>> channels;
@@ -66,15 +67,15 @@ public final class AlarmWatcher {
      */
     public AlarmWatcher(Logbook logbook, Lookback lookback, Supplier<Set<String>> channels, OwnHost own, ZoneId zone) {
         this.logbook = logbook;
-        this.lookback = lookback;
+        this.lookback = new Lookback(lookback.past(), lookback.imported(), lookback.names().pinned());
         this.channels = channels;
         this.own = own;
         this.zone = zone;
         this.presence = new HostPresence(book, host -> logbook.get(AlarmBook.CHANNELS, host).isPresent());
-        this.watched = new WatchList(lookback, book);
+        this.watched = new WatchList(this.lookback, book);
         this.outage = new OutageCheck(watched, presence, book);
         this.standby = new StandbyWatcher(new DegradedHosts(logbook));
-        this.recording = new RecordingCheck(presence, lookback, watched);
+        this.recording = new RecordingCheck(presence, this.lookback, watched);
     }
 
     /**
@@ -100,6 +101,7 @@ public final class AlarmWatcher {
         if (arrival.kind() == Arrival.Kind.IMPORTED) {
             return Now.NEVER;
         }
+        lookback.names().advance(); // The column of this reading may have been chosen since the last step.
         // Treat an undated reading as taken now. Its sensor's clock is probably behind, and the old timestamp would make every alarm delay
         // expire at once.
         Arrival dated = arrival.kind() == Arrival.Kind.UNDATED ? new Arrival(Arrival.Kind.UNDATED, now.wall()) : arrival;
@@ -194,11 +196,12 @@ public final class AlarmWatcher {
     private record Checked(Assessment result, SilenceCheck silence, List<String> missingHosts) {
     }
 
-    /** Brings the rules and the hosts up to date. */
+    /** Brings the rules, the names and the hosts up to date. */
     void refresh(Now now) {
         Roster before = roster;
         roster = logbook.roster();
         book.read(logbook, now, roster.caughtUp() && roster.equals(before));
+        lookback.names().advance();
         presence.see(roster, now);
         isInformed = presence.informedFrom() <= now.steady();
         outage.noteStart(now);

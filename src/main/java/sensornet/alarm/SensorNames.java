@@ -84,6 +84,17 @@ public interface SensorNames {
         return 0;
     }
 
+    /** Returns a view that shows later changes only after {@link #advance}. Names that other threads change must override both methods. */
+    @Internal
+    default SensorNames pinned() {
+        return this;
+    }
+
+    /** Brings a {@link #pinned} view up to date. */
+    @Internal
+    default void advance() {
+    }
+
     /**
      * Returns whether the selector matches this probe's sensor, by name or by any id. A rule's selector still matches after a rename,
      * unless another sensor takes the old name. A retired probe never matches, and a pattern skips hidden sensors.

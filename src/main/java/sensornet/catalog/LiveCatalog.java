@@ -29,10 +29,15 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     private final Logbook logbook;
     private final Consumer<Predicate<String>> stopRecording;
     private final Function<String, List<Stint>> stints;
-    private final AtomicLong version = new AtomicLong();
+    private final AtomicLong version;
+    /** The catalog of which this is a {@link #pinned} view, or null if this catalog follows the logbook itself. */
+    private final LiveCatalog source;
     private volatile Built built = new Built(-1, Catalog.EMPTY);
 
-    private LiveCatalog(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
+    private LiveCatalog(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints,
+            LiveCatalog source) {
+        this.source = source;
+        this.version = source == null ? new AtomicLong() : source.version;
         this.stints = stints;
         this.logbook = logbook;
         this.stopRecording = stopRecording;
@@ -50,7 +55,7 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
 
     /** @param stints looks up which probes belonged to a sensor during which periods; null if no history is available */
     public static LiveCatalog following(Logbook logbook, Consumer<Predicate<String>> stopRecording, Function<String, List<Stint>> stints) {
-        LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints);
+        LiveCatalog live = new LiveCatalog(logbook, stopRecording, stints, null);
         logbook.addListener(new Logbook.Listener() {
             @Override
             public void onEvent(LogbookEvent event) {
@@ -91,18 +96,39 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
 
     @Override
     public Catalog get() {
+        return source == null ? latest().catalog() : built.catalog();
+    }
+
+    private Built latest() {
+        if (source != null) {
+            return source.latest();
+        }
         Built cached = built;
         long current = version.get(); // Read the version first, so that a concurrent change makes the next call rebuild.
         if (cached.version() != current) {
             cached = new Built(current, Catalog.of(logbook));
             built = cached;
         }
-        return cached.catalog();
+        return cached;
+    }
+
+    @Override
+    @Internal
+    public SensorNames pinned() {
+        LiveCatalog view = new LiveCatalog(logbook, stopRecording, stints, this);
+        view.advance();
+        return view;
+    }
+
+    @Override
+    @Internal
+    public void advance() {
+        built = latest();
     }
 
     @Override
     public long version() {
-        return version.get();
+        return source == null ? version.get() : built.version();
     }
 
     @Override

@@ -6,6 +6,7 @@ import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.SensorNames;
 import sensornet.base.Internal;
 import sensornet.export.table.RecordView;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.logbook.Logbook;
 
 /**
@@ -24,5 +25,11 @@ public record ReportSource(String group, Path directory, RecordView record, long
 
     public ReportSource(String group, Path directory, RecordView record, long firstSequence, Logbook logbook, SensorNames names, long now) {
         this(group, directory, record, firstSequence, logbook, names, now, AlarmRecords.stillAcknowledged(logbook));
+    }
+
+    /** Reads the sensors' past from the logbook. A rename can make two results differ, so use one for a whole report or summary. */
+    @Internal
+    public SensorTimeline readTimeline() {
+        return SensorTimeline.of(logbook, now, record.catalog(), record.history(), record.heartbeat());
     }
 }

@@ -45,12 +45,17 @@ public final class SensorReport {
 
     /** @throws RequestRefused if a sensor is unknown, the period has not begun, or the report is too large */
     public SensorReport(ReportRequest request, ReportSource source) throws IOException {
+        this(request, source, source.readTimeline());
+    }
+
+    /** @param timeline the timeline from which the caller took the names in {@code request} */
+    @Internal
+    public SensorReport(ReportRequest request, ReportSource source, SensorTimeline timeline) throws IOException {
         this.request = request;
         this.source = source;
         record = source.record();
         SensorChoice choice = request.choice();
-        List<NamedSensor> chosen = record.sensors(choice, request.from(), request.to(),
-                SensorTimeline.of(source.logbook(), source.now(), record.catalog(), record.history(), record.heartbeat()));
+        List<NamedSensor> chosen = record.sensors(choice, request.from(), request.to(), timeline);
         period = ReportPeriod.of(request.from(), end(chosen), request.zone());
         expiredBefore = source.firstSequence() > 1 ? Math.min(period.to(), record.history().beginning()) : Long.MIN_VALUE;
         boolean isDefault = choice.sensors().isEmpty() && !choice.withHidden();

@@ -41,7 +41,9 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
     SummaryFacts facts(FindingList findings) throws IOException {
         Map<NamedSensor, Set<String>> monitored = new LinkedHashMap<>();
         List<String> unmonitored = new ArrayList<>();
-        for (NamedSensor sensor : source.record().sensors(new SensorChoice(List.of(), List.of(), true))) {
+        SensorTimeline timeline = source.readTimeline();
+        SensorChoice all = new SensorChoice(List.of(), List.of(), true);
+        for (NamedSensor sensor : source.record().sensors(all, Long.MIN_VALUE, Long.MAX_VALUE, timeline)) {
             if (Pairing.of(source.logbook(), sensor.name()).isDiscarded(source.names().isName(sensor.name()))) {
                 continue;
             }
@@ -57,7 +59,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
             }
         }
         unmonitored.removeIf(BluetoothIds::isThermometer); // A separate finding counts unnamed Bluetooth thermometers.
-        return new SummaryFacts(from, to, figures(monitored), unmonitored, ended(), findings);
+        return new SummaryFacts(from, to, figures(monitored, timeline), unmonitored, ended(), findings);
     }
 
     private Set<String> monitoredQuantities(NamedSensor sensor) throws IOException {
@@ -77,7 +79,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         return quantities;
     }
 
-    private List<Monitored> figures(Map<NamedSensor, Set<String>> monitored) throws IOException {
+    private List<Monitored> figures(Map<NamedSensor, Set<String>> monitored, SensorTimeline timeline) throws IOException {
         if (monitored.isEmpty()) {
             return List.of(); // The report would treat an empty selection as all sensors.
         }
@@ -90,7 +92,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         });
         SensorChoice choice = new SensorChoice(monitored.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
         Map<String, Map<String, Figures>> totals =
-                new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source).totals();
+                new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source, timeline).totals();
         List<Monitored> all = new ArrayList<>();
         monitored.forEach((sensor, columns) -> columns.forEach(column -> all.add(new Monitored(sensor.name(),
                 ColumnMeaning.of(column), totals.getOrDefault(sensor.name(), Map.of()).getOrDefault(column, new Figures(to - from))))));
