@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmDesk;
+import sensornet.alarm.AlarmLock;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.AlarmThread;
 import sensornet.alarm.AlarmWatcher;
@@ -68,6 +69,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private static final long LAST_MESSAGE_MS = 10_000;
     private static final long CHANNEL_WAIT_MS = 5_000;
     private static final long POLL_MS = 50;
+    /** The wait for a snapshot is short, because a rename goes ahead without one. */
+    private static final long COVERAGE_WAIT_MS = 4_000;
 
     private final Logbook logbook;
     private final Lookback lookback;
@@ -76,7 +79,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     private final Notifier notifier;
     private final AlarmWatcher watcher;
     private final AlarmThread thread;
-    private final CoverageSnapshots snapshots;
+    private final AlarmQueries queries;
     /** The self-check and its thread are both assigned in {@link #start}, before this class starts its threads. */
     private SelfCheck selfCheck;
     private SelfCheckThread selfCheckThread;
@@ -94,8 +97,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         watcher.askForDelays(notifier::firstDelayMs);
         // If this host's watcher hangs at startup, the notifier must still send the messages that other hosts have written.
         notifier.sendOnlyIf(() -> watcher.isInformed() || selfCheck.stalled().contains(Part.ALARM));
-        thread = new AlarmThread(watcher, notifier::wake);
-        snapshots = new CoverageSnapshots(watcher, thread::now);
+        thread = new AlarmThread(watcher, notifier::wake, () -> selfCheck.stalled().contains(Part.ALARM));
+        queries = new AlarmQueries(thread);
     }
 
     /** Returns the follower through which the feed passes readings to the watcher. */
@@ -167,10 +170,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     @Override
     public AlarmBoard board() {
-        AlarmBoard board;
-        synchronized (watcher) {
-            board = watcher.board(thread.now());
-        }
+        AlarmBoard board = queries.get(watcher::board);
         String failure = thread.lastFailure();
         if (failure == null) {
             return board;
@@ -192,39 +192,27 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     /** Returns the group's alarm findings. A stalled or failing watcher becomes a finding, so the caller can still list the others. */
     List<Finding> groupFindings(Predicate<String> isThermometer) {
-        if (isStalled()) {
-            return List.of(cannotEvaluate("it cannot determine which alarms are open"));
-        }
-        try {
-            synchronized (watcher) {
-                return watcher.groupFindings(isThermometer, thread.now());
-            }
-        } catch (RuntimeException e) {
-            return List.of(cannotEvaluate("it cannot determine which alarms are open (" + e + ")"));
-        }
+        return queryUnlessStalled(now -> watcher.groupFindings(isThermometer, now))
+                .orElseGet(() -> List.of(cannotEvaluate("it cannot determine which alarms are open")));
     }
 
     @Override
     public Map<String, PresentState> states() {
-        return queryWatcher(watcher::states);
+        return queryUnlessStalled(watcher::states).orElse(Map.of());
     }
 
     @Override
     public Map<String, ProbeRole> roles() {
-        return queryWatcher(watcher::roles);
+        return queryUnlessStalled(watcher::roles).orElse(Map.of());
     }
 
-    private <T> Map<String, T> queryWatcher(Function<Now, Map<String, T>> query) {
-        if (isStalled()) {
-            return Map.of();
-        }
-        try {
-            synchronized (watcher) {
-                return query.apply(thread.now());
-            }
-        } catch (RuntimeException e) {
-            return Map.of(); // The findings report the failure, and the caller can still show the values.
-        }
+    /** Returns the monitored ids, or none while this host cannot evaluate rules. */
+    Set<String> monitoredIds() {
+        return queryUnlessStalled(watcher::watched).orElse(Map.of()).keySet();
+    }
+
+    private <T> Optional<T> queryUnlessStalled(Function<Now, T> query) {
+        return isStalled() ? Optional.empty() : queries.tryGet(AlarmLock.MAX_WAIT_MS, "Internal error in a query of the alarms: {}", query);
     }
 
     private boolean isStalled() {
@@ -247,10 +235,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
 
     @Override
     public Map<String, List<Rule>> limits(List<String> sensors) {
-        Map<String, List<Rule>> limits;
-        synchronized (watcher) {
-            limits = watcher.watched(thread.now());
-        }
+        Map<String, List<Rule>> limits = queries.get(watcher::watched);
         if (sensors.isEmpty()) {
             return limits;
         }
@@ -299,26 +284,31 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
     @Override
     public String change(String author, Request request) throws IOException {
         LogbookChanges.awaitCatchUp(logbook);
-        CheckedChange change;
-        try {
-            synchronized (watcher) {
+        CheckedChange change = thread.lock().change(() -> {
+            try {
                 AlarmDesk.Accepted accepted = request.put(new AlarmDesk(watcher), thread.now());
-                change = CheckedChange.apply(logbook, catalog, snapshots::take, author, accepted);
+                return CheckedChange.apply(logbook, catalog, this::takeCoverage, author, accepted);
+            } catch (RuleException | IllegalArgumentException e) {
+                throw new ChangeRefused(400, e.getMessage());
             }
-        } catch (RuleException | IllegalArgumentException e) {
-            throw new ChangeRefused(400, e.getMessage());
-        }
+        });
         return change.awaitResponse();
     }
 
     @Override
     public Optional<Coverage> coverage() {
-        return isStalled() ? Optional.empty() : snapshots.takeWithTimeout();
+        return isStalled() ? Optional.empty() : takeCoverage();
+    }
+
+    private Optional<Coverage> takeCoverage() {
+        return queries.tryGet(COVERAGE_WAIT_MS, "The effect of a change on monitoring cannot be checked: {}",
+                now -> new Coverage(watcher, now));
     }
 
     /** Acknowledges the open, unacknowledged alarms whose ids are keys of the map, and returns their ids. Does not await replication. */
     List<String> acknowledgeExactly(Map<String, Double> shown, String author) {
-        synchronized (watcher) {
+        // A phone shows no error, so nobody would repeat a refused tap. The tap therefore waits on its channel's own thread.
+        return thread.lock().hold(() -> {
             List<String> open = watcher.board(thread.now()).alarms().stream().filter(alarm -> alarm.acknowledgement() == null)
                     .map(alarm -> alarm.alarm().id()).filter(shown::containsKey).toList();
             for (String id : open) {
@@ -330,7 +320,7 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
                 }
             }
             return open;
-        }
+        });
     }
 
     @Override

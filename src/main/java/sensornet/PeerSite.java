@@ -107,7 +107,7 @@ final class PeerSite implements WatchedSite {
 
     @Override
     public List<String> lastValues() {
-        List<String> lines = new ArrayList<>(valueLines(alarms.get().limits(List.of()).keySet(), "earlier", List.of()));
+        List<String> lines = new ArrayList<>(valueLines(alarms.get().monitoredIds(), "earlier", List.of()));
         lines.add(0, "Last values, on " + LocalDateTime.now().format(DateTimeFormatter.ofPattern("d MMM HH:mm:", Locale.ENGLISH)));
         return lines.size() > 1 ? lines : List.of();
     }

@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
@@ -18,7 +19,7 @@ import sensornet.logbook.LogbookFullException;
 
 /**
  * Runs the {@link AlarmWatcher} on the {@code alarm} thread, which sleeps until a deadline, a relevant reading or a logbook event. Callers
- * synchronize on the watcher. That lock may be held while files are read, so the protocol's threads never take it.
+ * use the watcher through {@link #lock}. That lock may be held while files are read, so the protocol's threads never take it.
  */
 @Internal
 public final class AlarmThread implements Follower, AutoCloseable {
@@ -35,6 +36,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
 
     private final RateLimitedLog limited = new RateLimitedLog(LOG);
     private final AlarmWatcher watcher;
+    private final AlarmLock lock;
     private final Runnable afterStep;
     private final long origin = System.nanoTime();
     /** The steady time of the next step. */
@@ -57,8 +59,19 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private long passWake = Now.NEVER;
 
     public AlarmThread(AlarmWatcher watcher, Runnable afterStep) {
+        this(watcher, afterStep, () -> false);
+    }
+
+    /** @param isStalled whether the last self-check found this thread stalled */
+    public AlarmThread(AlarmWatcher watcher, Runnable afterStep, BooleanSupplier isStalled) {
         this.watcher = watcher;
         this.afterStep = afterStep;
+        // Failing steps also count as a stall, for example with a full logbook. Users must then still be able to list and remove rules.
+        lock = new AlarmLock(() -> now().steady(), () -> isStalled.getAsBoolean() && lastFailure == null && !hasStepped.get());
+    }
+
+    public AlarmLock lock() {
+        return lock;
     }
 
     public Now now() {
@@ -122,11 +135,12 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private void handOver() {
         if (!waiting.isEmpty()) {
             isTakingReading = true;
-            synchronized (watcher) {
+            lock.hold(() -> {
                 for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
                     passWake = Math.min(passWake, watcher.onReading(one.reading(), one.arrival(), one.now()));
                 }
-            }
+                return null;
+            });
             isTakingReading = false;
             hasTakenReading.set(true);
         }
@@ -143,9 +157,10 @@ public final class AlarmThread implements Follower, AutoCloseable {
     @Override
     public void rewoundTo(long sequence) {
         handOver();
-        synchronized (watcher) {
+        lock.hold(() -> {
             watcher.onRewound(sequence);
-        }
+            return null;
+        });
     }
 
     /**
@@ -184,13 +199,13 @@ public final class AlarmThread implements Follower, AutoCloseable {
     private long step() {
         RuntimeException defect = null;
         try {
-            synchronized (watcher) {
+            return lock.hold(() -> {
                 long next = watcher.step(now());
                 hearsSensors = watcher.hearsSensors(now());
                 hasStepped.set(true);
                 lastFailure = null;
                 return next;
-            }
+            });
         } catch (LogbookFullException e) {
             lastFailure = "alarms are delayed: " + e.getMessage();
         } catch (RuntimeException e) {

@@ -213,7 +213,7 @@ public final class RecordFeed implements AutoCloseable {
                 return PAUSE_MS;
             } catch (IOException | RuntimeException e) {
                 failureLog.warn("feed", "Cannot follow the record in " + directory + " (" + e + "): current values and alarms lag behind",
-                    e instanceof IOException ? null : e);
+                        e instanceof IOException ? null : e);
                 release();
                 return MAX_SKIP_REST_MS;
             } finally {

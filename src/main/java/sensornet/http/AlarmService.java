@@ -21,7 +21,10 @@ import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
 import sensornet.notify.Told;
 
-/** Gives {@link AlarmRoutes} access to a running peer's alarms. Thread-safe; a call may wait for the alarm thread or the disk. */
+/**
+ * Gives {@link AlarmRoutes} access to a running peer's alarms. Thread-safe; a call may wait for the alarm thread or the disk. If that
+ * thread hangs, {@link #board}, {@link #limits} and {@link #change} throw {@link sensornet.alarm.AlarmLock.Unavailable}.
+ */
 public interface AlarmService {
     /** A change that a user has requested, such as a new rule or an acknowledgement. */
     @FunctionalInterface

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.alarm.AlarmLock;
 import sensornet.base.Counters;
 import sensornet.client.HttpText;
 import sensornet.csvfile.DamagedFile;
@@ -38,8 +39,8 @@ public final class HttpFront implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpFront.class);
     /** More than all streams, questions and changes together take: who asks whether the peer is alive must not wait for them. */
     static final int THREADS = 24;
-    /** Each waits for the whole group. */
-    private static final int MOST_CHANGES = 4;
+    /** Each waits for the whole group. One more than can wait for a hung alarm thread, so that a rename still gets through. */
+    private static final int MOST_CHANGES = AlarmLock.MAX_WAITING_CHANGES + 1;
     private static final long CHANGE_WAIT_MS = 5_000;
     private static final int WAITING = 32;
     /** {@code /readings?follow} sends something every five seconds. */
@@ -212,6 +213,8 @@ public final class HttpFront implements AutoCloseable {
             exchange.close();
         } catch (ChangeRefused e) {
             Answers.text(exchange, e.status(), e.getMessage() + "\n");
+        } catch (AlarmLock.Unavailable e) {
+            Answers.text(exchange, 503, e.getMessage() + "\n");
         } catch (Query.Refused e) {
             Answers.text(exchange, 400, e.getMessage() + "\n");
         } catch (IOException | RuntimeException | Error e) {

@@ -1,6 +1,7 @@
 package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.ZoneOffset;
@@ -54,6 +55,20 @@ class AlarmThreadTest {
     }
 
     @Test
+    void stalledThreadRefusesChangesUnlessItsStepsMerelyFail() {
+        AlarmWatcher watcher = watcher(() -> {
+            throw new IllegalStateException("broken");
+        });
+        Semaphore steps = new Semaphore(0);
+        try (AlarmThread thread = new AlarmThread(watcher, steps::release, () -> true)) {
+            assertThrows(AlarmLock.Unavailable.class, () -> thread.lock().change(() -> true));
+            thread.start();
+            Await.until("a step has failed", steps::tryAcquire);
+            assertTrue(thread.lock().change(() -> true).booleanValue());
+        }
+    }
+
+    @Test
     void readingsDoNotWaitOneByOneForARequestThatHoldsTheWatcher() {
         AlarmWatcher watcher = watcher(Set::of);
         AlarmThread thread = new AlarmThread(watcher, () -> { });
@@ -63,14 +78,15 @@ class AlarmThreadTest {
         CompletableFuture<Void> pass = new CompletableFuture<>();
         watcher.refresh(thread.now());
         assertFalse(watcher.hearsSensors(later));
-        synchronized (watcher) {
+        thread.lock().hold(() -> {
             Threads.start("feed", () -> {
                 thread.reading(record.add("a", "freezer", later.wall(), Rule.TEMPERATURE, -20),
                         new Arrival(Arrival.Kind.LIVE, later.wall()));
                 pass.complete(null);
             });
             Await.until("the feed goes on", pass::isDone);
-        }
+            return null;
+        });
         thread.caughtUp();
         assertTrue(watcher.hearsSensors(later));
     }

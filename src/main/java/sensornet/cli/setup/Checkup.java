@@ -220,11 +220,15 @@ final class Checkup {
             groupFindings = new FindingList(MemberFindings.ofOlderPeer(status, peer.alarms()));
         }
         localProblems.addAll(UnusedOptions.optionsForNoSensor(config, names.keySet()));
-        AlarmStatus alarms = peer.alarms();
-        groupFindings = ChannelFindings.withDifferences(groupFindings, status.view().ids(), alarms);
-        UnusedOptions.channelsNotInUse(config, id, alarms).forEach(
-                channel -> localProblems.add("channel " + channel + " is in the options, but " + id
-                        + " runs without it: restart the peer"));
+        try {
+            AlarmStatus alarms = peer.alarms();
+            groupFindings = ChannelFindings.withDifferences(groupFindings, status.view().ids(), alarms);
+            UnusedOptions.channelsNotInUse(config, id, alarms).forEach(
+                    channel -> localProblems.add("channel " + channel + " is in the options, but " + id
+                            + " runs without it: restart the peer"));
+        } catch (HttpText.StatusException e) { // A stalled peer refuses this request, and its findings must still be shown.
+            localProblems.add("the channels were not checked, because " + id + " cannot list them: run doctor on another host");
+        }
         Instant now = Instant.now();
         List<ClockFindings.HostTime> clocks = new ArrayList<>(List.of(new ClockFindings.HostTime(id, now)));
         peer.clocks().forEach((host, ahead) -> clocks.add(new ClockFindings.HostTime(host, now.plusSeconds(ahead))));

@@ -1,0 +1,109 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.ThreadReference;
+import com.sun.jdi.VirtualMachine;
+import com.sun.jdi.connect.AttachingConnector;
+import com.sun.jdi.connect.Connector;
+import com.sun.jdi.request.BreakpointRequest;
+import com.sun.jdi.request.EventRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.FreePorts;
+import sensornet.notify.NtfyServer;
+
+/** A debugger stops the alarm thread of a real peer in the middle of a step. */
+class HungAlarmThreadIT {
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private int debugPort;
+    private PeerProcess host;
+
+    @Test
+    void floodedHostRefusesAlarmRoutesAndServesTheOthers() throws Exception {
+        start();
+        VirtualMachine debugger = hang();
+        List<CompletableFuture<Integer>> flood = Stream.generate(() -> status("/metrics")).limit(30).toList();
+        assertEquals(200, status("/healthz").join());
+        flood.forEach(request -> assertEquals(503, request.join()));
+        assertEquals(503, status("/alarms").join());
+        Stream.of("/status", "/readyz", "/sensors", "/findings").forEach(path -> assertEquals(200, status(path).join(), path));
+        Jar.Ended snooze = peers.ask(host, "alarm", "snooze", "freezer", "1h");
+        assertTrue(snooze.out().contains("use another host"), snooze.toString());
+        Jar.Ended doctor = Jar.run("doctor", "--peer-id", "a", "--data-dir", peers.dir().resolve("data").toString(),
+                "--config-dir", peers.dir().toString(), "--broadcast-port", "" + peers.broadcastPort());
+        assertTrue(doctor.out().contains("cannot determine which alarms are open"), doctor.toString());
+
+        debugger.dispose();
+        Await.until("the host answers again", () -> status("/alarms").join() == 200);
+        assertTrue(HttpIT.get(host, "/alarms").contains("\"snoozes\":[]"));
+    }
+
+    @Test
+    void renameAndTapSurviveAStall() throws Exception {
+        try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
+            start("--notify", "anna=ntfy://" + ntfy.address() + "/lab?reply=yes");
+            Await.until("the alarm is sent", () -> !ntfy.titled("Alarm: freezer").isEmpty());
+            VirtualMachine debugger = hang();
+            ntfy.tap(ntfy.titled("Alarm: freezer").get(0), "Acknowledge");
+            assertRenames("Early");
+            host.awaitLogged("[self-check] Host a");
+            assertRenames("Late");
+            debugger.dispose();
+            Await.until("the tap counts", () -> !ntfy.titled("Acknowledged").isEmpty());
+        }
+    }
+
+    private void assertRenames(String name) {
+        Jar.Ended rename = peers.ask(host, "name", "freezer", name);
+        assertEquals(0, rename.code(), rename.toString());
+        assertTrue(rename.out().contains("was not checked"), rename.out());
+    }
+
+    private void start(String... additional) throws IOException {
+        debugPort = FreePorts.next();
+        String agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:" + debugPort;
+        List<String> options = new ArrayList<>(List.of("--sensor", "stdin", "--broadcast-port", "" + peers.broadcastPort()));
+        options.addAll(List.of(additional));
+        host = peers.startAt(peers.dir().resolve("data"), "a", PeerProcess.Launch.of(agent, "-jar", PeerProcess.JAR.toString()), options);
+        host.feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-5}"));
+        Peers.awaitSameRows(1, List.of(host));
+        assertEquals(0, peers.ask(host, "alarm", "add", "freezer above -15").code());
+    }
+
+    private VirtualMachine hang() throws Exception {
+        AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
+                .filter(each -> each.name().endsWith("SocketAttach")).findFirst().orElseThrow();
+        Map<String, Connector.Argument> arguments = connector.defaultArguments();
+        arguments.get("hostname").setValue("127.0.0.1");
+        arguments.get("port").setValue("" + debugPort);
+        VirtualMachine debugger = connector.attach(arguments);
+        BreakpointRequest breakpoint = debugger.eventRequestManager().createBreakpointRequest(
+                debugger.classesByName("sensornet.alarm.AlarmWatcher").get(0).methodsByName("step").get(0).location());
+        breakpoint.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
+        breakpoint.enable();
+        ThreadReference alarm = debugger.allThreads().stream().filter(each -> each.name().equals("alarm")).findFirst().orElseThrow();
+        Await.until("the alarm thread hangs", alarm::isSuspended);
+        return debugger;
+    }
+
+    private CompletableFuture<Integer> status(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host.httpAddress() + path)).timeout(Await.PATIENCE).build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.discarding()).thenApply(HttpResponse::statusCode);
+    }
+}
