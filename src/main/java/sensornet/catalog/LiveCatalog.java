@@ -91,6 +91,9 @@ public final class LiveCatalog implements Supplier<Catalog>, SensorNames {
     /** Invalidates the cached catalog. Call it after an edit to see the effect at once, as the logbook notifies listeners later. */
     public void changed() {
         version.incrementAndGet();
+        if (source != null) {
+            advance();
+        }
         stopRecording.accept(id -> get().isStopped(id));
     }
 
