@@ -1,7 +1,6 @@
 package sensornet.notify.delivery;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +14,7 @@ import sensornet.base.Internal;
 import sensornet.internal.health.DegradedHosts;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
-import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
 import sensornet.notify.delivery.ChannelState.Due;
 import sensornet.notify.delivery.SendResult.Verdict;
@@ -56,8 +53,7 @@ public final class Delivery {
     private final DegradedHosts degraded;
     private final LostChannels lost;
     private final OfferPublisher offer;
-    /** The send records that a full logbook rejected, by key. They still count on this host, so that it does not send again. */
-    private final Map<String, Seen<SendRecord>> unrecorded = new LinkedHashMap<>();
+    private final DeliveryWriter writer;
     private BooleanSupplier maySend = () -> true;
     private BooleanSupplier knowsOpenAlarms = () -> false;
     private DeliveryState state = DeliveryState.empty();
@@ -95,6 +91,7 @@ public final class Delivery {
         this.silenced = silenced;
         this.recording = recording;
         degraded = new DegradedHosts(logbook);
+        writer = new DeliveryWriter(logbook);
         lost = new LostChannels(logbook);
         errands = new TaskScheduler(logbook, silenced, this::allWellAt);
         localChannels = new LocalChannels(own, traits, errands);
@@ -134,7 +131,7 @@ public final class Delivery {
      */
     public Step step(long now, long wallMs) {
         StepTimer timer = new StepTimer(now);
-        flush(timer);
+        writer.flush(timer);
         List<Send> sends = new ArrayList<>();
         long nextReadAt = expiry.expiresAt(isInUnchangedBurst());
         if (now < nextReadAt && logbook.roster().equals(state.roster) && maySend.getAsBoolean()) {
@@ -157,9 +154,9 @@ public final class Delivery {
                 sends.addAll(errands.step(state, offer.clock(), timer));
             }
         }
-        if (degraded.sweeps(state.roster) || (state.roster.caughtUp() && !unrecorded.isEmpty())) {
-            append(cleanup.sweep(state, silenced, timer), timer);
-            append(lost.sweep(logbook, state, timer), timer);
+        if (degraded.sweeps(state.roster) || (state.roster.caughtUp() && !writer.isFlushed())) {
+            writer.append(cleanup.sweep(state, silenced, timer), timer);
+            writer.append(lost.sweep(logbook, state, timer), timer);
         } else if (state.roster.caughtUp()) {
             cleanup.pause();
         }
@@ -183,7 +180,7 @@ public final class Delivery {
         List<Seen<ChannelOffer>> hosts = offers.read(logbook, now, wallMs, catchingUp);
         List<Seen<Turn>> senders = turns.read(logbook, now, wallMs, catchingUp);
         List<Seen<SendRecord>> sent = records.read(logbook, now, wallMs, catchingUp);
-        sent.addAll(unrecorded.values());
+        sent.addAll(writer.unrecorded());
         // An alarm is removed after its all-clear is written, so in this order an alarm that is just ending does not look forgotten.
         Set<String> open = AlarmRecords.openIds(logbook);
         List<Seen<Notice>> notices = messages.read(logbook, now, wallMs, catchingUp);
@@ -290,12 +287,12 @@ public final class Delivery {
         List<Due> due = takeDueMessages(local, channel, timer);
         long takeoverAt = local.scheduleTakeover(due, channel, self, degraded, timer);
         timer.lookAgainAt(takeoverAt);
-        if (timer.isDue(takeoverAt) && unrecorded.isEmpty()) {
+        if (timer.isDue(takeoverAt) && writer.isFlushed()) {
             handTurnTo(local, channel, self, timer);
             // Mark the other host as degraded only for a clear stall, since hosts may disagree on what can wait and on backoff times.
             if (channel.isUrgent(due) && !channel.rotation.isFailing()) {
                 String idleHost = channel.rotation.sender().host();
-                append(List.of(DegradedHosts.relieved(idleHost, self.host(), "a message to " + local.spec.id())), timer);
+                writer.append(List.of(DegradedHosts.relieved(idleHost, self.host(), "a message to " + local.spec.id())), timer);
             }
         }
     }
@@ -344,9 +341,9 @@ public final class Delivery {
                 List<String> some = keys.subList(i, Math.min(keys.size(), i + SendRecord.MAX_KEYS));
                 SendRecord record = new SendRecord(receiver, local.spec.id(), some, verdict, problem, offer.clock());
                 String key = record.edit(self).key();
-                unrecorded.put(key, new Seen<>(key, self, 0, record, now, now));
+                writer.add(new Seen<>(key, self, 0, record, now, now));
             }
-            flush(timer);
+            writer.flush(timer);
         }
         ChannelState channel = state.channels.get(local.spec.id());
         if (!result.isSent()) {
@@ -383,30 +380,8 @@ public final class Delivery {
     /** Writes the turn to the logbook, unless send records are still unwritten: the next host would send those messages again. */
     private void writeTurn(LocalChannel local, Turn turn, StepTimer timer) {
         expiry.expire();
-        if (unrecorded.isEmpty()) {
-            append(List.of(turn.edit(Turn.KIND, local.spec.id())), timer);
-        }
-    }
-
-    private void flush(StepTimer timer) {
-        for (Seen<SendRecord> record : List.copyOf(unrecorded.values())) {
-            boolean swept = record.at() < timer.now && record.value().keys().stream().allMatch(k -> logbook.get(Notice.KIND, k).isEmpty());
-            if (!swept && !append(List.of(record.value().edit(record.host())), timer)) {
-                return;
-            }
-            unrecorded.remove(record.key());
-        }
-    }
-
-    private boolean append(List<Edit> edits, StepTimer timer) {
-        try {
-            if (!edits.isEmpty()) {
-                logbook.append("", edits, outcome -> { });
-            }
-            return true;
-        } catch (LogbookFullException e) {
-            timer.lookAgainAt(timer.now + FULL_RETRY_MS);
-            return false;
+        if (writer.isFlushed()) {
+            writer.append(List.of(turn.edit(Turn.KIND, local.spec.id())), timer);
         }
     }
 }
