@@ -307,7 +307,7 @@ final class JsonShapes {
     private boolean mayUseLabels(List<Map<?, ?>> items, String path, Scope scope) {
         if (senderMeasures) {
             boolean mayBeProbes = READINGS_KEY.matcher(lastKey(path)).matches() || lastKey(path).matches("probe|sensor|channels?");
-            return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || overrides.labels.areNames(items, path, scope::below));
+            return mayBeProbes && (!items.stream().allMatch(JsonNames::hasTime) || overrides.labels.splitOrWarn(items, path, scope::below));
         }
         if (!areReadings(items, path, scope)) {
             return true;

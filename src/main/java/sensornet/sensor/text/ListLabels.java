@@ -133,8 +133,17 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
         List<String> labels = Stream.concat(earlier, current).distinct().limit(2).toList();
         labels.forEach(label -> kept.seen().add(sender, SeenFields.LABELS, label));
         if (labels.size() > 1) {
-            kept.doubtLabel(sender, FieldNames.of(key.get()), FieldNames.of(path));
+            doubt(key.get(), path);
         }
+    }
+
+    /** As {@link #areNames}, for a list that is otherwise left out. Even a constant label then raises the finding. */
+    boolean splitOrWarn(List<Map<?, ?>> list, String path, UnaryOperator<JsonPart.Origin> below) {
+        boolean areNames = areNames(list, path, below);
+        if (!areNames) {
+            usableLabelKey(list, path).ifPresent(key -> doubt(key, path));
+        }
+        return areNames;
     }
 
     /**
@@ -179,6 +188,10 @@ record ListLabels(String sender, KeptColumns kept, FieldRules senderRules, Field
     private Optional<String> usableLabelKey(List<Map<?, ?>> list, String path) {
         List<String> keys = list.stream().flatMap(item -> labelKey(item).stream()).distinct().toList();
         return keys.stream().anyMatch(key -> isDropped(senderRules, key, path)) ? Optional.empty() : keys.stream().findFirst();
+    }
+
+    private void doubt(String key, String path) {
+        kept.doubtLabel(sender, FieldNames.of(key), FieldNames.of(path));
     }
 
     private static boolean isMapped(FieldRules rules, String key, String path) {

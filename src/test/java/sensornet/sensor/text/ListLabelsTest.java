@@ -82,6 +82,16 @@ class ListLabelsTest {
     }
 
     @Test
+    void singleProbeThatIsLeftOutBesideTheGatewaysOwnValueRaisesTheDoubt() {
+        String body = BESIDE.replace("Dairy", "Chest");
+        ParserHost host = new ParserHost();
+        assertEquals("gw=23.5", post(host, body));
+        assertEquals(List.of("gw:map=label:name", "gw:drop=label"), host.remedies());
+        host.restart(host.remedies().get(0));
+        assertEquals("gw-Chest=-19.5 gw-Chest=5.25 gw-Chest=-8.75 gw=23.5", post(host, body));
+    }
+
+    @Test
     void aListThatHasFilledItsSenderAsksOnlyIfItsLabelsDiffer() {
         ParserHost host = new ParserHost();
         post(host, "{`temp`:20}");
