@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.Checksum;
@@ -24,6 +26,8 @@ import sensornet.sensor.source.SensorIds;
  */
 final class SensorNaming {
     private static final int CHECKSUM_LENGTH = 9;
+    /** Matches several words in lower case, such as "battery changed". */
+    private static final Predicate<String> IS_NOTE = Pattern.compile("\\p{Ll}+ [\\p{Ll} ]{2,}").asMatchPredicate();
 
     /** How strongly a column's title suggests that the column names sensors, from strongest to weakest. */
     private enum IdTitle {
@@ -152,19 +156,19 @@ final class SensorNaming {
 
     /**
      * Returns a column that names each of several joined loggers once, if the chosen columns would mix those loggers. Such a column may
-     * also hold notes, so the rows must confirm that another logger begins. The user is asked if the evidence is weak.
+     * also hold notes, so only a time that goes back proves that another logger begins. On weaker evidence, the user is asked.
      */
     private List<ColumnSurvey> byHeadings(List<ColumnSurvey> free, List<ColumnSurvey> chosen, Findings findings) {
         List<ColumnSurvey> candidates = free.stream().filter(this::mayNameJoinedLoggers)
                 .filter(column -> column.steps().stream().anyMatch(step -> name(chosen, step.before()).equals(name(chosen, step.after()))))
                 .toList();
         for (ColumnSurvey column : candidates) {
-            if (breaks.timeRestarts(column) || (chosen.isEmpty() && isTitledAsDevice(column) && breaks.temperatureJumps(column))) {
+            if (breaks.timeRestarts(column)) {
                 return List.of(column);
             }
         }
         if (chosen.stream().allMatch(column -> column.distinct() == 1)) {
-            candidates.stream().filter(column -> breaks.temperatureJumps(column) || (chosen.isEmpty() && isTitledAsDevice(column)))
+            candidates.stream().filter(column -> breaks.temperatureJumps(column) || (chosen.isEmpty() && seemsToNameDevices(column)))
                     .findFirst().ifPresent(column -> findings.ask(questionAbout(column)));
         }
         return List.of();
@@ -175,6 +179,10 @@ final class SensorNaming {
             return false;
         }
         return !isMeasured(column) || (column.isWholeNumbers() && isTitledAsDevice(column));
+    }
+
+    private static boolean seemsToNameDevices(ColumnSurvey column) {
+        return isTitledAsDevice(column) && !column.steps().stream().map(step -> step.after().cell(column.index())).allMatch(IS_NOTE);
     }
 
     /** Whether the title is that of a serial number, or is short for an unambiguous title, as "Logger" is for "Logger name". */

@@ -1,5 +1,6 @@
 package sensornet.imports.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import sensornet.imports.cell.NumberText;
@@ -38,8 +39,17 @@ final class SeriesBreaks {
         return 2 * restarts >= column.boundaries().size();
     }
 
+    /** Whether a temperature jumps where the column changes, and stays away until the next change. An opened door only causes a spike. */
     boolean temperatureJumps(ColumnSurvey column) {
-        return temperatures().stream().anyMatch(measured -> meanChange(measured, column.boundaries()) > JUMP_DEGREES);
+        List<ColumnSurvey.Step> starts = column.boundaries();
+        List<ColumnSurvey.Step> ends = new ArrayList<>();
+        for (int i = 0; i < starts.size(); i++) {
+            TextRecord end = i + 1 < starts.size() ? starts.get(i + 1).before() : table.lastRow();
+            if (!end.equals(starts.get(i).after())) {
+                ends.add(new ColumnSurvey.Step(starts.get(i).before(), end));
+            }
+        }
+        return temperatures().stream().anyMatch(each -> meanChange(each, starts) > JUMP_DEGREES && meanChange(each, ends) > JUMP_DEGREES);
     }
 
     private List<ColumnSurvey> temperatures() {
