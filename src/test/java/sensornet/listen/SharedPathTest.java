@@ -155,6 +155,38 @@ class SharedPathTest {
     }
 
     @Test
+    void counterBesideDifferentColumnsRaisesNoFinding() {
+        postRounds(9, "{`id`:`a`,`temp`:4,`count`:7}", "{`id`:`b`,`hum`:50,`count`:8}");
+        assertFalse(hasFinding());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,1", "4,10"})
+    void thawInANumberedBacklogRaisesNoFinding(int count, int stepSeconds) {
+        for (int first = 0; first < 6 * count; first += count) {
+            postRounds(1, IntStream.range(first, first + count).mapToObj(row -> "{`id`:" + (row % count + 1)
+                    + ",`ts`:" + (1767225600 + row * stepSeconds) + ",`temp`:" + (3 * row - 40) + "}").toList().toString());
+            assertFalse(hasFinding());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600,0,false", "600,16,true", "60,0,true"})
+    void numberedRowsInSeparateRequestsAreABacklogIfTheyCatchUp(int stepSeconds, int secondIsWarmerBy, boolean expected) {
+        for (int row = 0; row < 12; row++) {
+            postRounds(1, "{`id`:" + row % 2 + ",`ts`:" + (1767225600 + row * stepSeconds) + ",`temp`:" + row % 2 * secondIsWarmerBy + "}");
+        }
+        assertEquals(expected, hasFinding());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"room,21,22,-20,false", "probe,-18,-20,-20,false", "room,101,102,-4,true", "id,21,22,-20,true"})
+    void wholeNumbersThatMayBeMeasuredAreIdsOnlyIfTheTemperaturesDiffer(String key, int one, int other, int degrees, boolean expected) {
+        postRounds(9, "{`temp`:-20,`" + key + "`:" + one + "}", "{`temp`:" + degrees + ",`" + key + "`:" + other + "}");
+        assertEquals(expected, hasFinding());
+    }
+
+    @Test
     void findingEndsWhenOneProbeRemains() {
         postRounds(3, probe("a", -20), probe("b", -4));
         assertTrue(hasFinding());

@@ -18,7 +18,7 @@ final class IdAlternation {
     /** A cycle of at most this many consecutive numbers is more likely a board's probes than a counter. */
     private static final int FEW_PROBES = 4;
     private static final double SIMILAR_DEGREES = 2;
-    /** A board reads its probes within seconds, so rows of one request that are this far apart are a backlog. */
+    /** A board reads its probes within seconds, so rows that arrive together but are this far apart are a backlog. */
     private static final long BACKLOG_STEP_MS = TimeUnit.SECONDS.toMillis(30);
     /** The alternation has stopped after this many of its longest cycles, counted in readings or in time. */
     private static final int MISSED_CYCLES = 3;
@@ -31,19 +31,24 @@ final class IdAlternation {
     }
 
     /** The latest reading of one id. {@code position} counts the readings of all ids. */
-    private record Sighting(Request request, long position, int readingHash, int takeovers, boolean isRepeatedInRequest) {
+    private record Sighting(Request request, long position, int readingHash, double degrees, int takeovers, boolean isRepeatedInRequest) {
     }
 
     private final Map<String, Sighting> sightings = BoundedMap.of(MAX_IDS);
     private String previousId = "";
     private Reading previous;
+    private long previousArrivalMs;
     private long position;
     private long cycleReadings;
     private long cycleMs;
     private Sighting lastAlternation;
 
-    /** Notes a reading, and returns whether it continues an alternation. */
-    synchronized boolean add(String id, Reading reading, Request request) {
+    /**
+     * Notes a reading, and returns whether it continues an alternation.
+     *
+     * @param mayBeValue whether the id may be a measurement, so that only different temperatures show a second probe
+     */
+    synchronized boolean add(String id, boolean mayBeValue, Reading reading, Request request) {
         sightings.values().removeIf(each -> request.arrivalMs - each.request.arrivalMs > MAX_CYCLE_MS);
         Sighting before = sightings.get(id);
         if (before != null && before.readingHash == reading.hashCode()) {
@@ -51,14 +56,16 @@ final class IdAlternation {
         }
         int takeovers = before == null ? 0 : before.takeovers;
         if (!id.equals(previousId)) {
-            takeovers = continuesCount(id, reading, request) ? 0 : Math.min(takeovers + 1, MIN_TAKEOVERS);
+            boolean isSameProbe = (mayBeValue && continuesTemperature(reading, before)) || continuesCount(id, reading, request);
+            takeovers = isSameProbe ? 0 : Math.min(takeovers + 1, MIN_TAKEOVERS);
         }
         boolean alternates = before != null && takeovers == MIN_TAKEOVERS
                 && sightings.values().stream().anyMatch(other -> other.position > before.position && other.takeovers == MIN_TAKEOVERS);
-        Sighting current = new Sighting(request, ++position, reading.hashCode(), takeovers, isIn(request, id));
+        Sighting current = new Sighting(request, ++position, reading.hashCode(), degrees(reading), takeovers, isIn(request, id));
         sightings.put(id, current);
         previousId = id;
         previous = reading;
+        previousArrivalMs = request.arrivalMs;
         if (alternates) {
             cycleReadings = Math.max(cycleReadings, position - before.position);
             cycleMs = Math.max(cycleMs, request.arrivalMs - before.request.arrivalMs);
@@ -81,11 +88,14 @@ final class IdAlternation {
         if (!isConsecutive || hasSeveralRows) {
             return false;
         }
-        long stepMs = isIn(request, previousId) ? Math.abs(timeMs(reading) - timeMs(previous)) : 0;
-        if (stepMs >= BACKLOG_STEP_MS) {
+        long stepMs = Math.abs(timeMs(reading) - timeMs(previous));
+        boolean isSameRequest = isIn(request, previousId);
+        boolean catchesUp = stepMs - (request.arrivalMs - previousArrivalMs) >= BACKLOG_STEP_MS;
+        if (isSameRequest && catchesUp) {
             return true;
         }
-        return hasSimilarTemperature(reading) && (stepMs > 0 || sightings.size() > FEW_PROBES);
+        boolean mayBeBacklog = isSameRequest ? stepMs > 0 : catchesUp;
+        return continuesTemperature(reading, before) && (mayBeBacklog || sightings.size() > FEW_PROBES);
     }
 
     private boolean isIn(Request request, String id) {
@@ -97,8 +107,13 @@ final class IdAlternation {
         return OffsetDateTime.parse(reading.timestamp()).toInstant().toEpochMilli();
     }
 
-    private boolean hasSimilarTemperature(Reading reading) {
-        return reading.temperature().isEmpty() || previous.temperature().isEmpty()
-                || Math.abs(Double.parseDouble(reading.temperature()) - Double.parseDouble(previous.temperature())) <= SIMILAR_DEGREES;
+    /** Returns whether the temperature is near the previous row's. In a fast thaw, it is at least nearer to that than to the id's last. */
+    private boolean continuesTemperature(Reading reading, Sighting before) {
+        double step = previous == null ? Double.NaN : Math.abs(degrees(reading) - degrees(previous));
+        return Double.isNaN(step) || step <= SIMILAR_DEGREES || (before != null && step < Math.abs(degrees(reading) - before.degrees));
+    }
+
+    private static double degrees(Reading reading) {
+        return reading.temperature().isEmpty() ? Double.NaN : Double.parseDouble(reading.temperature());
     }
 }

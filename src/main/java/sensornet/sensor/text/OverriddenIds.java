@@ -12,6 +12,7 @@ import sensornet.base.Internal;
 import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.payload.Numbers;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Reading;
@@ -61,7 +62,7 @@ public final class OverriddenIds {
             }
             for (String column : measuredColumns(reading)) {
                 IdAlternation ids = tracked.computeIfAbsent(new Tracked(reading.sensor(), key, column), absent -> new IdAlternation());
-                if (!column.equals(id.meaning().name()) && ids.add(NamedIds.checked(id.text()), reading, request)) {
+                if (!column.equals(id.meaning().name()) && ids.add(NamedIds.checked(id.text()), mayBeValue(id), reading, request)) {
                     keys.add(key);
                     alternating.add(ids);
                 }
@@ -89,11 +90,19 @@ public final class OverriddenIds {
         return NamedIds.isMeasured(JsonNames.meaning(field.field().name()), Field.of(field.field().name(), field.text()));
     }
 
-    /** Leaves out columns such as the battery level, which a board may send with each of its probes. */
+    /** Returns whether the field may hold whole degrees, as {@code "room":21} does. A single digit is more likely a probe's number. */
+    private static boolean mayBeValue(NamedField id) {
+        return NamedIds.mayBeMeasured(id.meaning()) && Numbers.isNumber(id.text()) && id.text().length() > 1;
+    }
+
+    /** Leaves out what a board may send with each of its probes: its status, and bare numbers such as a counter beside a measurement. */
     private static List<String> measuredColumns(Reading reading) {
         List<String> main = List.of(reading.temperature(), reading.humidity(), reading.pressure());
+        boolean hasMeasurement = TextReadings.isSurelyMeasured(reading);
+        Stream<String> extra = TextReadings.measured(reading).filter(each -> !hasMeasurement || TextReadings.isSurelyMeasured(each))
+                .map(ColumnMeaning::column).filter(column -> !JsonNames.isId(column));
         return Stream.concat(Stream.of(Quantity.values()).filter(each -> !main.get(each.ordinal()).isEmpty()).map(each -> each.column),
-                TextReadings.measured(reading).map(ColumnMeaning::column).filter(column -> !JsonNames.isId(column))).toList();
+                extra).toList();
     }
 
     private static Finding finding(String sensor, SortedSet<String> keys, boolean isSplitWithoutPath) {

@@ -150,9 +150,13 @@ public final class TextReadings {
     }
 
     /** Returns whether the reading has a main quantity, another temperature, or a value with a unit. Device status is ignored. */
-    private static boolean isSurelyMeasured(Reading reading) {
+    static boolean isSurelyMeasured(Reading reading) {
         boolean hasMain = !reading.temperature().isEmpty() || !reading.humidity().isEmpty() || !reading.pressure().isEmpty();
-        return hasMain || measured(reading).anyMatch(each -> each.isTemperature() || each.unit() != UnitOfMeasure.NONE);
+        return hasMain || measured(reading).anyMatch(TextReadings::isSurelyMeasured);
+    }
+
+    static boolean isSurelyMeasured(ColumnMeaning column) {
+        return column.isTemperature() || column.unit() != UnitOfMeasure.NONE;
     }
 
     static Stream<ColumnMeaning> measured(Reading reading) {
