@@ -68,11 +68,11 @@ class WorkbookCellsTest {
     }
 
     private Path workbookWithNotes(int columns, boolean hasIsoDates) throws IOException {
-        Path file = workbook("<si><t>" + "x".repeat(31_000) + "</t></si><si><t>Note</t></si>", "");
+        Path file = workbook("<si><t>" + "x".repeat(31_000) + "</t></si><si><t>Note</t></si><si><t>41</t></si>", "");
         StringBuilder rows = new StringBuilder("<row r='1'><c t='s'><v>0</v></c><c t='s'><v>1</v></c><c t='s'><v>3</v></c></row>");
         for (int minute = 10; minute < 60; minute++) {
             rows.append("<row r='" + (minute - 8) + "'><c t='" + (hasIsoDates ? "d" : "str") + "'><v>2025-03-04T10:" + minute
-                    + ":00Z</v></c><c><v>41</v></c>" + "<c t='s'><v>2</v></c>".repeat(columns) + "</row>");
+                    + ":00Z</v></c><c t='s'><v>4</v></c>" + "<c t='s'><v>2</v></c>".repeat(columns) + "</row>");
         }
         try (FileSystem zip = FileSystems.newFileSystem(file)) {
             Files.writeString(zip.getPath("xl/worksheets/sheet1.xml"), "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");

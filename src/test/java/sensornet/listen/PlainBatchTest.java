@@ -38,8 +38,11 @@ class PlainBatchTest {
                 input.passTime();
                 String sensor = request % 3 == 0 ? input.id() : null;
                 String text = input.line() + "\n" + input.line() + "\r\n" + input.line();
+                if (sensor != null) { // The fast path overrides only a single id.
+                    text = text.replaceAll("(?m)^(DATA\\|)?[^,|]+", "$1probe");
+                }
                 byte[] body = text.getBytes(UTF_8);
-                assertNotNull(PlainLines.read(null, body), text);
+                assertNotNull(PlainLines.read(sensor, body), text);
                 assertEquals(payloads(() -> full.fullText(sensor, body)), payloads(() -> choosing.text(sensor, body)),
                         "seed " + seed + ", to " + sensor + ": " + text);
             }

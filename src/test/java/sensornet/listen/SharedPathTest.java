@@ -136,7 +136,7 @@ class SharedPathTest {
 
     @Test
     void replacedProbeRaisesNoFinding() {
-        for (String id : "old old spare spare old new new".split(" ")) {
+        for (String id : "old old spare spare old spare new new".split(" ")) {
             postRounds(1, probe(id, -20));
             assertFalse(hasFinding());
         }

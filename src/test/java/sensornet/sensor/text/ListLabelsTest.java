@@ -92,6 +92,14 @@ class ListLabelsTest {
     }
 
     @Test
+    void constantLabelsOfDifferentArraysRaiseNoDoubt() {
+        ParserHost host = new ParserHost();
+        post(host, BATCH.replace("Dairy", "Chest"));
+        post(host, BATCH.replace("Chest", "Dairy").replace("readings", "samples"));
+        assertEquals(List.of(), host.doubts());
+    }
+
+    @Test
     void aListThatHasFilledItsSenderAsksOnlyIfItsLabelsDiffer() {
         ParserHost host = new ParserHost();
         post(host, "{`temp`:20}");
