@@ -43,6 +43,7 @@ public final class AlarmLock {
     private final BooleanSupplier isHung;
     private volatile long heldSince = Now.NEVER;
 
+    /** @param steadyMs a clock that leaves out pauses of the process. It has to advance only while waiting requests poll it */
     AlarmLock(LongSupplier steadyMs, BooleanSupplier isHung) {
         this.steadyMs = steadyMs;
         this.isHung = isHung;

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
+import sensornet.base.PauseAwareClock;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
 import sensornet.feed.Arrival;
@@ -67,7 +68,7 @@ public final class AlarmThread implements Follower, AutoCloseable {
         this.watcher = watcher;
         this.afterStep = afterStep;
         // Failing steps also count as a stall, for example with a full logbook. Users must then still be able to list and remove rules.
-        lock = new AlarmLock(() -> now().steady(), () -> isStalled.getAsBoolean() && lastFailure == null && !hasStepped.get());
+        lock = new AlarmLock(new PauseAwareClock(), () -> isStalled.getAsBoolean() && lastFailure == null && !hasStepped.get());
     }
 
     public AlarmLock lock() {

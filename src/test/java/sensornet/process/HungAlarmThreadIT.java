@@ -1,6 +1,7 @@
 package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.jdi.Bootstrap;
@@ -19,10 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.FreePorts;
+import sensornet.alarm.AlarmLock;
 import sensornet.notify.NtfyServer;
 
 /** A debugger stops the alarm thread of a real peer in the middle of a step. */
@@ -67,6 +71,19 @@ class HungAlarmThreadIT {
             debugger.dispose();
             Await.until("the tap counts", () -> !ntfy.titled("Acknowledged").isEmpty());
         }
+    }
+
+    @Test
+    void processPauseDuringAStepDoesNotCountAsAHang() throws Exception {
+        start();
+        VirtualMachine debugger = hang();
+        host.pause();
+        Thread.sleep(AlarmLock.MAX_WAIT_MS);
+        host.resume();
+        CompletableFuture<Integer> request = status("/alarms");
+        assertThrows(TimeoutException.class, () -> request.get(3, TimeUnit.SECONDS));
+        debugger.dispose();
+        assertEquals(200, request.join());
     }
 
     private void assertRenames(String name) {
