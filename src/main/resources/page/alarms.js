@@ -9,7 +9,7 @@ import {instructionText} from './instruction.js';
 import {wordsOf} from './kinds.js';
 import {isPair, livingProbes, lostProbe} from './probes.js';
 import {canonical, nameOf, sensorOf} from './sensors.js';
-import {ask, attempt, now, tell} from './server.js';
+import {ask, now, Refusal, tell} from './server.js';
 import {snoozeOf} from './snoozes.js';
 import {focusOn, onChange, state as view} from './state.js';
 import {toldText} from './told.js';
@@ -53,10 +53,16 @@ function whyText(sensor) {
   return snooze?.comment ? ` by ${snooze.by}: “${snooze.comment}”` : '';
 }
 
+/** Throws the refusal if the host's alarm engine does not respond, because the host's current values then stop updating too. */
 export async function refresh() {
-  const problem = await attempt(async () => { board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT}); });
-  board.alarms = board.alarms.filter(alarm => !alarm.maintenance);
-  board.problem = problem;
+  try {
+    board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT});
+    board.alarms = board.alarms.filter(alarm => !alarm.maintenance);
+    board.problem = '';
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.status === 503) throw error;
+    board.problem = error.message;
+  }
 }
 
 export const alarmsOf = id => board.alarms.filter(alarm => canonical(alarm.sensor) === canonical(id));

@@ -1,6 +1,6 @@
 // Asks the peer every two seconds, and at once when somebody has changed what is shown. Everything is drawn from here, one round at a time.
 
-import {cameFrom, moveIfDead, setGroupName} from './move.js';
+import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './move.js';
 import {isWall} from './access.js';
 import * as alarms from './alarms.js';
 import * as care from './care.js';
@@ -43,7 +43,7 @@ async function round(isFirst) {
   if (status.peer.version !== version) return location.reload(); // an upgrade, or the group's name has passed to another release
   const members = hostsOf(status, others);
   await care.refresh();
-  await alarms.refresh();
+  await refreshAlarms(status);
   await refreshFindings();
   await overview.refresh(members, status.shared_sensors, Boolean(status.peer.fetching));
   await hosts.refreshSensors();
@@ -57,6 +57,19 @@ async function round(isFirst) {
   if (isFirst && cameFrom) dialog.done(`${cameFrom} stopped answering. The dashboard has switched to ${status.peer.id}.`);
   if (isFirst) await attempt(async () => setGroupName((await ask('address')).name));
   if (!isAsked && !isFirst) others = steady(await ask('neighbours')); // last: it waits for hosts that do not answer
+}
+
+/** A stalled host refuses to list the alarms, but it still knows the other hosts, and which of them are stalled too. */
+async function refreshAlarms(status) {
+  try {
+    await alarms.refresh();
+  } catch (error) {
+    if (error instanceof Refusal) {
+      keepTargets(status, hostsOf(status, steady(await ask('neighbours'))));
+      await moveIfStalled((await ask('findings')).findings);
+    }
+    throw error;
+  }
 }
 
 async function details(status) {

@@ -14,7 +14,7 @@ import {capital, clock, moment, zone} from './units.js';
 
 const STEADY_MS = 30_000;
 const heard = new Map(); // id -> what that host said last, and when
-let shownAt = 0;
+let shownAt = 0, shownRefusal = '';
 
 /** A busy host answers late now and then. What it said before holds for a while, so that its sensors do not come and go. */
 export function steady(found) {
@@ -83,7 +83,8 @@ function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, no
 
 /** The peer does not answer: what is shown stays, marked as old. @param refusal its words, if it has refused */
 export function showOffline(refusal) {
-  if (document.body.classList.contains('offline')) return;
+  if (document.body.classList.contains('offline') && (!refusal || refusal === shownRefusal)) return;
+  shownRefusal = refusal;
   document.body.classList.add('offline');
   document.title = 'No answer – ' + $('group').textContent;
   say($('coverage'), '');

@@ -1,4 +1,4 @@
-// Moves this tab to another host when its own has stopped answering.
+// Moves this tab to another host when its own has stopped answering, or is stalled.
 
 import {isWall, recall} from './access.js';
 import {timeout} from './server.js';
@@ -43,10 +43,19 @@ export function linkTo(id, more = '') {
 export const plainLinkTo = id => targets.find(one => one.id === id)?.origin.concat('/') ?? '';
 
 const lives = base => fetch(base + '/healthz', {mode: 'no-cors', signal: timeout(PROBE_MS)}).then(() => true, () => false);
+const moveTo = target => location.replace(linkTo(target.id, '&left=' + own));
 
 /** Stays if this host is only slow, or if nobody answers: then it is this device that has lost the network. */
 export async function moveIfDead(silentMs) {
   if (!targets.length || silentMs < (isGroupName ? NAME_WAIT_MS : WAIT_MS)) return;
   const alive = await Promise.all(targets.map(target => lives(target.origin)));
-  if (alive.includes(true) && !await lives(location.origin)) location.replace(linkTo(targets[alive.indexOf(true)].id, '&left=' + own));
+  if (alive.includes(true) && !await lives(location.origin)) moveTo(targets[alive.indexOf(true)]);
+}
+
+/** Never moves to another stalled host, which would send the tab back. */
+export async function moveIfStalled(findings) {
+  const stalled = findings.filter(one => one.kind === 'host_stalled').map(one => one.subject);
+  if (!stalled.includes(own)) return;
+  const working = await Promise.all(targets.map(target => !stalled.includes(target.id) && lives(target.origin)));
+  if (working.includes(true)) moveTo(targets[working.indexOf(true)]);
 }

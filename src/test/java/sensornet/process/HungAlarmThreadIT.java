@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,22 @@ class HungAlarmThreadIT {
             assertRenames("Late");
             debugger.dispose();
             Await.until("the tap counts", () -> !ntfy.titled("Acknowledged").isEmpty());
+        }
+    }
+
+    @Test
+    void dashboardMarksItsValuesAsOldAndSwitchesToAWorkingHost() throws Exception {
+        try (Browser browser = new Browser(1100, 650)) {
+            start();
+            browser.open("http://" + host.httpAddress() + "/");
+            browser.awaitText("#peer", "^a$");
+            VirtualMachine debugger = hang();
+            browser.awaitText(".offline #health", "out of date.*alarm engine does not respond");
+            browser.screenshot(Path.of("target", "screenshots", "stalled-host.png"));
+            peers.startPlain("b", List.of("--sensor", "none"));
+            browser.awaitText("body:not(.offline) #peer", "^b$");
+            browser.screenshot(Path.of("target", "screenshots", "stalled-host-left.png"));
+            debugger.dispose();
         }
     }
 

@@ -1,0 +1,19 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {keepTargets, moveIfStalled} from '../../main/resources/page/move.js';
+
+test('a tab leaves only a stalled host, and only for a host that is not stalled', async ({mock}) => {
+  mock.method(globalThis, 'fetch', async () => new Response(''));
+  keepTargets({peer: {id: 'a', http: 'a:80'}}, [{id: 'b', http: 'b:80'}, {id: 'c', http: 'c:80'}]);
+  const hostAfterStallOf = async (...hosts) => {
+    let host = 'a';
+    globalThis.location.replace = url => { host = new URL(url).hostname; };
+    await moveIfStalled(hosts.map(subject => ({kind: 'host_stalled', subject})));
+    return host;
+  };
+  assert.equal(await hostAfterStallOf('b'), 'a');
+  assert.equal(await hostAfterStallOf('a'), 'b');
+  assert.equal(await hostAfterStallOf('a', 'b'), 'c');
+  assert.equal(await hostAfterStallOf('a', 'b', 'c'), 'a');
+});
