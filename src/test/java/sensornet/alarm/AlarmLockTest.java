@@ -85,6 +85,21 @@ class AlarmLockTest {
         assertEquals("done", tap.get());
     }
 
+    @Test
+    void earlierSlowStepsDoNotCountAgainstALaterChange() throws Exception {
+        endStep();
+        for (int i = 0; i <= AlarmLock.MAX_WAITING_CHANGES; i++) {
+            FutureTask<String> change = lock.hold(() -> {
+                now.addAndGet(20_000);
+                polls.set(0);
+                FutureTask<String> waiting = start(() -> lock.change(() -> "done"));
+                Await.until("the change is counted as waiting", () -> polls.get() > 2 || waiting.isDone());
+                return waiting;
+            });
+            assertEquals("done", change.get());
+        }
+    }
+
     private List<FutureTask<String>> startQueries() {
         return Stream.generate(() -> start(() -> lock.query(AlarmLock.MAX_WAIT_MS, () -> "done"))).limit(20).toList();
     }

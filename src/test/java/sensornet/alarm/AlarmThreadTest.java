@@ -69,6 +69,16 @@ class AlarmThreadTest {
     }
 
     @Test
+    void recoveredThreadAcceptsChangesBeforeTheNextSelfCheck() {
+        Semaphore steps = new Semaphore(0);
+        try (AlarmThread thread = new AlarmThread(watcher(Set::of), steps::release, () -> true)) {
+            thread.start();
+            Await.until("a step has succeeded", steps::tryAcquire);
+            assertTrue(thread.lock().change(() -> true).booleanValue());
+        }
+    }
+
+    @Test
     void readingsDoNotWaitOneByOneForARequestThatHoldsTheWatcher() {
         AlarmWatcher watcher = watcher(Set::of);
         AlarmThread thread = new AlarmThread(watcher, () -> { });

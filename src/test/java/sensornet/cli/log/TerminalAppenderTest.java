@@ -2,6 +2,7 @@ package sensornet.cli.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
@@ -9,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import sensornet.process.Await;
@@ -38,6 +40,17 @@ class TerminalAppenderTest {
         terminal.append(event("last"));
         Await.until("it goes on", () -> lines().contains("last"));
         assertEquals(List.of("The output stood still, so 7 lines are left out here", "next", "last"), lines().subList(kept, kept + 3));
+    }
+
+    /** This wait keeps the log in order with standard error, and slows a burst down to the reader's pace. */
+    @Test
+    @Tag("long")
+    void callerWaitsForAReaderThatHasKeptUpSoFar() {
+        long began = System.nanoTime();
+        terminal.append(event("first"));
+        long waitedMs = (System.nanoTime() - began) / 1_000_000;
+        goesOn.complete(null);
+        assertTrue(waitedMs >= 190, waitedMs + " ms");
     }
 
     private List<String> lines() {
