@@ -165,9 +165,16 @@ public final class AlarmRecords {
         for (Entry<AlarmOutline> entry : events) {
             LogbookEvent event = entry.event();
             outage = outage.isEmpty() ? event.field(NoticeDetails.OUTAGE) : outage;
-            known = apply(known, Alarm.of(event).orElseThrow(), entry.outline(), event.author(), event.field("comment"));
+            known = apply(known, alarmIn(event), entry.outline(), event.author(), event.field("comment"));
         }
         return new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), known.ending(), outage);
+    }
+
+    /** An acknowledgement's summary includes the comment, so such an event has the alarm's own sentence in a separate field. */
+    private static Alarm alarmIn(LogbookEvent event) {
+        Alarm alarm = Alarm.of(event).orElseThrow();
+        String text = event.field("text");
+        return text.isEmpty() ? alarm : new Alarm(alarm.id(), alarm.source(), alarm.since(), alarm.lastedMs(), alarm.evidence(), text);
     }
 
     private static PastAlarm outline(List<Entry<AlarmOutline>> events) {

@@ -71,7 +71,8 @@ class SuppressedAlarmTest {
         record(-20);
         awaitAlarm(false);
         String ended = peer.get("/alarms/history");
-        assertTrue(ended.contains("\"state\":\"cleared\"") && ended.contains("freezer was at -10"), ended);
+        assertTrue(ended.contains("\"state\":\"cleared\"") && ended.contains("\"ending\":\"freezer was at -10"), ended);
+        assertEquals(ended.indexOf("defrosting"), ended.lastIndexOf("defrosting"), ended);
         String summary = run("summary", "show");
         assertFalse(summary.contains("defrosting"), summary);
     }
