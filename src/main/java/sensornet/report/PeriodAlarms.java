@@ -34,9 +34,25 @@ final class PeriodAlarms {
         Predicate<Alarm> isWanted = alarm -> (ids.contains(alarm.source().sensor()) || isOutage(alarm)) && start(alarm) < period.to();
         List<PastAlarm> last = AlarmRecords.outlines(source.logbook(), isWanted, MAX_ALARMS, reachesPeriod);
         isTruncated = last.size() == MAX_ALARMS && start(last.get(0).alarm()) > period.from();
-        alarms = last.stream().map(past -> past.endedUnless(source.isCurrentAlarm())).filter(reachesPeriod).toList();
+        Set<String> carriedOver = suppressedAt(period.from(), last, source);
+        alarms = last.stream().map(past -> past.endedUnless(source.isCurrentAlarm()))
+                .filter(past -> reachesPeriod.test(past) || carriedOver.contains(past.alarm().id())).toList();
         boolean namesHost = alarms.stream().anyMatch(past -> !past.alarm().source().host().isEmpty());
         origins = namesHost ? ValidityPeriod.all(source.logbook(), Set.of(SensorOrigins.MEMO), source.now()) : List.of();
+    }
+
+    /**
+     * Returns the ids of the limit alarms that were never raised, and whose acknowledgement was still in the logbook at that time. Their
+     * end is not recorded, so they may belong to an excursion that was under way then.
+     */
+    private static Set<String> suppressedAt(long time, List<PastAlarm> all, ReportSource source) {
+        Set<String> ids = all.stream().filter(past -> past.raised() == 0 && past.ending() == null).map(PastAlarm::alarm)
+                .filter(alarm -> alarm.source().kind() == Alarm.Kind.LIMIT).map(Alarm::id).collect(Collectors.toSet());
+        if (ids.isEmpty()) {
+            return ids;
+        }
+        return ValidityPeriod.all(source.logbook(), Set.of("alarm.ack"), source.now()).stream().filter(ack -> ack.contains(time))
+                .map(ack -> ack.put().key()).filter(ids::contains).collect(Collectors.toSet());
     }
 
     /** Returns whether the alarm reports a missing host, or that the whole group recorded nothing. */
@@ -49,7 +65,7 @@ final class PeriodAlarms {
         return alarm.source().kind() == Alarm.Kind.LIMIT && alarm.evidence().from() != 0 ? alarm.evidence().from() : alarm.since();
     }
 
-    private static long end(PastAlarm past) {
+    static long end(PastAlarm past) {
         return past.ending() == null ? Long.MAX_VALUE : start(past.alarm()) + Math.max(1, past.ending().lastedMs());
     }
 
@@ -94,10 +110,12 @@ final class PeriodAlarms {
     }
 
     /** Returns the limit alarms in {@code ofSensor} that overlap the excursion and concern its quantity. */
-    static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion) throws IOException {
+    static List<PastAlarm> about(List<PastAlarm> ofSensor, QuantitySummary summary, Excursion excursion, ReportPeriod period)
+            throws IOException {
         PastRules rules = summary.sensor().life().rules();
-        return ofSensor.stream().filter(past -> past.alarm().source().kind() == Alarm.Kind.LIMIT
-                && start(past.alarm()) < excursion.end() && end(past) > excursion.start()
-                && rules.columns(past.alarm().source().quantity(), excursion.end()).containsKey(summary.quantity())).toList();
+        boolean isCarriedOver = excursion.start() == period.from();
+        return ofSensor.stream().filter(past -> past.alarm().source().kind() == Alarm.Kind.LIMIT)
+                .filter(past -> start(past.alarm()) < excursion.end() && (isCarriedOver || end(past) > excursion.start()))
+                .filter(past -> rules.columns(past.alarm().source().quantity(), excursion.end()).containsKey(summary.quantity())).toList();
     }
 }

@@ -37,6 +37,7 @@ final class SensorSection {
         this.alarms = alarms;
         this.sensor = sensor.during(period.from(), period.to());
         otherAlarms = new LinkedHashSet<>(alarms);
+        otherAlarms.removeIf(past -> PeriodAlarms.end(past) <= period.from());
     }
 
     /** @param sheets the quantities that get their own page; empty if the sensor reports only a battery level, for example */
@@ -135,7 +136,7 @@ final class SensorSection {
         HtmlTable table = new HtmlTable(out, List.of(Column.time("Start"), Column.time("Length"), Column.number("Peak"), Column.time("at"),
                 Column.text("Alarm")));
         for (Excursion excursion : listed) {
-            List<PastAlarm> about = PeriodAlarms.about(alarms, summary, excursion);
+            List<PastAlarm> about = PeriodAlarms.about(alarms, summary, excursion, period);
             about.forEach(otherAlarms::remove);
             String ending = switch (excursion.ending()) {
                 case IN_RANGE -> "";

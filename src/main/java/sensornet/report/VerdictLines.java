@@ -90,7 +90,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         Excursion excursion = worst.excursion;
         String peak = worst.text.value(excursion.peak());
         long count = summary.excursionCount();
-        List<PastAlarm> raised = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion);
+        List<PastAlarm> raised = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion, period);
         String what = subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range");
         String when = when(excursion.start(), DurationText.words(excursion.length()));
         String howFar = worst.isState() ? "" : "; the peak was " + html(peak);

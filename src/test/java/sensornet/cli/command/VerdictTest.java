@@ -96,10 +96,14 @@ class VerdictTest {
 
     /** Writes the only events of an alarm that a snooze held back, and that Ben acknowledged after 40 minutes. */
     private void suppressedAlarm(Map<String, String> source, String since) {
+        suppressedAlarm(source, since, Instant.parse(since).plusSeconds(3_000).toString());
+    }
+
+    private void suppressedAlarm(Map<String, String> source, String since, String ackRemoved) {
         Map<String, String> fields = new HashMap<>(source);
         fields.putAll(Map.of("alarm", "held", "since", "" + Instant.parse(since).toEpochMilli(), "lasted", "2400000"));
         record.change(Instant.parse(since).plusSeconds(2_400).toString(), "Ben", Edit.put("alarm.ack", "held", fields));
-        record.change(Instant.parse(since).plusSeconds(3_000).toString(), "lab1", Edit.remove("alarm.ack", "held"));
+        record.change(ackRemoved, "lab1", Edit.remove("alarm.ack", "held"));
     }
 
     @Test
@@ -107,6 +111,24 @@ class VerdictTest {
         probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 24 ? "-5" : "-80");
         suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), "2025-05-02T10:00:00Z");
         assertFalse(page().contains("Ben"), verdict()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2025-05-31T20:00:00Z, 2025-06-01T04:00:00Z, true", "2025-05-02T10:00:00Z, 2025-05-02T18:00:00Z, false"})
+    void excursionFromThePreviousMonthGetsOnlyItsOwnAcknowledgement(String since, String ackRemoved, boolean isOwn)
+            throws IOException, UsageException {
+        probe("f1", "lab1", i -> i >= DAY - 48 && i < DAY + 48 ? "-5" : "-80");
+        suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), since, ackRemoved);
+        assertEquals(isOwn, verdict().get(0).contains("acknowledged by Ben"), page());
+        assertEquals(isOwn, page().contains("notification suppressed"), page());
+    }
+
+    @Test
+    void acknowledgementThatNoRunningHostCouldRemoveIsNotInALaterReport() throws IOException, UsageException {
+        probe("f1", "lab1", i -> i < TUESDAY ? null : "-5");
+        suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), "2025-05-02T10:00:00Z",
+                "2025-06-03T10:01:00Z");
+        assertFalse(page().contains("Ben"), page());
     }
 
     @Test
