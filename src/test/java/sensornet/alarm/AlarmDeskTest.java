@@ -50,6 +50,13 @@ class AlarmDeskTest {
     }
 
     @Test
+    void editCanReorderTheChannelsOfARule() throws RuleException {
+        addRuleForTwoOfThreeChannels();
+        g.ask((desk, now) -> desk.put("1", "f above 5 to b,a", null, now));
+        assertEquals(List.of("f above 5 to b,a"), rules());
+    }
+
+    @Test
     void storedRulesWithReorderedChannelsAreRemovedSeparately() throws RuleException {
         addRuleForTwoOfThreeChannels();
         g.member("c").logbook.append("anna", Edit.put(AlarmBook.RULE, "f above 5 to b,a", Map.of()));

@@ -55,6 +55,10 @@ class SuppressedAlarmTest {
         Await.until("the alarm is open: " + isOpen, () -> peer.get("/alarms").contains("\"alarms\":[]") != isOpen);
     }
 
+    private String report() {
+        return peer.get("/report?from=" + Instant.now().minusSeconds(3_600) + "&to=" + Instant.now().plusSeconds(3_600));
+    }
+
     private String run(String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
@@ -78,6 +82,16 @@ class SuppressedAlarmTest {
     }
 
     @Test
+    void reportShowsASilenceAsOpenUntilTheSensorReports() throws IOException {
+        run("alarm", "add", "freezer silent for 2s");
+        Await.until("the sensor is silent", () -> peer.get("/alarms").contains("has been silent"));
+        run("alarm", "ack", "freezer", "--comment", "unplugged");
+        assertTrue(report().contains("still open"), this::report);
+        record(-20);
+        Await.until("the report shows that the alarm is over", () -> !report().contains("still open"));
+    }
+
+    @Test
     void reportShowsTheCommentOnItsOwnExcursionOnly() throws IOException {
         record(-20);
         awaitAlarm(false);
@@ -86,7 +100,7 @@ class SuppressedAlarmTest {
         Await.until("the second thaw raises an alarm", () -> peer.get("/alarms/history").contains("\"state\":\"raised\""));
         record(-20);
         awaitAlarm(false);
-        String report = peer.get("/report?from=" + Instant.now().minusSeconds(3_600) + "&to=" + Instant.now().plusSeconds(3_600));
+        String report = report();
         List<String> rows = report.lines().filter(line -> line.contains("<td") && line.contains("acknowledged")).toList();
         assertEquals(List.of(true, false), rows.stream().map(row -> row.contains("defrosting")).toList(), report);
     }

@@ -140,6 +140,14 @@ class VerdictTest {
     }
 
     @Test
+    void suppressedAlarmLastsUntilItsLastAcknowledgement() throws IOException, UsageException {
+        probe("f2", "lab1", THREE_DAYS_SILENT);
+        suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T09:55:00Z");
+        suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T10:10:00Z");
+        assertTrue(page().contains("at least 55 min"), page());
+    }
+
+    @Test
     void suppressedHostAlarmExplainsOnlyItsOwnGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", i -> i >= 20 * DAY && i < 21 * DAY ? null : "-80");
