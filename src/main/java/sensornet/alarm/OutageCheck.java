@@ -184,12 +184,21 @@ final class OutageCheck {
 
     private void checkWhenCaughtUp(Assessment result, Roster roster) {
         long caughtUp = Math.max(presence.viewChanged(), clockSet) + CATCH_UP_MS;
-        if (!isChecked) {
+        if (!isChecked && awaitsClockError(result) && !hasMemberKeptRunning(roster)) {
+            result.lookAgainAt(result.now.steady() + CATCH_UP_MS);
+        } else if (!isChecked) {
             boolean hasSeenAll = expectedHosts().allMatch(presence::hasSeen);
             result.whenDue(Math.max(caughtUp, hasSeenAll ? started : started + RECONNECT_MS), () -> check(result, roster));
         } else if (!checkedMembers.containsAll(roster.members())) {
             result.whenDue(caughtUp, () -> recheck(result, roster));
         }
+    }
+
+    /** Returns whether the last row's sensor seemed to have a wrong clock, and has not reported since this host's clock was set. */
+    private boolean awaitsClockError(Assessment result) {
+        Arrivals arrivals = watched.arrivals(lastRow.sensor());
+        return arrivals.toWall(lastRow.time()) != lastRow.time() && !arrivals.wasHeardSince(clockSet)
+                && !result.isDue(clockSet + OutageHold.MAX_HOLD_MS);
     }
 
     private Stream<String> expectedHosts() {
@@ -198,7 +207,7 @@ final class OutageCheck {
 
     private void check(Assessment result, Roster roster) {
         isChecked = true;
-        Optional<Outage> found = find(result, roster.members());
+        Optional<Outage> found = find(result, roster);
         found.ifPresent(outage -> presence.addOutage(outage.lengthMs()));
         // This check runs again after a process pause. If it finds no outage this time, drop the earlier result only if a previously absent
         // host has joined.
@@ -211,7 +220,7 @@ final class OutageCheck {
     /** Repeats the check after another host has joined, which confirms, shortens or refutes the outage. */
     private void recheck(Assessment result, Roster roster) {
         if (unreported != null) {
-            unreported = find(result, roster.members()).orElse(null);
+            unreported = find(result, roster).orElse(null);
         }
         noteMembers(roster, result);
         if (result.isDue(reportBy)) {
@@ -221,17 +230,32 @@ final class OutageCheck {
 
     private void noteMembers(Roster roster, Assessment result) {
         checkedMembers = roster.members();
-        otherDowntimes = checkedMembers.stream()
-                .filter(host -> !host.equals(roster.self()) && !presence.isObserver(host) && book.starts.has(host))
-                .map(new OutageFinder(watched, presence, result, checkedMembers)::downtimeOf)
-                .toList();
+        otherDowntimes = otherMembers(roster).map(new OutageFinder(watched, presence, result, checkedMembers)::downtimeOf).toList();
     }
 
     private void awaitSensors(Roster roster, Now now) {
         reportBy = now.steady() + SENSOR_WAIT_MS + (roster.isWatcher() ? 0 : CATCH_UP_MS);
     }
 
-    private Optional<Outage> find(Assessment result, List<String> members) {
+    /**
+     * Returns whether another member has not restarted since before this host's last row. This test does not use this host's clock, which
+     * may not be set yet.
+     */
+    private boolean hasMemberKeptRunning(Roster roster) {
+        return otherMembers(roster).map(book.starts::get)
+                .anyMatch(start -> start.seen() <= started && start.event().timeMs() < lastRow.time());
+    }
+
+    /** Returns the other members that have recorded a startup, except observers. */
+    private Stream<String> otherMembers(Roster roster) {
+        return roster.members().stream().filter(host -> !host.equals(roster.self()) && !presence.isObserver(host) && book.starts.has(host));
+    }
+
+    private Optional<Outage> find(Assessment result, Roster roster) {
+        List<String> members = roster.members();
+        if (hasMemberKeptRunning(roster)) {
+            return Optional.empty();
+        }
         // A host that has lost its history cannot show that it was running while another host restarted. So it considers only hosts that
         // started at about the same time.
         long earliestEnd = started - (lastRow.time() == 0 ? RecordingCheck.MIN_OUTAGE_MS : CLOCK_SET_MS);

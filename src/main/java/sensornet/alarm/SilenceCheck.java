@@ -143,9 +143,19 @@ final class SilenceCheck {
         long at = retired.at(now);
         LogbookEntry<HostStart> start = result.book.starts.get(id.host());
         long started = start == null ? Now.LONG_AGO : HostStart.startedAt(start, now);
-        boolean isBack = id.arrivals.hasNewOriginSince(at) || (started > at && id.heard() >= started);
+        long heard = heardByCurrentClock(id);
+        boolean isBack = id.arrivals.hasNewOriginSince(at) || (started > at && heard >= started);
         boolean keptRunning = retired.event().field("running").equals("true") && !isBack;
-        return id.heard() <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
+        return heard <= at + (keptRunning ? SWITCHING_OFF_MS : 0);
+    }
+
+    /** A row that was loaded at startup looks too recent if the clock has been set since. Date it as logbook entries are dated. */
+    private long heardByCurrentClock(WatchedId id) {
+        if (id.heard() > presence.started()) {
+            return id.heard();
+        }
+        return Math.min(id.heard(), id.series().stream().filter(series -> series.newest() != null)
+                .mapToLong(series -> now.toSteady(series.measuredAt())).max().orElse(Now.NEVER));
     }
 
     /** Returns whether the probe was marked as lost while its host was missing, and the host is back. The probe may still work. */

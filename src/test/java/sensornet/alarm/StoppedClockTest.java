@@ -177,6 +177,75 @@ class StoppedClockTest {
     }
 
     @Test
+    void sensorOfARetiredHostRaisesNoAlarmWhenTheClockIsSet() throws RuleException {
+        monitorFreezersOf(HOSTS);
+        g.kill("b");
+        g.run(MINUTE);
+        g.ask((desk, now) -> desk.retire("b", false, now));
+        g.run(20 * MINUTE);
+        failPower();
+        g.clockErrors.put("a", -3 * HOUR);
+        g.start("a").run(MINUTE);
+        g.clockErrors.clear();
+        g.run(10 * MINUTE);
+        assertEquals(List.of(), messagesWith("silent"));
+    }
+
+    @Test
+    void hostThatWasOffAloneReportsNoOutageBeforeItsClockIsSet() {
+        g.recordsWhileOff = false;
+        g.start("a", "b");
+        runDevice(0, 5 * MINUTE);
+        g.kill("a");
+        runDevice(0, 20 * MINUTE);
+        bootWithoutNetwork("a", 20 * MINUTE);
+        reconnect();
+        runDevice(0, 10 * MINUTE);
+        assertEquals(List.of(), outages());
+    }
+
+    @Test
+    void slowDeviceInAWrongTimeZoneDoesNotTurnARebootIntoAnOutage() {
+        g.start("a", "b");
+        runDevice(-2 * HOUR, 5 * MINUTE);
+        g.freeze("a", "b");
+        g.pause(70 * SECOND);
+        HOSTS.forEach(host -> bootWithoutNetwork(host, 70 * SECOND));
+        reconnect();
+        runDevice(-2 * HOUR, 4 * SECOND);
+        g.clockErrors.clear();
+        for (int minute = 0; minute < 10; minute++) {
+            g.run(58 * SECOND);
+            runDevice(-2 * HOUR, 2 * SECOND);
+        }
+        assertEquals(List.of(), outages());
+    }
+
+    @Test
+    void silenceAlarmsFromBeforeTheNetworkReturnedDoNotHideTheOutage() throws RuleException {
+        monitorFreezersOf(HOSTS);
+        failPower();
+        HOSTS.forEach(g::stops); // Wi-Fi sensors return later than the router.
+        HOSTS.forEach(host -> bootWithoutNetwork(host, 3 * HOUR));
+        g.run(3 * MINUTE);
+        reconnect();
+        g.clockErrors.clear();
+        g.run(2 * MINUTE);
+        assertEquals(List.of(OUTAGE), outages());
+    }
+
+    @Test
+    void clockThatBootsAheadAndIsCorrectedCausesNoOutage() throws RuleException {
+        monitorFreezersOf(HOSTS);
+        g.freeze("a", "b");
+        g.clockErrors.put("a", 2 * HOUR);
+        g.start("a").run(MINUTE);
+        g.clockErrors.clear();
+        g.run(10 * MINUTE);
+        assertEquals(List.of(), outages());
+    }
+
+    @Test
     void thawAlarmDoesNotWaitForTheClock() throws RuleException {
         monitorFreezersOf(HOSTS);
         failPower();

@@ -78,7 +78,7 @@ final class DuplicateJudge {
         if (!fellDueAfterLastMerge(notice)) {
             return Cause.PARTITION;
         }
-        return haveMetWhileSending(first, second) ? Cause.JOIN : Cause.NONE;
+        return hasHostJoinedWhileSending(first, second) ? Cause.JOIN : Cause.NONE;
     }
 
     /** Another member that fails before it has stored the record causes a duplicate only in the first sender's absence. */
@@ -88,10 +88,10 @@ final class DuplicateJudge {
                 .anyMatch(failure -> failure.getKey() == first.sender() || isFirstSenderAbsent);
     }
 
-    private boolean haveMetWhileSending(Copy first, Copy second) {
+    private boolean hasHostJoinedWhileSending(Copy first, Copy second) {
         boolean isUnrecorded = second.at() - first.at() <= RECORDED_MS;
-        long metAt = membersSince.get(second.sender()).getOrDefault(id(first.sender()), Long.MIN_VALUE);
-        return first.sender() != second.sender() && isUnrecorded && metAt >= first.at() - RECORDED_MS;
+        long joinedAt = membersSince.get(second.sender()).values().stream().max(Long::compare).orElse(Long.MIN_VALUE);
+        return first.sender() != second.sender() && isUnrecorded && joinedAt >= first.at() - RECORDED_MS;
     }
 
     private static String id(Host host) {

@@ -100,6 +100,7 @@ final class Lab {
     void setClockLag(String name, long lagMs) {
         set(name, Fact.CLOCK_BEHIND, lagMs > 0);
         clocks.setLag(id(name), lagMs, now());
+        judge.startsWithClockLag(lagMs, now());
         g.setClock(name, -lagMs);
     }
 

@@ -59,6 +59,10 @@ final class LabJudge {
     private record Phase(State state, long since) {
     }
 
+    /** A host started at that time with a clock that was behind. */
+    private record ClockLag(long at, long lagMs) {
+    }
+
     private record Raise(String author, String alarm, long at) {
     }
 
@@ -91,6 +95,7 @@ final class LabJudge {
     private final OutageJudge outages;
     private final Map<Problem, Phase> phases = new HashMap<>();
     private final Map<String, Map<Problem, Inbox>> inboxes = new HashMap<>();
+    private final List<ClockLag> clockLags = new ArrayList<>();
     private final List<Raise> raises = new ArrayList<>();
     private final Set<String> withoutAllClears = new HashSet<>();
     /** The hosts that were connected when a host was retired, by the retired host. */
@@ -116,7 +121,7 @@ final class LabJudge {
         long since = notice.since() - wallAtZero;
         boolean isTrue;
         if (notice.state() == Notice.State.CLEARED) {
-            isTrue = notice.unresolved() || world.wasEver(since, now, moment -> allowsAllClear(problem, moment));
+            isTrue = notice.unresolved() || world.wasEver(since - clockLagSince(since), now, moment -> allowsAllClear(problem, moment));
         } else {
             isTrue = switch (problem.topic()) {
                 case THAW -> wasWarm(host, since, now);
@@ -131,10 +136,10 @@ final class LabJudge {
         }
     }
 
-    /** A clock that is behind dates the beginning of a thaw too early. */
+    /** A clock that has stopped dates new readings too early, and makes those from before the power failure look recent. */
     private boolean wasWarm(String host, long since, long now) {
         boolean mayBeMisdated = world.wasEver(since, now, moment -> !moment.hostsWith(Fact.CLOCK_BEHIND).isEmpty());
-        return world.wasEver(since, mayBeMisdated ? now : since, moment -> moment.is(host, Fact.WARM));
+        return world.wasEver(since - clockLagSince(since), mayBeMisdated ? now : since, moment -> moment.is(host, Fact.WARM));
     }
 
     private static boolean allowsAllClear(Problem problem, Moment moment) {
@@ -148,9 +153,18 @@ final class LabJudge {
 
     /** A power failure can separate an alarm's first message from the alarm. That one message gets no all-clear. */
     void lostPower(String host, long now) {
-        outages.lostPower(host, now);
+        outages.lostPower(now);
         raises.stream().filter(raise -> raise.author().equals(host) && raise.at() == now)
                 .forEach(raise -> withoutAllClears.add(raise.alarm()));
+    }
+
+    void startsWithClockLag(long lagMs, long now) {
+        clockLags.add(new ClockLag(now, lagMs));
+    }
+
+    /** Returns by how much a stopped clock may have prolonged a timer that began at that time, as A1 allows. */
+    private long clockLagSince(long time) {
+        return clockLags.stream().filter(lag -> lag.at() >= time).mapToLong(ClockLag::lagMs).max().orElse(0);
     }
 
     void lostDisk(String host) {
@@ -240,7 +254,8 @@ final class LabJudge {
         }
         boolean hasDelay = isPresent || problem.topic() == Topic.THAW;
         long dueAt = phase.since() + (hasDelay ? DELAY_MS : 0);
-        long allowedAt = (isPresent ? inbox.lastAlarmAt : inbox.lastAllClearAt) + FLAPPING_MS;
+        long lastAt = isPresent ? inbox.lastAlarmAt : inbox.lastAllClearAt;
+        long allowedAt = lastAt + FLAPPING_MS + clockLagSince(lastAt);
         long deadline = LongStream.of(dueAt, allowedAt, settledAt, inbox.lastMessageAt).max().orElseThrow() + SLACK_MS;
         if (now > deadline && now > deadline + silenceAllowance(channel, problem, phase)) {
             check.accept(channel + " has got the " + (isPresent ? "alarm" : "all-clear") + " for " + problem, false);

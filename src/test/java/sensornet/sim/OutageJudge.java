@@ -76,14 +76,15 @@ final class OutageJudge {
         return wereAllOff && !hasMeasured;
     }
 
+    /** A reading with the timestamp of a stopped clock does not count, because it seems to precede the outage. */
     private boolean hasStoredReading(String host, long from, long to) {
-        return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND)
+        return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND).filter(ms -> !world.at(ms).is(host, Fact.CLOCK_BEHIND))
                 .anyMatch(ms -> world.at(ms).measures(host) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
     }
 
-    /** Only the host whose clock was set last may know of an outage, and it may not return from another power failure. */
-    void lostPower(String host, long now) {
-        unreported.removeIf(outage -> world.wasEver(outage.to(), now, moment -> moment.is(host, Fact.CLOCK_BEHIND)));
+    /** If clocks have stopped, the message may be lost when a host restarts again before it is sent. */
+    void lostPower(long now) {
+        unreported.removeIf(outage -> world.wasEver(outage.to(), now, moment -> !moment.hostsWith(Fact.CLOCK_BEHIND).isEmpty()));
     }
 
     void arrives(String channel, Notice notice) {
