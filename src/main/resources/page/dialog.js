@@ -14,6 +14,13 @@ export const check = (name, label) => make('label', {class: 'check'}, make('inpu
 export const select = (name, options, chosen) =>
   make('select', {name}, ...options.map(([value, label]) => make('option', {value, selected: value === chosen}, label)));
 
+/** Creates a warning that stays visible, because it prevents a missed or false alarm. It is hidden while its text is empty. */
+export const caution = text => make('p', {class: 'caution', role: 'status'}, text || null);
+
+/** Folds the explanations that a user does not need to fill in a dialog. Each argument is a paragraph; empty ones are skipped. */
+export const learnMore = (...paragraphs) => make('details', {class: 'learn'}, make('summary', {}, 'Learn more'),
+  ...paragraphs.filter(text => text).map(text => make('p', {}, text)));
+
 /** A line of a list, with small print and what can be done about it. */
 export const entry = (text, small, ...actions) => make('li', {}, make('p', {}, text, small ? make('small', {}, small) : null), ...actions);
 

@@ -3,8 +3,8 @@
 import {mayChange} from './access.js';
 import {commit, field, form, inform, menu, select} from './dialog.js';
 import {button, make, say} from './dom.js';
+import {delayText} from './limitfields.js';
 import {splitResponse} from './responses.js';
-import {delayText} from './ruleform.js';
 import {ask, attempt, tell} from './server.js';
 import {invitation, qrCode} from './settings.js';
 

@@ -5,6 +5,7 @@ import {commit, field, form, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
 import {alternativesOf, fieldOption, isTemperatureInDoubt, onlyCandidateOf, scaleOf, TEMPERATURE, withValues} from './fields.js';
 import {wordsOf} from './kinds.js';
+import {DEFAULT_DELAY, delayText, durationOf, limitFields} from './limitfields.js';
 import {cautionFor, cautionForOne, rulesBehind} from './limits.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {askSensors, everySensor} from './sensors.js';
@@ -20,10 +21,11 @@ import {capital, converted, degrees, described, isTemperature, moment, rawValues
  * @property {string} condition 'limits', or a condition in rule syntax, such as 'silent' or 'above 0'
  * @property {string} low
  * @property {string} high
- * @property {string} delay in seconds
+ * @property {string} delay in seconds; empty for a new rule's default
  */
 
-const DELAYS = [0, 60, 300, 600, 1200, 1800, 3600, 5400, 21_600];
+/** The default delay in seconds for conditions other than a limit, such as an open door or a leak. */
+const OTHER_DELAY = 600;
 /** The name of the "Sensors to change" select, which replaces the sensor select in the "Change the limit" dialog. */
 const SCOPE = 'scope';
 /** The value of a quantity option such as "Temperatures", which stands for several fields. The user must then choose one field. */
@@ -34,12 +36,6 @@ const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], [
 
 /** @param {string} name */
 export const quoted = name => /^[\w.*-]+$/.test(name) && name !== 'host' ? name : `"${name.replaceAll('"', '""')}"`;
-
-/** @param {number} seconds */
-function durationOf(seconds) {
-  if (seconds % 3600 === 0) return seconds / 3600 + 'h';
-  return seconds % 60 === 0 ? seconds / 60 + 'm' : seconds + 's';
-}
 
 /** @type {(low: string, high: string) => string} Returns a condition such as "outside 2..8", or '' if both limits are empty. */
 export function limitText(low, high) {
@@ -125,24 +121,23 @@ export function conditionsFor(quantity, words, initial) {
  * @param {(choices: Choices) => void} onChoice
  */
 function choiceFields(all, initial, sensor, onChoice) {
-  const [quantity, condition, delay] = ['quantity', 'condition', 'delay'].map(name => select(name, [], ''));
-  const [low, high] = [['low', initial.low], ['high', initial.high]]
-    .map(([name, value]) => make('input', {name, value, type: 'number', step: 'any'}));
-  const limits = make('div', {class: 'row'}, field('', low), field('', high)), chosen = () => all.find(one => one.name === sensor.value);
+  const [quantity, condition] = ['quantity', 'condition'].map(name => select(name, [], ''));
+  const limits = limitFields('', initial), {low, high, delay} = limits;
+  const chosen = () => all.find(one => one.name === sensor.value);
   /** @type {() => Map<string, number>} */
   const values = () => new Map(chosen() ? rawValuesOf(chosen()).map(([name, value]) => [name, value]) : []);
   const question = make('fieldset', {class: 'fields'});
   const column = () => quantity.value === SEVERAL ? question.querySelector(':checked')?.value ?? '' : quantity.value;
   const cleared = make('p', {class: 'caution', role: 'status'}), conversion = make('p', {class: 'about'});
-  let unit = '', isAnswered = false;
+  let unit = '', isAnswered = false, isDelayChosen = initial.delay !== '';
 
   function update() {
     unit = unitOf(column() || (alternativesOf(chosen())[0] ?? TEMPERATURE));
     if (low.value || high.value) say(cleared, '');
-    say(low.previousSibling, 'Below' + (unit && ', ' + unit));
-    say(high.previousSibling, 'Above' + (unit && ', ' + unit));
-    limits.hidden = condition.value !== 'limits';
-    const isConvertedOnlyHere = !limits.hidden && degrees() === 'F' && scaleOf(column()) !== column();
+    const hasLimits = condition.value === 'limits';
+    if (!isDelayChosen) delay.value = hasLimits ? DEFAULT_DELAY : OTHER_DELAY;
+    limits.show(unit, hasLimits);
+    const isConvertedOnlyHere = hasLimits && degrees() === 'F' && scaleOf(column()) !== column();
     say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. The tile and alarms show °C, not °F.' : '');
     question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
     onChoice({sensor: sensor.value, quantity: column(), isNamed: initial.isNamed || isAnswered, condition: condition.value,
@@ -171,18 +166,15 @@ function choiceFields(all, initial, sensor, onChoice) {
     isAnswered = true;
     update();
   });
-  fill(delay, [...new Set([...DELAYS, Number(initial.delay)])].sort((a, b) => a - b)
-    .map(seconds => [String(seconds), seconds ? delayText(seconds) : 'none']), initial.delay);
+  delay.addEventListener('input', () => { isDelayChosen = true; });
   sensor.addEventListener('change', fillQuantities);
   quantity.addEventListener('change', fillConditions);
   [condition, low, high, delay].forEach(input => input.addEventListener('input', update));
   fillQuantities();
-  return [make('div', {class: 'row'}, sensor.name === SCOPE ? null : field('Sensor', sensor), field('What it measures', quantity)),
-    question, make('div', {class: 'row'}, field('Alarm when it', condition), field('Alarm delay', delay)), cleared, limits, conversion];
+  return [sensor.name === SCOPE ? null : field('Sensor', sensor),
+    make('div', {class: 'row'}, field('What it measures', quantity), field('Alarm when it', condition)),
+    question, cleared, limits.box, conversion];
 }
-
-/** @type {(seconds: number) => string} Formats a delay without rounding, unlike `length` in units.js. */
-export const delayText = seconds => durationOf(seconds).replace(/\D$/, unit => ({h: ' h', m: ' min', s: ' s'})[unit]);
 
 /** @type {(rule: string, output: Element) => Promise<void>} */
 async function tryRule(rule, output) {
@@ -271,7 +263,7 @@ async function sensorsWith(id) {
  */
 export async function addRule(id = charted()[0], template, about = '', quantity = '') {
   const all = await sensorsWith(id), sensor = (all.find(one => one.ids.includes(id)) ?? all[0])?.name ?? '', unit = degrees();
-  const limits = template ? limitChoices(template, TEMPERATURE) : {low: '', high: '', delay: '600'};
+  const limits = template ? limitChoices(template, TEMPERATURE) : {low: '', high: '', delay: ''};
   form({title: 'Add a rule', about, action: 'Add', fields: ruleFields(all, {sensor, quantity, condition: 'limits', ...limits}),
     send: (/** @type {{rule: string}} */ values) => commit('alarms/add', {rule: requireRule(values), unit})});
 }

@@ -1,14 +1,13 @@
 // The tile of a new Bluetooth thermometer, which has no name or rule yet and may belong to a neighbour.
 
-import {act, done, field, form, select} from './dialog.js';
+import {act, done, field, form, learnMore} from './dialog.js';
 import {button, make, say} from './dom.js';
 import {alternativesOf} from './fields.js';
+import {durationOf, limitFields} from './limitfields.js';
 import {addRule, limitText, quoted} from './ruleform.js';
 import {allSensors, sensorOf} from './sensors.js';
 import {tell} from './server.js';
 import {degrees} from './units.js';
-
-const DELAYS = [['5m', '5 min'], ['20m', '20 min'], ['90m', '90 min, for a freezer that defrosts itself']];
 
 /** @param {Glance} one */
 export function isNew({sensor, isUnwatched}) {
@@ -43,16 +42,16 @@ export const label = ({id, model}) => `${model} ${id.slice(-4).toUpperCase()}`;
 /** @type {(id: string, model: string) => void} */
 function openNameDialog(id, model) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
-  const number = (/** @type {string} */ name) => make('input', {name, type: 'number', step: 'any'});
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
   // If there are several temperatures, the rule dialog opens afterwards and asks which to monitor.
   const hasChoice = alternativesOf(sensorOf(id)).length > 0;
-  const limit = [make('div', {class: 'row'}, field(`Alarm below, °${unit}`, number('low')), field(`Alarm above, °${unit}`, number('high'))),
-    field('Alarm delay', select('delay', DELAYS, '20m'), 'With a limit, you also get an alarm if the thermometer stops reporting.')];
   form({title: 'Your ' + model, about: 'Name this thermometer, and set a limit to get alarms.', action: 'Save',
-    fields: [field('Name', text({name: 'name', required: true}), 'Example: Freezer 1. Probes with the same name count as one sensor.'),
+    fields: [field('Name', text({name: 'name', required: true, placeholder: 'Freezer 1'}),
+      'Probes with the same name count as one sensor.'),
       field('Place (optional)', text({name: 'place', list: 'places'})),
-      make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))), ...hasChoice ? [] : limit],
+      make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))),
+      hasChoice ? null : limitFields('°' + unit).box,
+      learnMore('With a limit, you also get an alarm if the thermometer stops reporting.')],
     async send(/** @type {Record<string, string>} */ values) {
       await save(id, values, unit);
       if (hasChoice) await addRule(id);
@@ -66,9 +65,10 @@ function openNameDialog(id, model) {
  */
 async function save(id, values, unit) {
   const name = values.name.trim(), limit = limitText(values.low, values.high);
+  const delay = Number(values.delay) ? ' for ' + durationOf(Number(values.delay)) : '';
   const answers = [await tell('name', {sensor: id, name})];
   if (values.place.trim()) answers.push(await tell('place', {pattern: name, place: values.place}));
-  if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit} for ${values.delay}`, unit}));
+  if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit}${delay}`, unit}));
   // Reverse the responses, because the limit matters most and all lines but the first are collapsed.
   done(answers.map(answer => answer.text).reverse().join('\n'));
 }
