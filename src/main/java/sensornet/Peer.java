@@ -27,6 +27,7 @@ import sensornet.model.Member;
 import sensornet.net.BindAddress;
 import sensornet.net.HostSpeed;
 import sensornet.protocol.PeerProtocol;
+import sensornet.sensor.PeerSensors;
 import sensornet.sensor.Sensors;
 import sensornet.status.Rates;
 import sensornet.status.StatusSource;
@@ -69,7 +70,7 @@ public final class Peer {
     private PeerLogbook logbookFile;
     private TimerThread timer;
     /** Null until the peer has a place in the group; asked by other threads. */
-    private volatile Sensors sensors;
+    private volatile PeerSensors sensors;
     private Listeners listeners;
     private PeerServices services;
     private TimedDisk disk;
@@ -200,8 +201,10 @@ public final class Peer {
         if (!config.mockSensors().isEmpty()) {
             LOG.warn("Made-up readings are recorded for {}: --sensor mock measures nothing", String.join(", ", mockIds()));
         }
-        sensors = Sensors.start(calibration.sensors(), config.sensorInterval(), services.limit().before(protocol::put),
+        Sensors configured = Sensors.start(calibration.sensors(), config.sensorInterval(), services.limit().before(protocol::put),
                 directory.path().resolve(DataDirectory.SENSOR_IDS), config.peerId(), config.peerDir(), services.sharing());
+        sensors = new PeerSensors(services.logbook(), config.sensors(), configured, calibration.offsets());
+        sensors.start();
         stop.add(Stage.RECORDING, sensors::close);
         services.listen(listeners, counters);
         services.sharing().start();

@@ -9,7 +9,7 @@ import sensornet.base.PauseAwareClock;
 import sensornet.listen.Listeners;
 import sensornet.mdns.GroupName;
 import sensornet.protocol.PeerProtocol;
-import sensornet.sensor.Sensors;
+import sensornet.sensor.PeerSensors;
 import sensornet.sensor.SilentSensor;
 import sensornet.status.Rates;
 import sensornet.status.Snapshot;
@@ -18,7 +18,7 @@ import sensornet.status.Timeline;
 import sensornet.store.StoreThread;
 
 /** Collects the data for {@code /status} from a peer's components. {@code sensors} supplies null until the sensors have started. */
-record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> sensors, Listeners listeners, PeerWarnings warnings,
+record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSensors> sensors, Listeners listeners, PeerWarnings warnings,
                   Counters counters, PauseAwareClock clock) {
     /** Creates the status source. Call this before the first protocol event, so that the timeline is complete. */
     StatusSource start(PeerProtocol protocol, Rates rates, Supplier<GroupName> groupName, List<String> mockIds) {
@@ -40,14 +40,14 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<Sensors> 
         all.put(Snapshot.PAUSES, clock.pauses());
         all.put("malformed_readings", warnings.store().malformedReadings()); // The store thread writes this count, so it may be stale.
         all.put("values_without_column", warnings.store().valuesWithoutColumn());
-        Sensors started = sensors.get();
+        PeerSensors started = sensors.get();
         all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted() + listeners.omitted());
         all.putAll(warnings.services().limit().counters());
         return all;
     }
 
     private List<SilentSensor> silent() {
-        Sensors started = sensors.get();
+        PeerSensors started = sensors.get();
         return started == null ? List.of() : Stream.concat(started.silent().stream(), listeners.silent().stream()).toList();
     }
 }

@@ -210,6 +210,10 @@ final class PeerHealth implements AutoCloseable {
         return BluetoothIds.isThermometer(catalog.name(id)) && !monitoredBy(rules).test(id);
     }
 
+    boolean isMonitored(String id) {
+        return monitoredBy(rules()).test(id);
+    }
+
     private Predicate<String> monitoredBy(List<Rule> rules) {
         return id -> !monitoredQuantities(id, rules).isEmpty();
     }

@@ -159,6 +159,7 @@ final class PeerServices implements AutoCloseable {
         PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
                 new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
         PeerPages.servePeople(http, sources, logbook, config.notifySettings(), alarms.notifier());
+        PeerPages.serveProbes(http, sources, logbook, catalog, status, health::isMonitored);
     }
 
     void listen(Listeners listeners, Counters counters) {
@@ -169,6 +170,10 @@ final class PeerServices implements AutoCloseable {
     /** Returns the limit on the number of sensors. Every reading that this peer submits passes through it. */
     SensorLimit limit() {
         return limit;
+    }
+
+    Logbook logbook() {
+        return logbook;
     }
 
     DiskSpace space() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import sensornet.base.Internal;
@@ -130,6 +131,13 @@ public final class PeerPages {
     public static void servePeople(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier) {
         PeopleDesk desk = new PeopleDesk(logbook, own, () -> UUID.randomUUID().toString());
         new PeopleRoutes(desk, logbook, sources.alarms(), DrillBook.of(logbook, notifier), notifier::channelFindings).serve(front);
+    }
+
+    /** The paths of wired probes need to know which sensor ids are monitored. */
+    @Internal
+    public static void serveProbes(HttpFront front, Sources sources, Logbook logbook, LiveCatalog catalog, StatusSource status,
+                                   Predicate<String> isMonitored) {
+        new ProbeRoutes(sources, logbook, catalog, status, isMonitored).serve(front);
     }
 
     /** Tells setup which of this host's sources have given a reading. */

@@ -23,8 +23,11 @@ public final class WireVersion {
     /** Release 0.10.0. Adds no message, but signals that a peer supports sensor-only snoozes, and ignores retired probes. */
     @Internal
     public static final int COVERAGE = 8;
+    /** Release 0.12.0. Adds no message, but signals that a peer reads the wired probes that were added on the dashboard. */
+    @Internal
+    public static final int PROBES = 9;
     /** The highest version that this release can read. */
-    public static final int NEWEST = COVERAGE;
+    public static final int NEWEST = PROBES;
 
     private WireVersion() {
     }

@@ -21,6 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Internal;
 import sensornet.sensor.device.Sysfs;
+import sensornet.sensor.device.WiredProbes;
 import sensornet.sensor.guard.BuildTime;
 import sensornet.sensor.guard.ClockCheck;
 import sensornet.sensor.source.FormerIds;
@@ -118,8 +119,14 @@ public final class Sensors implements AutoCloseable {
 
     private final List<Running> running;
     private final long patienceNanos;
+    private final Duration interval;
+    private final ReadingSink sink;
+    private final World world;
 
-    private Sensors(List<Running> running, Duration interval) {
+    private Sensors(List<Running> running, Duration interval, ReadingSink sink, World world) {
+        this.interval = interval;
+        this.sink = sink;
+        this.world = world;
         this.running = running;
         this.patienceNanos = Math.max(LEAST_NANOS, INTERVALS * interval.toNanos());
     }
@@ -202,7 +209,21 @@ public final class Sensors implements AutoCloseable {
                 running.add(sensor);
             }
         }
-        return new Sensors(running, interval);
+        return new Sensors(running, interval, sink, world);
+    }
+
+    /** Starts one more source with the same interval and sink. It is closed separately, and its device's id is not saved in a file. */
+    Sensors startAnother(SensorSpec spec) {
+        return start(List.of(spec), interval, sink, new World(world.stdin, world.clock, world.built, world.sysfs));
+    }
+
+    Path sysfs() {
+        return world.sysfs;
+    }
+
+    /** Returns the addresses of the devices that have given values since the last call. */
+    List<String> takeReportingDevices() {
+        return running.stream().flatMap(sensor -> WiredProbes.takeReporting(sensor.feed.source()).stream()).toList();
     }
 
     /** The sensors that have never given a value: at once if something is wrong, otherwise after three intervals. Any thread. */

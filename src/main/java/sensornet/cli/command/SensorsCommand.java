@@ -6,13 +6,19 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.Opt;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
+import sensornet.cli.setup.AddedProbes;
 import sensornet.sensor.device.HostSensors;
 
 /** {@code sensors}: lists the sensors of this host with a current value and the option that selects each. */
@@ -21,6 +27,8 @@ public final class SensorsCommand implements Subcommand {
     private static final List<String> HEADER = List.of("SENSOR", "°C", "%", "hPa", "OPTION");
 
     private final Path sysfs;
+    /** The sensor names of the probes that were added on the dashboard, by serial number. */
+    private final Map<String, String> added = new HashMap<>();
 
     public SensorsCommand() {
         this(null);
@@ -52,8 +60,10 @@ public final class SensorsCommand implements Subcommand {
             throw new UsageException("--format " + format + " must be one of table, json");
         }
         List<HostSensors.Found> found = find();
+        added.putAll(AddedProbes.namesIn(ChangeOptions.OF_SERVICE));
+        added.putAll(AddedProbes.namesIn(Path.of(System.getenv().getOrDefault(Opt.DATA_DIR.variable(), Opt.DATA_DIR.byDefault))));
         if (format.equals("json")) {
-            out.println(found.isEmpty() ? "[]" : String.join(",\n", found.stream().map(SensorsCommand::json).toList())
+            out.println(found.isEmpty() ? "[]" : String.join(",\n", found.stream().map(this::json).toList())
                     .transform(s -> "[" + s + "]"));
         } else if (!found.isEmpty()) {
             table(found, out);
@@ -74,7 +84,7 @@ public final class SensorsCommand implements Subcommand {
         }
     }
 
-    private static void table(List<HostSensors.Found> found, PrintStream out) {
+    private void table(List<HostSensors.Found> found, PrintStream out) {
         List<List<String>> rows = new ArrayList<>(List.of(HEADER));
         for (HostSensors.Found f : found) {
             rows.add(List.of(f.kind() + " " + f.name(), orDash(f.temperature()), orDash(f.humidity()), orDash(f.pressure()),
@@ -95,9 +105,14 @@ public final class SensorsCommand implements Subcommand {
             if (r > 0) {
                 HostSensors.Found f = found.get(r - 1);
                 String further = String.join(", ", f.further().entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
-                Stream.of(further, f.trouble()).filter(line -> !line.isEmpty()).forEach(line -> out.println("  " + line));
+                String use = addedAs(f).map(name -> "added on the dashboard as " + name + ", so it needs no option").orElse("");
+                Stream.of(further, f.trouble(), use).filter(line -> !line.isEmpty()).forEach(line -> out.println("  " + line));
             }
         }
+    }
+
+    private Optional<String> addedAs(HostSensors.Found device) {
+        return added.keySet().stream().filter(device.name()::endsWith).findAny().map(added::get);
     }
 
     private static String orDash(String value) {
@@ -109,7 +124,7 @@ public final class SensorsCommand implements Subcommand {
         return text.matches("[A-Za-z0-9_./:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    private static String json(HostSensors.Found f) {
+    private String json(HostSensors.Found f) {
         StringBuilder json = new StringBuilder("{\"kind\":").append(string(f.kind())).append(",\"name\":").append(string(f.name()));
         number(json, "temperature_C", f.temperature());
         number(json, "humidity", f.humidity());
@@ -118,6 +133,7 @@ public final class SensorsCommand implements Subcommand {
         if (!f.trouble().isEmpty()) {
             json.append(",\"trouble\":").append(string(f.trouble()));
         }
+        addedAs(f).ifPresent(name -> json.append(",\"added_as\":").append(string(name)));
         return json.append(",\"sensor\":").append(string(f.option())).append('}').toString();
     }
 

@@ -51,7 +51,8 @@ final class HostOverview {
         SavedLogbook logbook = new SavedLogbook(options.peerDir());
         Catalog names = logbook.names();
         ProbeIds probes = logbook.probes();
-        List<SensorSpec> own = options.sensors().stream().filter(spec -> !spec.source().equals("none")).toList();
+        List<SensorSpec> own = new AddedProbes(options).withOptions().stream()
+                .filter(spec -> !spec.source().equals("none") && !logbook.isLeftover(spec, options.peerId())).toList();
         Table table = new Table("sensor", "id", "host", "probe");
         List<String> ids = Stream.of(own.stream().map(SensorSpec::id), probes.claims().stream().map(ProbeClaim::id),
                 names.names().keySet().stream())

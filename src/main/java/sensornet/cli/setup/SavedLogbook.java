@@ -19,6 +19,7 @@ import sensornet.catalog.Hiding;
 import sensornet.imports.send.ImportSpan;
 import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeIds;
+import sensornet.internal.choice.ProbeUse;
 import sensornet.internal.choice.SensorOrigins;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
@@ -26,6 +27,9 @@ import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelOffer;
 import sensornet.notify.delivery.LostChannels;
 import sensornet.notify.delivery.Person;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.device.WiredProbes;
+import sensornet.sensor.source.SensorOptions;
 import sensornet.store.logbook.LogbookScan;
 
 /** Reads the group's settings from the logbook on disk, if there is one, so that setup needs no running peer. */
@@ -36,7 +40,7 @@ final class SavedLogbook {
     private static final String HIDE = "hide";
     private static final String IMPORT = "import";
     private static final Set<String> KINDS = Set.of(NAME, RULE, DARK, HIDE, IMPORT, ChannelOffer.KIND, LostChannels.KIND, ProbeClaim.KIND,
-            SensorOrigins.MEMO, Person.KIND);
+            SensorOrigins.MEMO, Person.KIND, ProbeUse.KIND);
 
     private final Map<String, LogbookEvent> newest = new TreeMap<>();
     private final Set<String> targets = new HashSet<>();
@@ -63,6 +67,17 @@ final class SavedLogbook {
 
     ProbeIds probes() {
         return new ProbeIds(all(ProbeClaim.KIND));
+    }
+
+    /** Returns the probes that were added to the host on the dashboard, each as the equivalent {@code --sensor} option. */
+    List<SensorSpec> addedProbes(String host) {
+        return ProbeUse.added(all(ProbeUse.KIND)).filter(use -> use.isReadBy(host))
+                .map(use -> new SensorSpec(use.id(), WiredProbes.SOURCE, use.serial(), SensorOptions.NONE)).toList();
+    }
+
+    /** Returns whether the host's option selects a probe that was replaced or moved on the dashboard. */
+    boolean isLeftover(SensorSpec option, String host) {
+        return all(ProbeUse.KIND).stream().map(ProbeUse::of).anyMatch(use -> use.serial().equals(option.argument()) && use.hasLeft(host));
     }
 
     Catalog names() {

@@ -54,15 +54,21 @@ record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherComma
     /** Tests only these channels, since {@code alarm test} would notify everyone. Returns whether all test messages were sent. */
     boolean testChannels(List<String> channels, Prompter prompter) throws IOException {
         List<String> names = channels.stream().flatMap(channel -> HostChannels.ids(channel).stream()).toList();
+        List<Answer> receipts = Answer.read(post("/alarms/test", "to", String.join(",", names)),
+                answer -> answer.each("receipts", each -> each));
+        receipts.forEach(each -> prompter.say(("Test of " + each.text("channel") + " from " + each.text("host") + ": "
+                + each.text("status") + " " + each.text("problem")).strip()));
+        return !receipts.isEmpty() && receipts.stream().allMatch(each -> each.text("status").equals("sent"));
+    }
+
+    /** Sends a change for which there is no command. Its JSON body has one member. */
+    HttpText.Said post(String path, String member, String value) throws IOException {
         String page = client().addresses().get(0);
+        String token = ChangeAccess.read(options.peerDir()).token();
+        String body = new JsonWriter().beginObject().member(member, value).endObject().toString();
         try {
-            String response = new ChangeTarget(client().http(), page, ChangeAccess.read(options.peerDir()).token(),
-                    "setup@" + options.peerId())
-                    .post("/alarms/test", new JsonWriter().beginObject().member("to", String.join(",", names)).endObject().toString());
-            List<Answer> receipts = Answer.read(new HttpText.Said(page, response, null), answer -> answer.each("receipts", each -> each));
-            receipts.forEach(each -> prompter.say(("Test of " + each.text("channel") + " from " + each.text("host") + ": "
-                    + each.text("status") + " " + each.text("problem")).strip()));
-            return !receipts.isEmpty() && receipts.stream().allMatch(each -> each.text("status").equals("sent"));
+            String response = new ChangeTarget(client().http(), page, token, "setup@" + options.peerId()).post(path, body);
+            return new HttpText.Said(page, response, null);
         } catch (UsageException e) {
             throw new IOException(e.getMessage(), e);
         }

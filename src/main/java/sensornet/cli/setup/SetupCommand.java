@@ -101,7 +101,7 @@ public final class SetupCommand implements Subcommand {
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         }
-        confirm(SetupLosses.of(before, options, questions.replaced(), joins), prompter, line.hasMatchedOption("--force"));
+        confirm(SetupLosses.of(before, options, questions, joins), prompter, line.hasMatchedOption("--force"));
         boolean hasNewJoinLine = !joins && new SetupGroup(options, prompter).hasNewJoinLine(before);
         Set<Path> written = options.save();
         report(written, before, options, prompter, joins, questions.answers());
@@ -110,6 +110,7 @@ public final class SetupCommand implements Subcommand {
         boolean runs = line.hasMatchedOption("--no-start") ? needsNoStart && DataDirectory.isInUse(options.peerDir())
                 : start.start(!written.isEmpty(), questions.answers(), joins);
         try {
+            questions.probes().sendRemovals(start.peer(), prompter);
             start.unschedule();
             List<String> channelsToTest = setsUpPhone ? options.all(Opt.NOTIFY) : start.newToGroup(SetupGroup.channels(pasted));
             if (!runs) {

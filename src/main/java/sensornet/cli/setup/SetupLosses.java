@@ -61,10 +61,10 @@ final class SetupLosses {
     /**
      * Returns a warning for each loss. On a host without a history, only the retention period is checked.
      *
-     * @param replaced the ids of sensors that are being replaced
+     * @param questions supplies the sensors that are being replaced or removed
      * @param joins whether the group's options come from a join line
      */
-    static List<String> of(HostOptions before, HostOptions after, Collection<String> replaced, boolean joins) throws IOException {
+    static List<String> of(HostOptions before, HostOptions after, SetupQuestions questions, boolean joins) throws IOException {
         SetupLosses found = new SetupLosses(before, after);
         if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
             if (!joins) { // A joining host must accept the group's retention period.
@@ -74,7 +74,7 @@ final class SetupLosses {
         }
         found.checkExpiry();
         found.checkHistory();
-        found.checkSensors(replaced);
+        found.checkSensors(questions.probes().withOptions(), questions.replaced());
         found.checkChannels();
         found.checkPeople();
         if (!joins) {
@@ -167,14 +167,13 @@ final class SetupLosses {
         }
     }
 
-    private void checkSensors(Collection<String> replaced) throws IOException {
+    private void checkSensors(List<SensorSpec> kept, Collection<String> replaced) throws IOException {
         List<SensorSpec> known;
         try {
-            known = before.sensors();
+            known = new AddedProbes(before).withOptions().stream().filter(spec -> !logbook.isLeftover(spec, before.peerId())).toList();
         } catch (IllegalArgumentException e) {
             return; // The old sensor options are invalid, so no peer has run with them.
         }
-        List<SensorSpec> kept = after.sensors();
         for (SensorSpec old : known) {
             if (!mayBeMonitored(old) || old.source().equals("none") || replaced.contains(old.id())) {
                 continue;
@@ -182,7 +181,7 @@ final class SetupLosses {
             String name = logbook.names().name(old.id());
             List<String> ids = logbook.names().ids(old.id());
             if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
-                    && (!spec.isMock() || old.isMock()))) {
+                    && (!spec.isMock() || old.isMock()) && !logbook.isLeftover(spec, before.peerId()))) {
                 losses.add(name + " (" + old.source() + ") will no longer be measured. Its rules stay, and will raise a silence alarm.");
             } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(LONG_INTERVAL) >= 0) {
                 losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");

@@ -39,6 +39,7 @@ final class SetupQuestions {
     private final List<String> replaced = new ArrayList<>();
     private final List<List<String>> commands = new ArrayList<>();
     private final SetupPeople people;
+    private final AddedProbes probes;
     private final boolean hadChannels;
     private boolean addsPerson;
     private boolean reviewsSensors;
@@ -70,12 +71,17 @@ final class SetupQuestions {
         this.prompter = prompter;
         this.sysfs = sysfs;
         people = new SetupPeople(options, prompter);
+        probes = new AddedProbes(options);
         hadChannels = options.has(Opt.NOTIFY);
     }
 
     Answers answers() {
         return new Answers(List.copyOf(sensorSettings), List.copyOf(commands), reviewsSensors && prompter.asks(), hasNewKey, addsPerson,
                 wantsJoinLine);
+    }
+
+    AddedProbes probes() {
+        return probes;
     }
 
     /** Returns the ids of the probes that the user chose to replace. */
@@ -166,7 +172,7 @@ final class SetupQuestions {
     }
 
     private void addSensors(boolean offersBluetooth) throws IOException {
-        List<AttachedSensor> found = unused(options.sensors());
+        List<AttachedSensor> found = unused(probes.withOptions());
         String likely = found.stream().filter(AttachedSensor::isLikelyWanted).map(sensor -> Integer.toString(found.indexOf(sensor) + 1))
                 .collect(Collectors.joining(","));
         Map<String, NewSensor> added = prompter.ask("Sensors to record: " + (found.isEmpty() ? "" : "numbers from the list, ")
@@ -214,18 +220,20 @@ final class SetupQuestions {
         }
     }
 
-    private List<SensorSpec> listSensors(Catalog names) {
-        List<SensorSpec> sensors = options.sensors();
+    private List<SensorSpec> listSensors() {
+        SavedLogbook logbook = new SavedLogbook(options.peerDir());
+        List<SensorSpec> sensors = probes.withOptions();
         prompter.list("Sensors of this host:", sensors,
-                spec -> names.name(spec.id()) + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")");
+                spec -> logbook.names().name(spec.id()) + " (" + Opt.SENSOR.show(spec.source() + " " + spec.argument()).strip() + ")"
+                        + (logbook.isLeftover(spec, options.peerId()) ? ", replaced or moved" : ""));
         return sensors;
     }
 
     private void removeSensors() throws IOException {
-        List<SensorSpec> sensors = listSensors(new SavedLogbook(options.peerDir()).names());
+        List<SensorSpec> sensors = listSensors();
         List<SensorSpec> gone = prompter.ask("Which to remove (Enter for none)", "", answer -> Prompter.pickAll(answer, sensors));
         if (!gone.isEmpty()) {
-            options.removeSensors(gone);
+            probes.remove(gone);
             prompter.say("Existing readings are kept. To swap in a new probe and keep the rules, choose 'Replace a probe' instead.");
         }
     }
@@ -233,7 +241,7 @@ final class SetupQuestions {
     /** Gives the new probe its own id, so that it does not inherit the calibration, and the old name, so that the rules apply. */
     private void replaceProbe() throws IOException {
         Catalog names = new SavedLogbook(options.peerDir()).names();
-        List<SensorSpec> sensors = listSensors(names);
+        List<SensorSpec> sensors = listSensors();
         SensorSpec old = prompter.ask("Probe to replace", "", answer -> Prompter.pick(answer, sensors));
         List<AttachedSensor> found = unused(sensors);
         String id = prompter.ask("New probe: a number from the list, a source, or none", found.size() == 1 ? "1" : "none",
@@ -245,7 +253,7 @@ final class SetupQuestions {
                     return added.isEmpty() ? "" : added.get(0);
                 }));
         if (!id.isEmpty()) {
-            options.removeSensors(options.sensors().stream().filter(spec -> spec.id().equals(old.id())).toList());
+            probes.remove(probes.withOptions().stream().filter(spec -> spec.id().equals(old.id())).toList());
             replaced.add(old.id());
             sensorSettings.add(new SensorSettings(id, names.name(old.id()), "", true, true));
         }

@@ -79,6 +79,10 @@ public final class SetupStart {
                 .forEach(spec -> provisionalIds.put(spec.id(), spec.argument()));
     }
 
+    ServicePeer peer() {
+        return peer;
+    }
+
     /** Prints the commands that start the peer and apply the answers, for when setup does not start the peer itself. */
     void explain(SetupQuestions.Answers answers, List<String> toTest, boolean joins) {
         if (!joins) {

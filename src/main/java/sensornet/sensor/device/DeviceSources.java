@@ -105,7 +105,7 @@ public final class DeviceSources {
     private SourceFeed feed(String settled, Device device, Supplier<Device> find) {
         String id = setup.former().own(settled);
         String selector = setup.argument();
-        boolean isAnyOne = finder instanceof HwmonDevices && (selector.isEmpty() || selector.equals("w1_slave_temp"));
+        boolean isAnyOne = finder instanceof HwmonDevices && (selector.isEmpty() || selector.equals(WiredProbes.CHIP));
         // Options for the id that the place in the list gives are those of another probe, if the group has given this one another id.
         BiFunction<String, Device, ProbePoll.Named> naming = (as, found) ->
                 named(as, as.equals(id) || !settled.equals(setup.sensor()) ? setup.sensor() : as, found, find);

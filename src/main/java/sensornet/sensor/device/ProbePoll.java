@@ -3,7 +3,9 @@ package sensornet.sensor.device;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -23,6 +25,7 @@ final class ProbePoll implements PolledSource.Poll {
     private final Function<Device, String> idOf;
     private volatile Named current;
     private final AtomicLong omittedBefore = new AtomicLong();
+    private final AtomicReference<Device> reporting = new AtomicReference<>();
 
     /** @param idOf returns a device's sensor id; must accept null, which stands for an absent device */
     ProbePoll(Named first, BiFunction<String, Device, Named> naming, Function<Device, String> idOf) {
@@ -36,6 +39,9 @@ final class ProbePoll implements PolledSource.Poll {
     public List<Reading> read(Instant now) throws IOException, InterruptedException {
         List<Reading> readings = current.guarded.read(now);
         Device device = current.device.device();
+        if (!readings.isEmpty()) {
+            reporting.set(device);
+        }
         String id = idOf.apply(device);
         if (device == null || id.equals(current.id)) {
             return readings;
@@ -45,6 +51,11 @@ final class ProbePoll implements PolledSource.Poll {
         omittedBefore.addAndGet(current.guarded.omitted());
         current = naming.apply(id, device);
         return current.guarded.read(now);
+    }
+
+    /** Returns the device's address if it has given values since the last call. Any thread. */
+    Optional<String> takeReporting() {
+        return Optional.ofNullable(reporting.getAndSet(null)).map(Device::address);
     }
 
     @Override

@@ -1,0 +1,93 @@
+package sensornet.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import sensornet.alarm.AlarmDesk;
+import sensornet.catalog.CatalogDesk;
+import sensornet.catalog.LiveCatalog;
+import sensornet.catalog.ProbeDesk;
+import sensornet.catalog.ProbeOffers;
+import sensornet.internal.choice.ProbeState;
+import sensornet.internal.choice.ProbeUse;
+import sensornet.json.JsonWriter;
+import sensornet.logbook.Logbook;
+import sensornet.model.Member;
+import sensornet.model.WireVersion;
+import sensornet.status.StatusSource;
+
+/** Serves {@code GET /probes}, and the POST routes that add, replace, ignore and remove wired probes. */
+final class ProbeRoutes {
+    private interface Request {
+        CatalogDesk.Decision applyTo(ProbeDesk desk) throws ChangeRefused;
+    }
+
+    private final PeerPages.Sources sources;
+    private final Logbook logbook;
+    private final LiveCatalog catalog;
+    private final StatusSource status;
+    private final Predicate<String> isMonitored;
+
+    ProbeRoutes(PeerPages.Sources sources, Logbook logbook, LiveCatalog catalog, StatusSource status, Predicate<String> isMonitored) {
+        this.sources = sources;
+        this.logbook = logbook;
+        this.catalog = catalog;
+        this.status = status;
+        this.isMonitored = isMonitored;
+    }
+
+    void serve(HttpFront front) {
+        front.serve("/probes", this::list);
+        front.serveChange("/probes/add", r -> change(r,
+                desk -> r.flag("undo") ? desk.takeBack() : desk.add(r.text("host"), r.flag("as_new"))));
+        front.serveChange("/probes/replace", r -> change(r,
+                desk -> r.flag("undo") ? desk.takeBack() : desk.replace(r.text("host"), r.text("replaces"))));
+        front.serveChange("/probes/ignore", r -> change(r,
+                desk -> r.flag("undo") ? desk.restore(ProbeState.IGNORED) : desk.ignore(r.text("host"))));
+        front.serveChange("/probes/remove", r -> change(r, desk -> r.flag("undo") ? desk.restore(ProbeState.REMOVED) : desk.remove()));
+    }
+
+    private ProbeOffers offers() {
+        List<String> hosts = Stream.ofNullable(status.snapshot().view()).flatMap(view -> view.members().stream())
+                .filter(member -> member.identity().reads(WireVersion.PROBES)).map(Member::id).sorted().toList();
+        return new ProbeOffers(logbook, catalog.get(), sources.sensors().sensors(), hosts, Instant.now());
+    }
+
+    private String change(ChangeRequest request, Request action) throws IOException {
+        LogbookChanges.awaitCatchUp(logbook);
+        String text = apply(request, action).awaitResponse();
+        return new JsonWriter().beginObject().member("text", text).member("id", ProbeUse.of(logbook, request.text("serial")).id())
+                .endObject().toString();
+    }
+
+    /** This method is synchronized, so that the second of two simultaneous taps sees the result of the first. */
+    private synchronized CheckedChange apply(ChangeRequest request, Request action) throws ChangeRefused {
+        try {
+            CatalogDesk.Decision decision = action.applyTo(new ProbeDesk(offers(), isMonitored, request.text("serial")));
+            return CheckedChange.apply(logbook, catalog, sources.alarms()::coverage, request.author(),
+                    new AlarmDesk.Accepted(decision.edits(), decision.text()));
+        } catch (IllegalArgumentException e) {
+            throw new ChangeRefused(400, e.getMessage());
+        }
+    }
+
+    private void list(HttpExchange exchange) throws IOException {
+        ProbeOffers offers = offers();
+        JsonWriter json = new JsonWriter().beginObject().name("offered").beginArray();
+        offers.offered().forEach(one -> beginProbe(json, one.serial(), one.host(), one.id()).member("state", one.state().word())
+                .endObject());
+        json.endArray().name("added").beginArray();
+        ProbeUse.added(logbook.all(ProbeUse.KIND))
+                .forEach(one -> beginProbe(json, one.serial(), one.host(), one.id()).member("replaces", one.replaces()).endObject());
+        json.endArray().name("silent").beginArray();
+        offers.replaceable().forEach(one -> beginProbe(json, one.serial(), one.host(), one.id()).endObject());
+        Answers.json(exchange, json.endArray().endObject().toString());
+    }
+
+    private JsonWriter beginProbe(JsonWriter json, String serial, String host, String id) {
+        return json.beginObject().member("serial", serial).member("host", host).member("id", id).member("name", catalog.name(id));
+    }
+}

@@ -1,0 +1,61 @@
+package sensornet.internal.choice;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Stream;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.payload.Ids;
+
+/**
+ * The logbook entry with the owner's decision about a wired probe.
+ *
+ * @param before the state that an undo restores
+ * @param host the host that reads the probe while it is {@link ProbeState#ADDED}
+ * @param id the sensor id with which the probe was added
+ * @param replaces the sensor id of the probe that it has replaced, or empty
+ */
+public record ProbeUse(String serial, ProbeState state, ProbeState before, String host, String id, String replaces) {
+    public static final String KIND = "probe.use";
+
+    public static ProbeUse of(Logbook logbook, String serial) {
+        return logbook.get(KIND, serial).map(ProbeUse::of).orElse(new ProbeUse(serial, ProbeState.NONE, ProbeState.NONE, "", "", ""));
+    }
+
+    public static ProbeUse of(LogbookEvent event) {
+        return new ProbeUse(event.key(), ProbeState.of(event.field("state")), ProbeState.of(event.field("before")), event.field("host"),
+                event.field("id"), event.field("replaces"));
+    }
+
+    /** Returns the probes that some host is to read. Checking the serial here ensures that no entry can select a path or another chip. */
+    public static Stream<ProbeUse> added(Collection<LogbookEvent> events) {
+        return events.stream().map(ProbeUse::of)
+                .filter(use -> use.state == ProbeState.ADDED && ProbeIds.isSerial(use.serial) && Ids.isId(use.id));
+    }
+
+    public boolean isReadBy(String reader) {
+        return state == ProbeState.ADDED && host.equals(reader);
+    }
+
+    /** Returns whether the probe was replaced or has moved to another host, so that an option of {@code formerHost} is obsolete. */
+    public boolean hasLeft(String formerHost) {
+        return state == ProbeState.REPLACED || (state == ProbeState.ADDED && !host.equals(formerHost));
+    }
+
+    public ProbeUse with(ProbeState next) {
+        return new ProbeUse(serial, next, state, host, id, replaces);
+    }
+
+    public ProbeUse undone() {
+        return new ProbeUse(serial, before, ProbeState.NONE, host, id, replaces);
+    }
+
+    public Edit edit(String summary) {
+        if (state == ProbeState.NONE) {
+            return Edit.remove(KIND, serial, Map.of(Edit.SUMMARY, summary));
+        }
+        return Edit.put(KIND, serial, Map.of("state", state.word(), "before", before.word(), "host", host, "id", id,
+                "replaces", replaces, Edit.SUMMARY, summary));
+    }
+}

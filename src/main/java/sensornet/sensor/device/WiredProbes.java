@@ -1,0 +1,35 @@
+package sensornet.sensor.device;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import sensornet.base.Internal;
+import sensornet.internal.choice.ProbeIds;
+import sensornet.sensor.source.PolledSource;
+import sensornet.sensor.source.SensorSource;
+
+/** Finds a host's 1-Wire probes without reading them, since each read occupies the bus for most of a second. */
+@Internal
+public record WiredProbes(Path sysfs) {
+    public static final String SOURCE = "hwmon";
+    static final String CHIP = "w1_slave_temp";
+
+    public List<String> serials() {
+        return Sysfs.list(sysfs.resolve("class/hwmon"), "hwmon*").stream().map(chip -> Sysfs.realName(chip.resolve("device")))
+                .filter(ProbeIds::isSerial).toList();
+    }
+
+    /** Returns whether {@code --sensor hwmon:SELECTOR} selects the probe. Only for a path must the probe be connected. */
+    public boolean selects(String selector, String serial) {
+        if (Device.isPath(selector)) {
+            return DeviceSources.find(new HwmonDevices(sysfs, Sysfs::text), selector).stream()
+                    .anyMatch(device -> device.address().equals(serial));
+        }
+        return new Device(SOURCE, CHIP, CHIP, "", serial, "temp1", "temp1", sysfs, List.of(), List.of()).matches(selector);
+    }
+
+    /** Returns the address of the device from which the source has got values since the last call, if any. */
+    public static Optional<String> takeReporting(SensorSource source) {
+        return source instanceof PolledSource polled && polled.poll() instanceof ProbePoll probe ? probe.takeReporting() : Optional.empty();
+    }
+}
