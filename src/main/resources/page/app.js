@@ -2,6 +2,7 @@
 
 import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './move.js';
 import {isWall} from './access.js';
+import * as addsensor from './addsensor.js';
 import * as alarms from './alarms.js';
 import * as care from './care.js';
 import * as channels from './channels.js';
@@ -15,6 +16,7 @@ import * as hosts from './hosts.js';
 import * as imports from './imports.js';
 import * as menus from './menus.js';
 import * as notes from './notes.js';
+import {showOffers} from './offers.js';
 import * as overview from './overview.js';
 import {showReplication} from './replication.js';
 import * as rules from './rules.js';
@@ -26,6 +28,7 @@ import * as story from './story.js';
 import * as summary from './summary.js';
 import * as tiles from './tiles.js';
 import * as views from './views.js';
+import {refreshWired} from './wired.js';
 
 const EVERY_MS = 2000;
 /** A tab in the background shows an alarm in its title, and has to know where the other hosts are. */
@@ -73,6 +76,8 @@ async function refreshAlarms(status) {
 }
 
 async function details(status) {
+  await refreshWired();
+  showOffers();
   await showReplication(status);
   await summary.refresh();
   await channels.refresh();
@@ -93,7 +98,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, rules, settings, summary, story, homescreen]).forEach(module => module.listen());
+(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

@@ -107,15 +107,18 @@ export async function commit(path, body, undo) {
 }
 
 /** A change that needs no question. Only a browser without the token gets a dialog. */
-export async function act(title, path, body, undo) {
-  if (!mayChange()) return form({title, action: title, send: () => commit(path, body, undo)});
+export const act = (title, path, body, undo) => perform(title, () => commit(path, body, undo));
+
+/** Like `act`, for a change that the function `send` makes. */
+export async function perform(title, send) {
+  if (!mayChange()) return form({title, action: title, send});
   close();
   try {
-    await commit(path, body, undo);
+    await send();
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (mayChange()) showWarning(error.message);
-    else act(title, path, body, undo);
+    else perform(title, send);
   }
   refresh();
 }

@@ -33,6 +33,18 @@ export function button(label, onClick, attributes = {}) {
   return element;
 }
 
+/** Creates a read-only field with a Copy button. */
+export function copyField(value, label) {
+  const input = make('input', {'readonly': true, value, 'aria-label': label});
+  const copy = button('Copy', () => {
+    input.focus();
+    input.setSelectionRange(0, value.length);
+    // Plain HTTP has no navigator.clipboard. If execCommand fails too, the text stays selected so that the user can copy it.
+    if (document.execCommand('copy')) say(copy, 'Copied');
+  }, {class: 'main'});
+  return make('p', {class: 'copy'}, input, copy);
+}
+
 /** "a, b and c", or the first few and how many more there are of `total`. */
 export function names(all, most = Infinity, total = all.length) {
   const some = total > most ? [...all.slice(0, most - 1), `${total - most + 1} more`] : all;

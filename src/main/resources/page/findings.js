@@ -20,6 +20,7 @@ const BUTTON_REMEDIES = new Map([
   ['host_missing', 'start it, or retire it under Hosts'],
   ['host_retired', 'press “Undo retiring” under Hosts, unless you are about to switch it off'],
   ['rule_without_sensor', 'connect the sensor, or edit the rule under Alarms'],
+  ['no_readings', 'press “Add a sensor” under Sensors'],
   ['no_limit', 'press ⋯ on its tile, and then “Set a limit”'],
   ['no_rule', 'press “Set a limit” on a tile, or hide a sensor that you do not need (press ⋯, then “More”)'],
   ['limit_far', 'press ⋯ on its tile, choose “Change the limit”, and check the minus sign and the unit'],

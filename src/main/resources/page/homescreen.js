@@ -5,7 +5,7 @@
 
 import {mayChange, recall, remember} from './access.js';
 import {allowChanges, inform} from './dialog.js';
-import {$, button, make, refill, say} from './dom.js';
+import {$, button, copyField, make, refill} from './dom.js';
 import {LOOPBACK} from './move.js';
 
 /** @typedef {{standalone?: boolean, maxTouchPoints: number}} Device only Safari has `standalone` */
@@ -26,16 +26,7 @@ function changeLink() {
   return `${location.origin}${location.pathname}${query}#change=${recall('change')}`;
 }
 
-function linkWithCopyButton() {
-  const link = make('input', {'readonly': true, 'value': changeLink(), 'aria-label': 'The link that allows changes'});
-  const copy = button('Copy', () => {
-    link.focus();
-    link.setSelectionRange(0, link.value.length);
-    // Plain HTTP has no navigator.clipboard. If execCommand fails too, the link stays selected so that the user can copy it.
-    if (document.execCommand('copy')) say(copy, 'Copied');
-  }, {class: 'main'});
-  return make('p', {class: 'copy'}, link, copy);
-}
+const linkWithCopyButton = () => copyField(changeLink(), 'The link that allows changes');
 
 async function otherDevice() {
   const loopbackWarning = 'This address works on this machine only. To allow other devices, run peer setup on this host, '

@@ -1,21 +1,28 @@
-// The tile of a new Bluetooth thermometer, which has no name or rule yet and may belong to a neighbour.
+// The tile and the dialog of a new Bluetooth thermometer or wired probe, which has no name or rule yet.
 
 import {act, done, field, form, learnMore} from './dialog.js';
 import {button, make, say} from './dom.js';
 import {alternativesOf} from './fields.js';
 import {durationOf, limitFields} from './limitfields.js';
 import {addRule, limitText, quoted} from './ruleform.js';
-import {allSensors, sensorOf} from './sensors.js';
-import {tell} from './server.js';
-import {degrees} from './units.js';
+import {allSensors, askSensors, sensorOf} from './sensors.js';
+import {Refusal, tell} from './server.js';
+import {amount, degrees, valuesOf} from './units.js';
+import {shortSerial, wired} from './wired.js';
+
+const VALUE_EVERY_MS = 1000;
+const NO_VALUE = 'This probe has not sent a value yet. Try again in a moment, or check its wiring.';
+
+/** @param {Sensor} sensor */
+const addedProbe = ({id}) => wired.added.find(probe => probe.id === id);
 
 /** @param {Glance} one */
 export function isNew({sensor, isUnwatched}) {
-  return Boolean(sensor.model) && sensor.name === sensor.id && isUnwatched;
+  return Boolean(sensor.model || addedProbe(sensor)) && sensor.name === sensor.id && isUnwatched;
 }
 
 /**
- * Shows the model and the buttons "Name it" and "Not mine" on a new thermometer's tile. Removes the buttons once it is no longer new.
+ * Shows the model, and buttons to name or dismiss the thermometer, on its tile. Removes the buttons once it is no longer new.
  *
  * @param {{box: HTMLElement, name: HTMLElement, suggest: HTMLElement, via: HTMLElement}} tile
  * @param {Glance} one
@@ -27,25 +34,46 @@ export function showIfNew({box, name, suggest, via}, one) {
     offer?.remove();
     return;
   }
-  const {id, model} = one.sensor;
+  const {id, model} = one.sensor, probe = addedProbe(one.sensor);
   say(name, 'New: ' + label(one.sensor));
   suggest.hidden = true;
   if (offer) return;
   const notMine = () => act('Not mine', 'hide', {pattern: id, stop_recording: true}, ['hide', {pattern: id, undo: true}]);
-  via.after(make('p', {class: 'offer'},
-    button('Name it …', () => openNameDialog(id, model), {class: 'main'}), button('Not mine', notMine)));
+  const remove = () => act('Remove', 'probes/add', {serial: probe.serial, undo: true});
+  via.after(make('p', {class: 'offer'}, button('Name it …', () => openNameDialog(id, model || label(one.sensor)), {class: 'main'}),
+    probe ? button('Remove', remove) : button('Not mine', notMine)));
 }
 
 /** @type {(sensor: Sensor) => string} Returns the model and the end of the address, which distinguishes devices of one model. */
-export const label = ({id, model}) => `${model} ${id.slice(-4).toUpperCase()}`;
+export function label(sensor) {
+  const probe = addedProbe(sensor);
+  return probe ? 'probe ' + shortSerial(probe) : `${sensor.model} ${sensor.id.slice(-4).toUpperCase()}`;
+}
+
+/** @type {(id: string) => Promise<string>} Returns the sensor's main value, or '' if it has none yet. */
+async function currentValue(id) {
+  const {sensors: [sensor]} = await askSensors({limit: 1, first: id});
+  const [main] = sensor?.ids.includes(id) ? valuesOf(sensor) : [];
+  return main ? amount(main[1], main[0]) : '';
+}
+
+/** @type {(id: string, line: HTMLElement) => Promise<void>} Keeps the value current, so that a warm hand can identify the probe. */
+async function followValue(id, line) {
+  while (line.closest('dialog')?.open) {
+    const value = await currentValue(id).catch(() => '');
+    if (value) say(line, 'Now ' + value);
+    await new Promise(wake => { setTimeout(wake, VALUE_EVERY_MS); });
+  }
+}
 
 /** @type {(id: string, model: string) => void} */
-function openNameDialog(id, model) {
+export function openNameDialog(id, model) {
+  const value = make('b', {}, 'Waiting for the first value …');
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
   // If there are several temperatures, the rule dialog opens afterwards and asks which to monitor.
   const hasChoice = alternativesOf(sensorOf(id)).length > 0;
-  form({title: 'Your ' + model, about: 'Name this thermometer, and set a limit to get alarms.', action: 'Save',
+  form({title: 'Your ' + model, about: make('span', {}, value, make('br'), 'Name it, and set a limit to get alarms.'), action: 'Save',
     fields: [field('Name', text({name: 'name', required: true, placeholder: 'Freezer 1'}),
       'Probes with the same name count as one sensor.'),
       field('Place (optional)', text({name: 'place', list: 'places'})),
@@ -53,9 +81,12 @@ function openNameDialog(id, model) {
       hasChoice ? null : limitFields('°' + unit).box,
       learnMore('With a limit, you also get an alarm if the thermometer stops reporting.')],
     async send(/** @type {Record<string, string>} */ values) {
+      const hasValue = sensorOf(id) || await currentValue(id).catch(() => '');
+      if (!hasValue) throw new Refusal(NO_VALUE);
       await save(id, values, unit);
       if (hasChoice) await addRule(id);
     }});
+  followValue(id, value);
 }
 
 /**

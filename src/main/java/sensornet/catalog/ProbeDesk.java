@@ -165,7 +165,7 @@ public final class ProbeDesk {
     /** Returns the warning that guarantee A10 requires. {@code Coverage} compares only rules, and so does not notice this loss. */
     private String noLongerRead(String id) {
         return !isMonitored.test(id) ? "" : "\nWarning: this probe no longer measures " + catalog.name(id)
-                + ". Its rules stay, and will raise a silence alarm.";
+                + ". Its rules stay, and will raise a silence alarm unless you add a probe or retire the sensor.";
     }
 
     /** Returns advice if the id's last host runs a release that reports a leftover option as a problem. */

@@ -91,7 +91,7 @@ public final class PeerSensors implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            readers.values().forEach(Sensors::close);
+            Thread.currentThread().interrupt(); // The peer is shutting down.
         }
     }
 
@@ -134,7 +134,8 @@ public final class PeerSensors implements AutoCloseable {
         FirstChoices ids = new FirstChoices();
         ids.follow(new OwnProbes(logbook, isClaimed ? Set.of(reader.id) : Set.of(), System::currentTimeMillis));
         List<SensorOption> ofHost = options.isEmpty() ? List.of() : options.get(0).options().all();
-        return configured.startAnother(new SensorSpec(reader.id, WiredProbes.SOURCE, reader.serial, new SensorOptions(ofHost, offsets, ids)));
+        SensorOptions settings = new SensorOptions(ofHost, offsets, ids);
+        return configured.startAnother(new SensorSpec(reader.id, WiredProbes.SOURCE, reader.serial, settings));
     }
 
     private Stream<Sensors> all() {
@@ -165,8 +166,10 @@ public final class PeerSensors implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
-        configured.close();
-        Threads.join(STOP_MS, thread);
+        if (thread != null) {
+            thread.interrupt();
+            Threads.join(STOP_MS, thread);
+        }
+        all().forEach(Sensors::close);
     }
 }

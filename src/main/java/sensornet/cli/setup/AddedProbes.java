@@ -38,10 +38,10 @@ public final class AddedProbes {
 
     /** Returns the sensors of the options, and then the added probes, so that the numbers in setup's lists keep their meaning. */
     List<SensorSpec> withOptions() {
-        List<SensorSpec> configured = options.sensors();
-        Stream<SensorSpec> added = new SavedLogbook(options.peerDir()).addedProbes(options.peerId()).stream()
-                .filter(probe -> !removed.contains(probe));
-        return Stream.concat(configured.stream(), added).distinct().toList();
+        List<SensorSpec> added = new SavedLogbook(options.peerDir()).addedProbes(options.peerId()).stream()
+                .filter(probe -> !removed.contains(probe)).toList();
+        Stream<SensorSpec> configured = options.sensors().stream().filter(spec -> added.isEmpty() || !spec.source().equals("none"));
+        return Stream.concat(configured, added.stream()).distinct().toList();
     }
 
     /** Removes sensors of either kind. An added probe is read until {@link #sendRemovals} is called. */

@@ -74,7 +74,7 @@ final class SetupLosses {
         }
         found.checkExpiry();
         found.checkHistory();
-        found.checkSensors(questions.probes().withOptions(), questions.replaced());
+        found.checkSensors(found.inUse(questions.probes()), questions.replaced());
         found.checkChannels();
         found.checkPeople();
         if (!joins) {
@@ -167,10 +167,14 @@ final class SetupLosses {
         }
     }
 
+    private List<SensorSpec> inUse(AddedProbes added) {
+        return added.withOptions().stream().filter(spec -> !logbook.isLeftover(spec, before.peerId())).toList();
+    }
+
     private void checkSensors(List<SensorSpec> kept, Collection<String> replaced) throws IOException {
         List<SensorSpec> known;
         try {
-            known = new AddedProbes(before).withOptions().stream().filter(spec -> !logbook.isLeftover(spec, before.peerId())).toList();
+            known = inUse(new AddedProbes(before));
         } catch (IllegalArgumentException e) {
             return; // The old sensor options are invalid, so no peer has run with them.
         }
@@ -181,7 +185,7 @@ final class SetupLosses {
             String name = logbook.names().name(old.id());
             List<String> ids = logbook.names().ids(old.id());
             if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
-                    && (!spec.isMock() || old.isMock()) && !logbook.isLeftover(spec, before.peerId()))) {
+                    && (!spec.isMock() || old.isMock()))) {
                 losses.add(name + " (" + old.source() + ") will no longer be measured. Its rules stay, and will raise a silence alarm.");
             } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(LONG_INTERVAL) >= 0) {
                 losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");

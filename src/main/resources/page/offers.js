@@ -1,0 +1,78 @@
+// The tiles of wired probes that are connected but not read, and the dialogs that add them.
+
+import {act, commit, done, field, form, learnMore, menu, perform, select} from './dialog.js';
+import {$, button, make, refill} from './dom.js';
+import {tell} from './server.js';
+import {openNameDialog} from './thermometer.js';
+import {refreshWired, shortSerial, wired} from './wired.js';
+
+/** @typedef {import('./wired.js').WiredProbe} WiredProbe */
+
+/** @type {(action: string, probe: WiredProbe) => [string, object]} Returns the path and body of the request that undoes an action. */
+export const undoOf = (action, {serial}) => ['probes/' + action, {serial, undo: true}];
+
+/** @type {(probe: WiredProbe) => WiredProbe[]} */
+const replaceableBy = probe => wired.silent.filter(old => old.id !== probe.id);
+
+/** Other probes get no tile, because a probe on the bench would raise the alarm of its old freezer. */
+export function showOffers() {
+  const shown = wired.offered.filter(({state}) => ['new', 'moved'].includes(state));
+  refill($('offers'), JSON.stringify([shown, wired.silent]), () => shown.map(tile));
+}
+
+/** @param {WiredProbe} probe */
+function tile(probe) {
+  const {serial, host, name, state} = probe;
+  const ignore = () => act('Ignore', 'probes/ignore', {serial, host}, undoOf('ignore', probe));
+  return make('li', {'class': 'card', 'data-serial': serial},
+    make('h3', {}, state === 'moved' ? `Probe of ${name}, now on ${host}` : `New probe on ${host}`),
+    make('small', {}, 'Serial number ends in ' + shortSerial(probe)),
+    make('p', {class: 'offer'}, ...offerButtons(probe), button('Ignore', ignore)));
+}
+
+/** @type {(probe: WiredProbe) => HTMLElement[]} Returns the Add button, and the Replace button if there is a probe to replace. */
+export function offerButtons(probe) {
+  const add = button('Add', () => probe.id && !['new', 'retired'].includes(probe.state) ? askWhere(probe) : addAsNew(probe),
+    {class: 'main'});
+  return replaceableBy(probe).length ? [add, button('Replace', () => replace(probe), {class: 'main'})] : [add];
+}
+
+/** @param {WiredProbe} probe */
+function askWhere(probe) {
+  const {serial, host, name} = probe;
+  menu(`Is this probe still in ${name}?`, `If so, it keeps the limits, chart and calibration of ${name}.`, [
+    ['Yes, it is', () => act('Add', 'probes/add', {serial, host}, undoOf('add', probe)), 'check'],
+    ['No, add a new sensor', () => addAsNew(probe), 'plus'],
+  ]);
+}
+
+/**
+ * Starts reading the probe, so that the dialog can show its value. If the dialog is closed, the probe's tile keeps asking for a name.
+ *
+ * @param {WiredProbe} probe
+ */
+function addAsNew(probe) {
+  return perform('Add', async () => {
+    const {id, text} = await tell('probes/add', {serial: probe.serial, host: probe.host, as_new: true});
+    await refreshWired();
+    done(text, undoOf('add', probe));
+    // Somebody else may have tapped first, and a second name would take the probe away from that sensor.
+    const isNamed = wired.added.some(one => one.id === id && one.name !== id);
+    if (!isNamed) openNameDialog(id, 'probe ' + shortSerial(probe));
+  });
+}
+
+/** @param {WiredProbe} probe */
+function replace(probe) {
+  const {serial, host} = probe;
+  const options = replaceableBy(probe).map(old => [old.id, `${old.name} (probe ${shortSerial(old)} on ${old.host})`]);
+  const choice = select('replaces', options.length > 1 ? [['', 'Choose a sensor'], ...options] : options);
+  choice.required = true;
+  form({title: 'Replace a probe', action: 'Replace',
+    about: `The probe ${shortSerial(probe)} on ${host} takes over the sensor’s name, limits, chart and report. `
+      + 'Put it into the appliance first, and unplug the old probe.',
+    fields: [field('Silent sensor', choice),
+      learnMore('The old probe’s calibration does not carry over.', 'A sensor is listed once its probe has missed three readings.')],
+    send: (/** @type {Record<string, string>} */ {replaces}) =>
+      commit('probes/replace', {serial, host, replaces}, undoOf('replace', probe))});
+}
