@@ -11,7 +11,7 @@
 # shellcheck disable=SC2016 # the guest expands them
 set -euo pipefail
 
-steps=(setup options sandbox restart java_update hang power_cut no_network mains backup bluetooth upgrade)
+steps=(setup options sandbox restart probe java_update hang power_cut no_network mains backup bluetooth upgrade)
 last_release=e23fa917
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
@@ -125,6 +125,29 @@ step_restart() {
     check 'it has joined without leading alone' guest "grep -m 1 'Updated group view' $log | grep neighbour"
     check 'status finds all well' guest 'peer status'
     check 'doctor examines it' guest 'peer doctor || test $? = 3'
+}
+
+# qemu has no 1-Wire bus, so a directory stands in for the kernel's hwmon class.
+step_probe() {
+    local serial=28-0000075d1a01 token
+    local file=$work/neighbour/neighbour/guest-$serial.csv
+    check 'it restarts with an empty bus' guest "mount -t tmpfs hwmon /sys/class/hwmon; systemctl restart $unit"
+    guest "cd /sys/class/hwmon; mkdir $serial hwmon0; echo w1_slave_temp >hwmon0/name; echo -19500 >hwmon0/temp1_input
+        ln -s ../$serial hwmon0/device"
+    token=$(guest 'peer link --change' | sed -n 's/.*change=\([^&]*\).*/\1/p' | head -n 1)
+    check 'a new probe can be added' within 90 change_probe add $serial "$token"
+    check 'its readings reach a second host' within 90 grep -q -- -19.5 "$file"
+    check 'peer sensors knows it' guest "peer sensors | grep 'added on the dashboard'"
+    check 'it restarts' guest "systemctl stop $unit; echo -21500 >/sys/class/hwmon/hwmon0/temp1_input; systemctl start $unit"
+    check 'the probe is read again' within 120 grep -q -- -21.5 "$file"
+    check 'it can be removed' change_probe remove $serial "$token"
+    guest "peer hide guest-$serial; umount /sys/class/hwmon" >/dev/null
+}
+
+# change_probe ACTION SERIAL TOKEN
+change_probe() {
+    curl -sS --fail-with-body --noproxy '*' -H "Authorization: Bearer $3" --json "{\"serial\": \"$2\", \"host\": \"guest\"}" \
+        "http://$guest_address:8080/probes/$1"
 }
 
 step_java_update() {

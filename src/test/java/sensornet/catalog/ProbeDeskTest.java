@@ -1,0 +1,209 @@
+package sensornet.catalog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.internal.choice.ConnectedProbes;
+import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.choice.OwnProbes;
+import sensornet.internal.choice.ProbeState;
+import sensornet.internal.choice.ProbeUse;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.query.Pace;
+import sensornet.query.SensorTable;
+
+/** The group begins with the monitored sensor Freezer, whose probe an option of the host a reads under the id a. */
+class ProbeDeskTest {
+    private static final String OLD = "28-0000075d1a01";
+    private static final String NEW = "28-0000075d1a02";
+    private static final String NEW_ID = "b-" + NEW;
+
+    private long now = System.currentTimeMillis();
+    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> now);
+    private final Logbook logbook = logbooks.host("a");
+    private final Map<String, SensorTable.Last> values = new HashMap<>();
+
+    @BeforeEach
+    void startGroup() {
+        logbooks.host("b");
+        logbooks.view("a", "b");
+        logbooks.settle();
+        read("a", OLD, "a");
+        apply(new CatalogDesk(Catalog.EMPTY, Set.of("a")).name("a", "Freezer"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "w1_slave_temp", "/sys/class/hwmon/hwmon0", NEW + "/temp1", NEW + "\n"})
+    void anythingButASerialNumberIsRefusedInOneLine(String text) {
+        assertEquals(1, assertThrows(IllegalArgumentException.class, () -> desk(text)).getMessage().lines().count());
+    }
+
+    @Test
+    void repeatedRequestsChangeNothing() {
+        connect("b", NEW);
+        waitAMinute();
+        List<Function<ProbeDesk, CatalogDesk.Decision>> requests = List.of(desk -> desk.ignore("b"),
+                desk -> desk.restore(ProbeState.IGNORED), desk -> desk.add("b", true), ProbeDesk::takeBack,
+                desk -> desk.replace("b", "a"), ProbeDesk::remove, desk -> desk.restore(ProbeState.REMOVED), ProbeDesk::takeBack);
+        for (Function<ProbeDesk, CatalogDesk.Decision> request : requests) {
+            CatalogDesk.Decision first = request.apply(desk(NEW));
+            apply(first);
+            assertNotEquals(List.of(), first.edits(), first.text());
+            assertEquals(List.of(), request.apply(desk(NEW)).edits(), first.text());
+        }
+    }
+
+    @Test
+    void probeOfAnotherHostIsOfferedOnlyOnceItIsSilent() {
+        connect("b", OLD);
+        assertEquals(List.of(), offered());
+        assertThrows(IllegalArgumentException.class, () -> desk(OLD).add("b", false));
+        waitAMinute();
+        assertEquals(List.of(ProbeState.MOVED), offered());
+        apply(desk(OLD).add("b", false));
+        assertEquals("a", ProbeUse.of(logbook, OLD).id());
+    }
+
+    @Test
+    void probeThatTwoPeersSeeCanBeAddedOnlyOnce() {
+        connect("a", NEW);
+        connect("b", NEW);
+        apply(desk(NEW).add("b", false));
+        assertEquals(List.of(), offered());
+        read("b", NEW, NEW_ID);
+        assertEquals(List.of(), offered());
+    }
+
+    @Test
+    void probeInAnotherApplianceGetsANewIdAndLeavesItsSensorReplaceable() {
+        connect("b", OLD);
+        waitAMinute();
+        assertWarnsAboutFreezer(apply(desk(OLD).add("b", true)));
+        assertEquals("b-" + OLD, ProbeUse.of(logbook, OLD).id());
+        read("b", OLD, "b-" + OLD);
+        connect("a", NEW);
+        apply(desk(NEW).replace("a", "a"));
+        assertTrue(ProbeUse.of(logbook, OLD).isReadBy("b"), "the probe in the other appliance is still read");
+    }
+
+    @Test
+    void undoingAReplacementRestoresTheOldProbeAndOffersTheNewOneAgain() {
+        connect("b", OLD, NEW);
+        waitAMinute();
+        apply(desk(OLD).add("b", false));
+        apply(desk(NEW).replace("b", "a"));
+        assertEquals(List.of(ProbeState.REPLACED), offered());
+        assertEquals(List.of(), offers().replaceable());
+        read("b", NEW, NEW_ID);
+
+        assertWarnsAboutFreezer(apply(desk(NEW).takeBack()));
+        assertTrue(ProbeUse.of(logbook, OLD).isReadBy("b"));
+        assertEquals(List.of(ProbeState.NEW), offered());
+        assertEquals(List.of("a"), Catalog.of(logbook).ids("a"));
+        assertTrue(Catalog.of(logbook).isHidden(NEW_ID));
+    }
+
+    @Test
+    void removingOrIgnoringAMonitoredProbeNamesItsSensor() {
+        connect("b", OLD);
+        waitAMinute();
+        apply(desk(OLD).add("b", false));
+        assertWarnsAboutFreezer(desk(OLD).remove().text());
+        assertWarnsAboutFreezer(desk(OLD).takeBack().text());
+        connect("a", OLD);
+        assertWarnsAboutFreezer(apply(desk(OLD).ignore("a")));
+        apply(desk(OLD).restore(ProbeState.IGNORED));
+        assertTrue(ProbeUse.of(logbook, OLD).isReadBy("b"));
+    }
+
+    @Test
+    void probesThatSetupHasRemovedOrReplacedAreNotNew() {
+        connect("a", OLD);
+        assertEquals(List.of(ProbeState.REMOVED), offered());
+        waitAMinute();
+        read("a", NEW, "a-2");
+        apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
+        assertEquals(List.of(ProbeState.REPLACED), offered());
+        assertEquals(List.of(), offers().replaceable());
+    }
+
+    @Test
+    void retiredProbeIsNeitherMovedNorReplaceable() {
+        logbook.append("owner", Edit.put(Hiding.KIND, "a", Map.of(RetiredProbes.RETIRED, "true")));
+        connect("b", OLD);
+        waitAMinute();
+        assertEquals(List.of(ProbeState.RETIRED), offered());
+        assertEquals(List.of(), offers().replaceable());
+        assertWarnsAboutFreezer(desk(OLD).add("b", false).text());
+    }
+
+    @Test
+    void looseWireWritesFewEventsAndDoesNotDelayANewProbe() {
+        ConnectedProbes connected = new ConnectedProbes(logbook);
+        for (int scan = 0; scan < 700; scan++) {
+            connected.publish(scan % 2 == 0 ? List.of(OLD) : List.of(), scan * 5_000L);
+        }
+        List<LogbookEvent> events = new ArrayList<>();
+        logbooks.settle();
+        logbook.history(events::add);
+        assertEquals(23, events.stream().filter(event -> event.kind().equals(ConnectedProbes.KIND)).count());
+        connected.publish(List.of(NEW), 700 * 5_000L);
+        assertEquals(List.of(OLD, NEW), ConnectedProbes.of(logbook, "a"));
+    }
+
+    private static void assertWarnsAboutFreezer(String response) {
+        assertTrue(response.lines().anyMatch(line -> line.startsWith("Warning: ") && line.contains("Freezer")), response);
+    }
+
+    private void waitAMinute() {
+        now += 60_000;
+    }
+
+    private void connect(String host, String... serials) {
+        new ConnectedProbes(logbooks.host(host)).publish(List.of(serials), now);
+        logbooks.settle();
+    }
+
+    /** Lets the host claim the id for the probe, and record a reading. */
+    private void read(String host, String serial, String id) {
+        FirstChoices choices = new FirstChoices();
+        choices.follow(new OwnProbes(logbooks.host(host), Set.of(), () -> now));
+        choices.idOf(new OwnProbes.Probe(serial, id, id, true, false), true);
+        logbooks.settle();
+        values.put(id, new SensorTable.Last(id, 1, "", List.of(), "", new Pace(now, 15_000)));
+    }
+
+    private ProbeOffers offers() {
+        return new ProbeOffers(logbook, Catalog.of(logbook), List.copyOf(values.values()), List.of("a", "b"), Instant.ofEpochMilli(now));
+    }
+
+    private List<ProbeState> offered() {
+        return offers().offered().stream().map(ProbeOffers.Probe::state).toList();
+    }
+
+    private ProbeDesk desk(String serial) {
+        return new ProbeDesk(offers(), id -> Catalog.of(logbook).name(id).equals("Freezer"), serial);
+    }
+
+    private String apply(CatalogDesk.Decision decision) {
+        decision.edits().forEach(edit -> logbook.append("owner", edit));
+        logbooks.settle();
+        return decision.text();
+    }
+}

@@ -1,0 +1,156 @@
+package sensornet.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.cli.Subcommands;
+import sensornet.cli.UsageException;
+import sensornet.cli.setup.SetupCommand;
+
+/** Probes that are added through the logbook, together with pairs, setup, new hosts and the last release. */
+class WiredProbesIT {
+    private static final String FIRST = "28-0000075d1a01";
+    private static final String SECOND = "28-0000075d1a02";
+    private static final String THIRD = "28-0000075d1a03";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private final WiredLab lab = new WiredLab(peers);
+
+    @Test
+    void replacementJoinsThePairOfTheSilentProbe() throws IOException {
+        lab.plug(FIRST, "a", -20);
+        lab.plug(SECOND, "b", -21);
+        lab.plug(THIRD, "b", -22);
+        PeerProcess a = lab.start("a", "hwmon:" + FIRST);
+        Peers.awaitOneGroup(List.of(a, lab.start("b", "none")));
+        String second = lab.add(a, SECOND, "b", "Freezer");
+        lab.run(a, "name", "a", "Freezer");
+        lab.run(a, "alarm", "add", "Freezer above -15");
+        lab.run(a, "alarm", "add", "Freezer silent for 10s");
+        WiredLab.await(a, "/logbook?kind=alarm.sensor", "'twin':'true'");
+
+        lab.unplug(SECOND);
+        WiredLab.await(a, "/alarms", "'alarms':\\[\\{");
+        assertContains("400 ", lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", "a"));
+        assertContains("200 ", lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", second));
+        WiredLab.await(a, "/logbook?kind=alarm.sensor", THIRD + ".*'twin':'true'");
+        WiredLab.await(a, "/alarms", "'alarms':\\[]");
+        WiredLab.await(a, "/findings", "'well':true");
+    }
+
+    @Test
+    void simultaneousRequestsOnTwoHostsStartOneReaderThatAReplacementHostResumes() throws IOException {
+        lab.plug(FIRST, "b", -20);
+        PeerProcess a = lab.start("a", "none");
+        PeerProcess b = lab.start("b", "none");
+        Peers.awaitOneGroup(List.of(a, b));
+        WiredLab.awaitOffer(a, FIRST, "b", "new");
+        assertEquals(0, peers.ask(a, "status").code(), "an offer is not a problem");
+        assertContains("400 ", lab.post(a, "/probes/add", "serial", FIRST, "host", "a"));
+
+        List<CompletableFuture<String>> taps = Stream.of(a, b, a, b).map(host -> CompletableFuture.supplyAsync(
+                () -> lab.post(host, "/probes/add", "serial", FIRST, "host", "b"), run -> new Thread(run).start())).toList();
+        taps.forEach(tap -> assertContains("\"id\":\"b-" + FIRST + '"', tap.join()));
+        WiredLab.awaitRows(a, "b-" + FIRST, 3);
+        assertEquals(1, b.log().stream().filter(line -> line.contains("is hwmon w1_slave_temp")).count());
+
+        WiredLab.stop(b);
+        Files.move(peers.dir().resolve("data/b"), peers.dir().resolve("broken-card"));
+        PeerProcess replacement = lab.start("b", "none");
+        WiredLab.awaitRows(a, "b-" + FIRST, 3);
+
+        WiredLab.stop(a);
+        WiredLab.stop(replacement);
+        WiredLab.awaitRows(lab.start("b", "none"), "b-" + FIRST, 3);
+    }
+
+    @Test
+    void lastReleaseGetsAdviceAndNoOffersAndADowngradeRaisesTheSilenceAlarm() throws IOException {
+        lab.plug(FIRST, "old", -20);
+        lab.plug(SECOND, "b", -21);
+        lab.plug(THIRD, "b", 20);
+        PeerProcess old = lab.start("old", "hwmon:" + FIRST, OldRelease.V0_11_0.launch());
+        PeerProcess a = lab.start("a", "none");
+        PeerProcess b = lab.start("b", "none");
+        Peers.awaitOneGroup(List.of(old, a, b));
+        WiredLab.awaitRows(a, "old", 3);
+        lab.run(a, "name", "old", "Freezer");
+        lab.run(a, "alarm", "add", "Freezer silent for 20s");
+        lab.unplug(FIRST);
+        WiredLab.awaitOffer(a, SECOND, "b", "new");
+        WiredLab.awaitReplaceable(a, FIRST);
+        assertContains("Run sudo peer setup on old", lab.post(a, "/probes/replace", "serial", SECOND, "host", "b", "replaces", "old"));
+        WiredLab.awaitRows(old, "b-" + SECOND, 5);
+        WiredLab.await(old, "/alarms", "'alarms':\\[]");
+
+        WiredLab.stop(b);
+        Peers.awaitOneGroup(List.of(old, a, lab.start("b", "none", OldRelease.V0_11_0.launch())));
+        WiredLab.await(a, "/alarms/history", SECOND + "','kind':'silent'");
+        assertContains("\"offered\":[]", HttpIT.get(a, "/probes"));
+    }
+
+    @Test
+    void setupListsKeepsReplacesAndRemovesAddedProbes() throws Exception {
+        lab.plug(FIRST, "a", -20);
+        lab.plug(SECOND, "a", 4);
+        PeerProcess a = lab.start("a", "none");
+        Peers.awaitOneGroup(List.of(a));
+        lab.add(a, FIRST, "a", "Freezer");
+        lab.add(a, SECOND, "a", "Fridge");
+        lab.run(a, "alarm", "add", "Fr* above 8");
+        String data = "PEER_DATA_DIR=" + peers.dir().resolve("data").toAbsolutePath();
+        Files.writeString(Files.createDirectory(peers.dir().resolve("etc")).resolve("peer.env"),
+                "PEER_PEER_ID=a\nPEER_SENSOR=none\nPEER_KEEP_DATA=true\n" + data + "\n");
+
+        List<String> sensors = new ArrayList<>(lab.on("a"));
+        sensors.addAll(List.of("env", data, PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "sensors"));
+        assertContains("added on the dashboard as Freezer", Commands.output(sensors.toArray(String[]::new)));
+        assertFalse(setup("", "--print-config").contains("(removed)"));
+        assertContains("No new sensor was found", setup("1\n\n"));
+        assertFalse(setup("", "--yes", "--fsync").contains("no longer be measured"));
+        assertContains("Freezer (hwmon) will no longer be measured", setup("no\n", "--peer-id=b"));
+        assertContains("Fridge (hwmon) will no longer be measured", setup("7\n2\nno\n"));
+        assertContains("\"offered\":[]", HttpIT.get(a, "/probes"));
+
+        assertContains("Removed the probe " + SECOND, setup("7\n2\nyes\n"));
+        WiredLab.awaitOffer(a, SECOND, "a", "removed");
+        lab.plug(THIRD, "a", -22);
+        assertContains("peer name a Freezer", setup("10\n1\n2\n"));
+        WiredLab.awaitOffer(a, FIRST, "a", "removed");
+    }
+
+    /** Runs setup for the host a, and returns its output, including any refusal. */
+    private String setup(String answers, String... options) throws IOException {
+        List<String> args = new ArrayList<>(List.of("--no-start", "--config-dir", peers.dir().resolve("etc").toString()));
+        args.addAll(List.of(options));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        SetupCommand command = new SetupCommand(new ByteArrayInputStream(answers.getBytes(StandardCharsets.UTF_8)), lab.sysfs("a"),
+                (name, words, stdout, stderr) -> Assertions.fail("--no-start has run " + name));
+        try {
+            Subcommands.execute(command, args, print, print);
+        } catch (UsageException e) {
+            print.println(e.getMessage());
+        }
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void assertContains(String expected, String text) {
+        assertTrue(text.contains(expected), () -> "'" + expected + "' is not in: " + text);
+    }
+}
