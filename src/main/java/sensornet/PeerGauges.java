@@ -24,6 +24,7 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSenso
     StatusSource start(PeerProtocol protocol, Rates rates, Supplier<GroupName> groupName, List<String> mockIds) {
         Timeline timeline = new Timeline(protocol.group());
         timeline.leaveOut(warnings.services().alarms()::isRetired);
+        timeline.silencesFrom(protocol::silences);
         protocol.group().addListener(timeline);
         StatusSource status = new StatusSource(protocol, timeline, new StatusSource.Gauges(store::deliveredUpTo,
                 store::queued, to -> whereabouts.network().queuedBytes(to), this::allCounters,

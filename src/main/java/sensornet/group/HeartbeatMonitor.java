@@ -2,6 +2,7 @@ package sensornet.group;
 
 import java.util.HashMap;
 import java.util.Map;
+import sensornet.base.Internal;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.wire.Message;
@@ -15,6 +16,14 @@ import sensornet.wire.Message;
  * <p>See "Failure detection" in docs/protocol.md.
  */
 public final class HeartbeatMonitor implements ViewListener {
+    /** A heartbeat may be this late before it counts as missed, because timers and networks have jitter. */
+    private static final long MAX_JITTER_MS = 2_000;
+
+    /** How long ago a monitored peer was last heard, and whether it has missed a heartbeat since then. */
+    @Internal
+    public record Silence(long ms, boolean isOverdue) {
+    }
+
     private final GroupView group;
     private final LostMembers lostMembers;
     /** Members that this leader gave up, by id and by host: each costs the group a timeout, so it is not back at once. */
@@ -66,6 +75,28 @@ public final class HeartbeatMonitor implements ViewListener {
             seen[0] = last;
             seen[1] = group.now();
         }
+    }
+
+    /** Returns the silence of each peer that this one monitors, for display only. Call with the GroupView monitor held. */
+    @Internal
+    public Map<Identity, Silence> silences() {
+        if (!group.active() || group.diskHangs()) {
+            return Map.of();
+        }
+        if (!group.leading()) {
+            return Map.of(group.view().leader(), silenceSince(leaderHeardAt));
+        }
+        Map<Identity, Silence> silences = new HashMap<>();
+        heardAt.forEach((member, time) -> silences.put(member, silenceSince(time)));
+        silences.remove(group.me());
+        return silences;
+    }
+
+    private Silence silenceSince(long time) {
+        long intervalMs = group.settings().heartbeatIntervalMs();
+        long jitterMs = Math.min(MAX_JITTER_MS, (group.settings().heartbeatTimeoutMs() - intervalMs) / 2);
+        long silentMs = group.now() - time;
+        return new Silence(silentMs, silentMs > intervalMs + jitterMs);
     }
 
     void onTick() {

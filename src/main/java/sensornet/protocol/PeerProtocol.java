@@ -7,10 +7,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Internal;
 import sensornet.group.Departure;
 import sensornet.group.Effects;
 import sensornet.group.Failure;
 import sensornet.group.GroupView;
+import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.group.Membership;
 import sensornet.group.PeerEvents;
 import sensornet.group.Phase;
@@ -103,6 +105,12 @@ public final class PeerProtocol implements PeerEvents {
     public Load load() {
         return new Load(outbox.waiting(), outbox.waitingBytes(), sequencer.windowBytes(), sequencer.waitingBytes(),
                 sequencer.acknowledged());
+    }
+
+    /** Returns the silence of each peer that this one monitors. Call with the monitor held. */
+    @Internal
+    public Map<Identity, Silence> silences() {
+        return membership.heartbeat().silences();
     }
 
     /** See {@link Outbox#lastTaken}. Call with the monitor held. */

@@ -27,11 +27,15 @@ public final class GroupJson {
     private GroupJson() {
     }
 
-    /** Returns the JSON of {@code /group}: the heartbeat settings, the end of the replicated log, and the last election. */
+    /** Returns the JSON of {@code /group}: the heartbeats, the end of the replicated log, and the last election. */
     public static String details(StatusSource status, RecordFeed feed, Catalog catalog) throws IOException {
         JsonWriter json = new JsonWriter().beginObject()
                 .member("heartbeat_interval_seconds", status.settings().heartbeatIntervalMs() / 1000.0)
                 .member("heartbeat_timeout_seconds", status.settings().heartbeatTimeoutMs() / 1000.0);
+        json.name("heartbeats").beginArray();
+        status.silences().forEach((peer, silence) -> json.beginObject().member("host", peer.id())
+                .member("silent_seconds", silence.ms() / 1000.0).member("overdue", silence.isOverdue()).endObject());
+        json.endArray();
         json.name("readings").beginArray();
         long end = feed.delivered();
         List<Long> newest = LongStream.rangeClosed(end - NEWEST_READINGS + 1, end).boxed().toList();

@@ -3,6 +3,7 @@ package sensornet.status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
@@ -11,6 +12,7 @@ import java.util.function.ToLongFunction;
 import sensornet.base.Internal;
 import sensornet.feed.JournalViews;
 import sensornet.group.GroupView;
+import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.group.Settings;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -121,6 +123,12 @@ public final class StatusSource {
 
     Settings settings() {
         return protocol.group().settings();
+    }
+
+    Map<Identity, Silence> silences() {
+        synchronized (protocol.group()) {
+            return protocol.silences();
+        }
     }
 
     ElectionTrace.Election election() {

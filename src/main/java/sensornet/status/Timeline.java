@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import sensornet.base.Internal;
 import sensornet.group.ElectionStep;
 import sensornet.group.Failure;
 import sensornet.group.GroupView;
+import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.group.Phase;
 import sensornet.group.PhaseReason;
 import sensornet.group.ViewListener;
@@ -52,13 +55,16 @@ public final class Timeline implements ViewListener {
     private final InstantSource clock;
     private final Deque<Event> events = new ArrayDeque<>();
     private final SortedMap<String, Instant> missing = new TreeMap<>();
+    /** When each missing peer stopped working, if this peer knows. A hang begins well before it is detected. */
+    private final Map<String, Instant> downSince = new TreeMap<>();
+    private Supplier<Map<Identity, Silence>> silences = Map::of;
     private Predicate<String> isRetired = id -> false;
     private View last;
     private Phase phase = Phase.SEARCHING;
     /** Since when nothing new can be ordered; null while there is a view. */
     private Instant waitingSince;
-    /** The leader has given a peer up: it knows how long readings had waited for that one, and this peer does not. */
-    private boolean waitedElsewhere;
+    /** Whether this peer missed the start of a failure, for example because only the leader monitored the failed member. */
+    private boolean isWaitUnknown;
     private Event lastElection;
     private long elections;
     private final ElectionTrace trace = new ElectionTrace(() -> System.nanoTime() / 1_000_000);
@@ -119,12 +125,19 @@ public final class Timeline implements ViewListener {
     @Override
     public void onFailed(Identity peer, Failure reason) {
         Instant now = clock.instant();
-        if (missing.size() < MAX_MISSING) {
-            missing.putIfAbsent(peer.id(), now);
+        Silence silence = silences.get().get(peer);
+        long silentMs = silence != null && silence.isOverdue() ? silence.ms() : reason.silentMs();
+        boolean isStartKnown = silentMs > 0 || reason.kind() == Failure.Kind.ENDED;
+        Instant start = now.minusMillis(silentMs);
+        if (missing.size() < MAX_MISSING && !missing.containsKey(peer.id())) {
+            missing.put(peer.id(), now);
+            if (isStartKnown) {
+                downSince.put(peer.id(), start);
+            }
         }
+        isWaitUnknown |= !isStartKnown;
         // A row needs every member, so the last one came when the silence began.
-        waitedElsewhere |= reason.kind() == Failure.Kind.DROPPED;
-        waitSince(now.minusMillis(reason.silentMs()));
+        waitSince(start);
         add("failed", peer.id() + " was lost: " + cause(reason) + ".");
         traceIfLeader(peer, cause(reason));
     }
@@ -192,7 +205,9 @@ public final class Timeline implements ViewListener {
             if (newLeader) {
                 told.add(view.leader().id() + " leads now.");
             }
-            if ((newLeader || lost) && waitingSince != null && !waitedElsewhere) {
+            // Without a quorum, the wait spans several views. A peer that rejoins may itself have hung for any length of time.
+            boolean isWholeWait = view.quorate() && last.quorate() && !isNewcomer && !isWaitUnknown;
+            if ((newLeader || lost) && waitingSince != null && isWholeWait) {
                 told.add("New readings waited " + length(Duration.between(waitingSince, now)) + ".");
             }
         }
@@ -200,6 +215,7 @@ public final class Timeline implements ViewListener {
             told.add(view.quorate() ? "The group has its quorum again." : "The group has no quorum: new readings wait until more hosts join.");
         }
         view.members().forEach(m -> missing.remove(m.id()));
+        downSince.keySet().retainAll(missing.keySet());
         if (told.isEmpty()) {
             told.add("The group continues with " + view.members().size() + (view.members().size() == 1 ? " host." : " hosts."));
         }
@@ -214,15 +230,15 @@ public final class Timeline implements ViewListener {
         isNewcomer = false;
         last = view;
         waitingSince = null;
-        waitedElsewhere = false;
+        isWaitUnknown = false;
     }
 
     private void come(View view, Instant now, List<String> told) {
         List<String> joined = new ArrayList<>();
         for (Member m : view.members()) {
-            Instant since = missing.get(m.id());
-            if (!last.contains(m.identity()) && since != null) {
-                told.add(m.id() + " is back after " + length(Duration.between(since, now)) + ".");
+            if (!last.contains(m.identity()) && missing.containsKey(m.id())) {
+                Instant since = downSince.get(m.id());
+                told.add(m.id() + (since == null ? " is back." : " is back after " + length(Duration.between(since, now)) + "."));
             } else if (!last.contains(m.identity())) {
                 joined.add(m.id());
             }
@@ -278,6 +294,12 @@ public final class Timeline implements ViewListener {
         SortedMap<String, Instant> shown = new TreeMap<>(missing);
         shown.keySet().removeIf(isRetired);
         return Collections.unmodifiableSortedMap(shown);
+    }
+
+    /** Sets the source that dates the start of a hang. It is called with the monitor held. */
+    @Internal
+    public void silencesFrom(Supplier<Map<Identity, Silence>> source) {
+        silences = source;
     }
 
     /** Peers for which this is true are not listed as missing. It is asked with the monitor held. */

@@ -6,7 +6,9 @@ import static sensornet.group.GroupFixture.B;
 import static sensornet.group.GroupFixture.HEARTBEAT_TIMEOUT_MS;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.model.Entries;
 import sensornet.model.History;
 import sensornet.model.Identity;
@@ -18,6 +20,17 @@ import sensornet.wire.Message;
 class HeartbeatMonitorTest {
     private final GroupFixture leader = new GroupFixture(A);
     private final Membership membership = new Membership(leader.group());
+
+    @Test
+    void memberIsOverdueOnlyAfterAMissedHeartbeat() {
+        leader.install(A, A, B);
+        leader.pass(7_000);
+        assertEquals(Map.of(B.identity(), new Silence(7_000, false)), membership.heartbeat().silences());
+        leader.pass(1);
+        assertEquals(Map.of(B.identity(), new Silence(7_001, true)), membership.heartbeat().silences());
+        membership.heard(B.identity());
+        assertEquals(Map.of(B.identity(), new Silence(0, false)), membership.heartbeat().silences());
+    }
 
     @Test
     void aMemberThatIsSilentForLongerThanTheTimeoutIsGivenUp() {
@@ -37,6 +50,7 @@ class HeartbeatMonitorTest {
         leader.pass(2 * HEARTBEAT_TIMEOUT_MS);
         membership.onTick();
         assertEquals(Phase.LEADER, leader.group().phase());
+        assertEquals(Map.of(), membership.heartbeat().silences());
     }
 
     @Test

@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.group.ElectionStep;
+import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.group.Phase;
 import sensornet.model.Identity;
 import sensornet.model.Member;
@@ -101,6 +104,44 @@ class TimelineTest {
         install(true, "a");
         assertEquals(List.of("view: a leads the group, with b and c.", "failed: b was lost: it stopped responding.",
                 "view: New readings waited 20 s.", "view: c left."), told());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "silent for 20000ms,             20000, true,  b leads now. New readings waited 20 s.,  c is back after 22 s.",
+        "suspected by others and silent, 19000, true,  b leads now. New readings waited 19 s.,  c is back after 21 s.",
+        "killed,                         15000, true,  b leads now. New readings waited 15 s.,  c is back after 17 s.",
+        "killed,                         4000,  false, b leads now. New readings waited 0.1 s., c is back after 2.0 s.",
+        "commits nothing for 40000ms,    4000,  false, b leads now.,                            c is back.",
+        "not in the new view,            4000,  false, b leads now.,                            c is back."})
+    void durationsCountFromTheStartOfAFailureOrAreOmitted(String reason, long silentMs, boolean isOverdue, String elected, String back) {
+        story.silencesFrom(() -> Map.of(new Identity("c", 1), new Silence(silentMs, isOverdue)));
+        install(true, "c", "a", "b");
+        fail("c", reason);
+        assertEquals(Map.of("c", now), story.missing(), "a host is missing from when its failure is detected");
+        install(true, "b", "a");
+        now = now.plusSeconds(2);
+        install(true, "b", "a", "c");
+        assertEquals(List.of("view: " + elected, "view: " + back), told().subList(2, 4));
+    }
+
+    @Test
+    void losingAndRegainingTheQuorumGivesNoWaitingTime() {
+        install(true, "b", "a");
+        fail("b", "killed");
+        install(false, "a");
+        now = now.plusSeconds(60);
+        install(true, "b", "a");
+        assertEquals(List.of("quorum: a leads now. The group has no quorum: new readings wait until more hosts join.",
+                "view: b is back after 60 s. b leads now. The group has its quorum again."), told().subList(2, 4));
+    }
+
+    @Test
+    void leaderThatRejoinsAfterItsOwnHangGivesNoWaitingTime() {
+        install(true, "b", "a");
+        story.onPhase(Phase.JOINING, "offer of a/1@127.0.0.1:5");
+        install(true, "a", "b");
+        assertEquals("a leads now.", story.lastElection().text());
     }
 
     /** The leader waited 20 s for b. This peer saw a new view within a moment, and must not call that the time. */
