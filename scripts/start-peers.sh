@@ -34,6 +34,14 @@ option_value() {
     printf '%s' "$value"
 }
 
+# Prints the dashboard's address $1 with the tokens from the file $2. Only a group with a key has a view token.
+say_change_link() {
+    local token view_token
+    read -r token <"$2" || return
+    view_token=$(sed -n 5p "$2")
+    say "With write access, to set limits: $1${view_token:+?token=$view_token}#change=$token"
+}
+
 # Copies standard input with the name in front until its peer has ended, and notes its page and when all peers are in one view.
 # Ignores signals: on Ctrl-C it still has to show the last lines of its peer.
 prefix() {
@@ -206,6 +214,7 @@ while ((asked == 0)); do
                 read -r address <"$page" || continue
                 say "Leader, replicated log and elections: $address#view=hosts"
                 say "Open this address: $address"
+                say_change_link "$address" "$data/$(basename "$page" .page)/change-token"
                 break
             done
             told=1

@@ -40,6 +40,8 @@ class LauncherIT {
             String page = text(console).replaceAll("(?s).*Open this address: (\\S+).*", "$1");
             assertTrue(text(console).lines().anyMatch(l -> l.startsWith("peer1 ") && l.endsWith(" at " + page)), page);
             assertTrue(text(console).contains(": " + page + "#view=hosts\n"));
+            String token = text(data.resolve("peer1/change-token")).lines().findFirst().orElseThrow();
+            Await.until("it prints the link with write access", () -> text(console).contains(": " + page + "#change=" + token + "\n"));
             family = script.descendants().toList();
             assertTrue(family.size() >= 3);
             script.destroy();
