@@ -42,6 +42,23 @@ interface Alarm {
   since: string;
 }
 
+/** An entry of /alarms/history. */
+interface PastAlarm {
+  alarm: string;
+  kind: string;
+  sensor?: string;
+  host?: string;
+  quantity: string | null;
+  since: string;
+  raised: string | null;
+  until: string | null;
+  worst: number | null;
+  ending: string | null;
+  cut_off: boolean;
+  outage: string | null;
+  acknowledgements: {by: string, at: string, comment: string}[];
+}
+
 /** A snooze of /alarms. */
 interface Snooze {
   /** An id, a pattern, a host, or the id of an alarm. */

@@ -82,3 +82,10 @@ test('maintenance is neither green nor an alarm, and hides no alarm that it does
   for (const state of ['alarm', 'past_limit', 'silent', 'ok']) assert.equal(seen({state}, {isInMaintenance: true}).level, 'maintenance');
   assert.equal(seen({state: 'alarm'}, {isInMaintenance: true, alarms: [{...ALARM, snoozed: true}]}).level, 'handled');
 });
+
+test('limits that all have a schedule show their hours, and a time zone that differs from the viewer’s', () => {
+  settle({fahrenheit: false});
+  const day = {...LIMIT, during: '08:00-17:00 UTC'}, weekend = {...LIMIT, low: null, during: 'Sat,Sun Asia/Tokyo'};
+  assert.equal(seen({}, {limits: [day, {...day, high: 6}, weekend]}).limits,
+    '2 to 6\u00a0°C (08:00-17:00) and ≤ 8\u00a0°C (Sat,Sun Asia/Tokyo)');
+});

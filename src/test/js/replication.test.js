@@ -2,6 +2,7 @@ import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {excerptOf} from '../../main/resources/page/election.js';
+import {heartbeatText} from '../../main/resources/page/heartbeats.js';
 import {cellsOf, factsOf, tagsOf} from '../../main/resources/page/replication.js';
 import {settle} from '../../main/resources/page/state.js';
 import {learnQuantities} from '../../main/resources/page/units.js';
@@ -11,6 +12,12 @@ test('an event is tagged by its fields, whatever its sentence says', () => {
   assert.equal(tags({kind: 'view', view: 2, election: false}), 'View 2');
   assert.equal(tags({kind: 'quorum', view: 3, election: true}), 'View 3,Election,No quorum');
   assert.deepEqual(['failed', 'merge', 'start'].map(kind => tags({kind})), ['Failure', 'Merge', '']);
+});
+
+test('a card counts down only after a missed heartbeat, and never below zero', () => {
+  assert.equal(heartbeatText({silent_seconds: 5.2, overdue: false}, 20), 'Last heard 5 s ago');
+  assert.equal(heartbeatText({silent_seconds: 8.5, overdue: true}, 20), 'Last heard 8 s ago · timeout in 12 s');
+  assert.equal(heartbeatText({silent_seconds: 21, overdue: true}, 20), 'Last heard 21 s ago · timed out');
 });
 
 test('the quorum is shown only if the group has one', () => {

@@ -4,6 +4,7 @@ import {mayChange} from './access.js';
 import {endButton} from './defrost.js';
 import {commit, done, field, form, menu, select} from './dialog.js';
 import {$, button, make, names, refill, say} from './dom.js';
+import {rememberFocus, restoreFocus} from './focus.js';
 import {isRinging, sideOf, stateText} from './glance.js';
 import {instructionText} from './instruction.js';
 import {wordsOf} from './kinds.js';
@@ -168,6 +169,7 @@ export function showAlarms() {
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
     say(item.querySelector('.who'), toldText(alarm.told, now()));
   });
+  restoreFocus();
 }
 
 /** @param isMostUrgent its instruction is never folded away */
@@ -197,6 +199,7 @@ function hasButtons(alarm) {
 
 /** The report says who has acknowledged, so the form needs a name. A colleague with the read-only link is sent to her phone. */
 function acknowledgeForm(alarms, options) {
+  rememberFocus();
   const open = () => form({...options, fields: [commentField()], needsName: true});
   if (mayChange() || !alarms.every(hasButtons)) return open();
   menu('Acknowledge in the ntfy message', 'This browser is read-only. Open the alarm in the ntfy app, and tap Acknowledge there.',

@@ -18,6 +18,7 @@ import * as menus from './menus.js';
 import * as notes from './notes.js';
 import {showOffers} from './offers.js';
 import * as overview from './overview.js';
+import * as past from './past.js';
 import {showReplication} from './replication.js';
 import * as rules from './rules.js';
 import {ask, attempt, Refusal} from './server.js';
@@ -82,7 +83,8 @@ async function details(status) {
   await summary.refresh();
   await channels.refresh();
   channels.show();
-  await rules.refreshPast();
+  await past.refreshPast();
+  past.showPast();
   rules.showRules();
   await charts.refresh();
   document.body.classList.remove('loading'); // the rest moves nothing
@@ -98,7 +100,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
+(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

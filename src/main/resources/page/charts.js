@@ -5,13 +5,14 @@ import {calibrationMarks, showCalibrations} from './calibration.js';
 import {field, form, select} from './dialog.js';
 import {$, button, isPhone, make, names, refill, say} from './dom.js';
 import {monitoredColumns} from './fields.js';
+import {comparePlaces} from './glance.js';
 import {amounts, lines, shownTimes} from './history.js';
 import {isCounter, isHousekeeping, wordsOf} from './kinds.js';
 import {allNotes, showNotes} from './notes.js';
 import {panel} from './panel.js';
+import {past} from './past.js';
 import {apart} from './plots.js';
 import {isPair, probeOf} from './probes.js';
-import {past} from './rules.js';
 import {allSensors, canonical, everySensor, IDS_AT_ONCE, nameOf, newest, sensorOf} from './sensors.js';
 import {ask, attempt, changesSent, now} from './server.js';
 import {addToCharts, change, charted, MOST_CHARTED, onChange, state, toggled, zoom} from './state.js';
@@ -57,10 +58,12 @@ function showChoice(chosen) {
 
 function showCharted() {
   const ids = state.sensors ?? [];
-  const places = [...new Set(allSensors().map(one => one.place))].filter(place => place), shownPlaces = new Set(ids.map(id => sensorOf(id)?.place));
+  const places = [...new Set(allSensors().map(one => one.place))].filter(place => place).sort(comparePlaces);
+  const shownPlaces = new Set(ids.map(id => sensorOf(id)?.place));
   const showPlace = async place => change({sensors: (await everySensor()).filter(one => one.place === place).map(one => one.id).slice(0, MOST_CHARTED), quantities: null});
   say($('h-history'), !state.sensor && shownPlaces.size === 1 && [...shownPlaces][0] || 'History');
   refill($('chart-places'), JSON.stringify(places), () => places.map(place => button(place, () => showPlace(place))));
+  places.forEach((place, i) => $('chart-places').children[i].setAttribute('aria-pressed', String(shownPlaces.size === 1 && shownPlaces.has(place))));
   refill($('charted'), JSON.stringify([ids, ids.map(nameOf)]), () => [
     ...ids.map(id => button(nameOf(id) + ' ×', () => change({sensors: toggled(ids, id)}), {class: 'stays', 'aria-label': `Remove ${nameOf(id)} from the charts`})),
     button('Add a sensor …', async () => form({title: 'Add a sensor to the charts', action: 'Add', isChange: false, send: ({sensor}) => sensor && addToCharts(sensor),

@@ -22,9 +22,11 @@ import {moment} from './units.js';
  */
 
 const MAX_LIFELINES = 6, MAX_PHONE_LIFELINES = 4;
-const ALGORITHM = 'In the bully algorithm, each host asks a host with a higher id to take over, and the running host with the highest'
-  + ' id wins. That host has nobody to ask, so it may declare itself the leader before it is asked.'
-  + ' The winner then synchronizes all logs and starts a new view.';
+const ALGORITHM = 'In the bully algorithm, the running host with the highest id wins. It has nobody to ask, so it may send COORDINATOR'
+  + ' before it answers an ELECTION with OK. By default, ids compare as text: peer9 outranks peer10.'
+  + ' A returning host does not depose the leader.';
+const VIEWS = 'The leader decides the order of all readings. If it fails, each host asks a host with a higher id to take over. The winner'
+  + ' synchronizes all logs. Each change of membership starts a new numbered view.';
 
 /** @type {(number: number, noun: string) => string} */
 const moreText = (number, noun) => number > 0 ? `${number} more ${noun}${number === 1 ? '' : 's'}` : '';
@@ -61,7 +63,8 @@ function withoutElection({peer, view}) {
   const elsewhere = hasOtherLeader ? [' The leader, ', hostsViewOf(view.leader), ', may have seen an earlier election.'] : [];
   const action = view?.members.length > 1 ? `stop the peer on ${view.leader}` : 'start two more peers, and then stop the leader';
   return [make('p', {}, 'This host has seen no election since it started.', ...elsewhere),
-    make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`)];
+    make('p', {}, `To trigger an election, ${action}, for example with kill -9. The remaining hosts elect a new leader.`),
+    make('p', {}, make('small', {}, VIEWS))];
 }
 
 /**
@@ -90,9 +93,10 @@ function withElection(election, self, when) {
   return [
     make('p', {}, make('b', {}, `${winner} won`), ` (${when}). These are the messages that ${self} sent and received. Times are measured`
       + ' on that host, starting when it noticed the election.', ...winnersView, rest && ` Not shown: ${rest}.`),
+    make('p', {}, make('small', {}, ALGORITHM)),
     make('figure', {}, sequenceDiagram(election, hosts, steps),
       make('ol', {'aria-label': 'Steps of the election'}, make('li', {}, beginning), ...steps.map(stepRow), make('li', {}, end))),
-    make('p', {}, make('small', {}, ALGORITHM))];
+    make('p', {}, make('small', {}, VIEWS))];
 }
 
 /** @type {(election: Election | null, status: Status) => void} */

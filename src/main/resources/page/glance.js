@@ -1,10 +1,12 @@
 // Describes a sensor's state in words. The tiles, the list and the wall display all use this description, so they agree.
 
+import {names as listText} from './dom.js';
 import {isHousekeeping, wordsOf} from './kinds.js';
-import {amount, converted, described, isDerived, isTemperature, length, rawValuesOf} from './units.js';
+import {amount, converted, described, isDerived, isTemperature, length, rawValuesOf, zoneId} from './units.js';
 
 export const WRONG_CLOCK_S = 60;
 const UNSET_CLOCK_S = 20 * 365 * 86_400;
+const MAX_SCHEDULES = 3;
 /** For each battery flag, the value that means that the battery is low. */
 const LOW_BATTERY = new Map([['battery_ok', 0], ['battery_low', 1]]);
 /** @type {Level[]} */
@@ -106,21 +108,31 @@ export function stateText(quantity, words, value) {
 }
 
 /**
- * Describes the tightest range of the limits that always apply. If every limit has a schedule, describes the first limit.
+ * Describes the tightest range of the limits that always apply. If every limit has a schedule, says when each one applies.
  *
  * @param {Limit[]} limits the limits of one quantity
  * @param {string[] | null} words the words for 0 and 1, or null unless the quantity is an on/off state
  */
 function limitsText(limits, words) {
-  const always = limits.filter(limit => !limit.during), shown = always.length ? always : limits.slice(0, 1), {quantity} = limits[0];
-  const low = Math.max(...shown.map(limit => limit.low ?? -Infinity)), high = Math.min(...shown.map(limit => limit.high ?? Infinity));
+  const always = limits.filter(limit => !limit.during);
+  if (always.length) return rangeText(always, words);
+  const schedules = [...new Set(limits.map(limit => limit.during))];
+  return listText(schedules.map(during => {
+    const hours = during.split(' ').filter(part => part !== zoneId).join(' ');
+    return `${rangeText(limits.filter(limit => limit.during === during), words)} (${hours})`;
+  }), MAX_SCHEDULES);
+}
+
+/** @type {(limits: Limit[], words: string[] | null) => string} Describes the range that satisfies all of these limits. */
+function rangeText(limits, words) {
+  const {quantity} = limits[0];
+  const low = Math.max(...limits.map(limit => limit.low ?? -Infinity)), high = Math.min(...limits.map(limit => limit.high ?? Infinity));
   const decimals = isTemperature(quantity) || described(quantity).temperature ? 2 : 6;
   const [from, to] = [low, high].map(value => Number(converted(quantity, value).toFixed(decimals)));
   let range = `${from} to ${to}`;
   if (low === -Infinity) range = `≤ ${to}`;
   else if (high === Infinity) range = `≥ ${from}`;
-  const text = words ? words[high < 1 ? 0 : 1].toLowerCase() : `${range}\u00a0${described(quantity).unit}`.trim();
-  return text + (always.length ? '' : ', on a schedule');
+  return words ? words[high < 1 ? 0 : 1].toLowerCase() : `${range}\u00a0${described(quantity).unit}`.trim();
 }
 
 /** @param {Map<string, number>} values */
@@ -142,14 +154,16 @@ export function problemsFirst(all) {
   return [...all].sort((a, b) => rank(a) - rank(b));
 }
 
+/** @type {(a: string, b: string) => number} */
+export const comparePlaces = (a, b) => a.localeCompare(b, 'en', {numeric: true});
+
 /**
  * Groups sensors by place, with the favourites first. Returns one untitled group if no sensor has a place.
  *
  * @type {(all: Glance[], favourites: string[]) => Group[]}
  */
 export function byPlace(all, favourites) {
-  const places = [...new Set(all.map(one => one.sensor.place))].filter(place => place)
-    .sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));
+  const places = [...new Set(all.map(one => one.sensor.place))].filter(place => place).sort(comparePlaces);
   if (!places.length) return [{title: '', members: all}];
   const starred = all.filter(one => favourites.includes(one.sensor.id)), rest = all.filter(one => !starred.includes(one));
   return [{title: 'Favourites', members: starred},

@@ -19,6 +19,8 @@ let findings = [];
 /** Maintenance has lines of its own, and snoozes are worded in the viewer's time zone. */
 const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 'snoozed'), ...snoozeFindings()];
 
+export const hasWeakBattery = ({name}) => findings.some(one => one.kind === 'battery_weak' && one.subject === name);
+
 /** Call it after the alarms were asked for. No answer is no reason to show green. */
 export async function refreshFindings() {
   const problem = await attempt(async () => { findings = forBanner((await ask('findings')).findings); }) || board.problem;

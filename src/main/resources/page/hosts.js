@@ -164,6 +164,7 @@ function card(row, reads, sends) {
       make('span', {class: 'tag'}), ' ', retireButton(row)),
     make('dl', {}, ...duties.flatMap(([title, some]) =>
       [make('dt', {}, title), make('dd', {}, ...dutyParagraphs(/** @type {Duty[]} */ (some)))])),
+    make('p', {class: 'heartbeat'}),
     make('small'));
 }
 
@@ -176,6 +177,7 @@ export function showHosts(status, hosts) {
   rows.forEach((row, i) => {
     const box = $('hosts').children[i], tag = box.querySelector('.tag');
     tag.className = 'tag ' + row.level;
+    tag.classList.toggle('leader', row.id === status.view?.leader);
     say(tag, row.state);
     say(box.lastChild, detailsOf(row, status));
   });

@@ -2,6 +2,7 @@
 
 import {showMenu} from './care.js';
 import {$, button, make, refill, say} from './dom.js';
+import {hasWeakBattery} from './health.js';
 import {mainLines, midnight} from './history.js';
 import {probesText} from './probes.js';
 import {suggestRule} from './rules.js';
@@ -52,7 +53,7 @@ function update(one, isMock) {
   say(current, shown ? `${shown.text}\u00a0${described(one.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : 'no value');
   if (!one.isUnwatched) say(limits, one.limits);
   say(battery, one.battery);
-  battery.classList.toggle('problem', one.battery === 'low');
+  battery.classList.toggle('problem', one.battery === 'low' || hasWeakBattery(one.sensor));
   say(age, one.age + (isMock ? ' · mock' : ''));
   showExtremes(one);
 }

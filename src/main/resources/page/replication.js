@@ -1,9 +1,11 @@
 // The Hosts view below its cards: the group's settings and events, the end of the replicated log, and the last election.
 
+import {recall, remember} from './access.js';
 import {board} from './alarms.js';
 import {shortened} from './diagram.js';
 import {$, make, refill} from './dom.js';
 import {showElection} from './election.js';
+import {showHeartbeats} from './heartbeats.js';
 import {polled} from './poll.js';
 import {now} from './server.js';
 import {state} from './state.js';
@@ -16,6 +18,7 @@ import {amount, converted, described, moment} from './units.js';
  * @typedef {object} Details the response of /group
  * @property {number} heartbeat_interval_seconds
  * @property {number} heartbeat_timeout_seconds
+ * @property {import('./heartbeats.js').Heartbeat[]} heartbeats
  * @property {LogEntry[]} readings
  * @property {import('./election.js').Election | null} election
  */
@@ -27,6 +30,8 @@ const MAX_HOST_LENGTH = 24, SHORTENED_HOST_LENGTH = 13;
 const EVENT_TAGS = new Map([['failed', ['Failure', 'bad']], ['quorum', ['No quorum', 'bad']], ['merge', ['Merge', 'good']]]);
 const askDetails = polled('group', 0, /** @type {Details | null} */ (null));
 let wasShown = false;
+/** The time of the last election that was shown. */
+let shownElection = '';
 
 /** @type {(status: Status, details: Details) => string[][]} Returns the group's status and settings as [label, value] pairs. */
 export function factsOf({view}, details) {
@@ -60,27 +65,42 @@ export function cellsOf({sequence, host, name, values}) {
   return [`#${sequence}`, shortHost, name === host ? shortHost : name, Object.entries(values).map(valueText).join(', ')];
 }
 
+function openElectionUnlessFolded() {
+  if (!recall('election-folded')) $('election-fold').setAttribute('open', '');
+}
+
+function setUpFolds() {
+  const election = $('election-fold');
+  election.addEventListener('toggle', () => remember('election-folded', election.hasAttribute('open') ? '' : 'yes'));
+  // Start collapsed if there are alarm rules: such a group is in real use, and its owner seldom needs the protocol's details.
+  if (board.rules.length) return;
+  $('log-fold').setAttribute('open', '');
+  openElectionUnlessFolded();
+}
+
 /**
- * Renders the group's events, settings, log and last election. Sends no request unless the Hosts view is open.
+ * Renders the group's events, heartbeats, settings, log and last election. Sends no request unless the Hosts view is open.
  *
  * @param {Status} status
  */
 export async function showReplication(status) {
   if (state.view !== 'hosts') return;
-  if (!wasShown) {
-    // Start collapsed if there are alarm rules: such a group is in real use, and its owner seldom needs the protocol's details.
-    ['log-fold', 'election-fold'].forEach(id => $(id).toggleAttribute('open', board.rules.length === 0));
-    wasShown = true;
-  }
+  if (!wasShown) setUpFolds();
+  wasShown = true;
   const today = new Date(now()).toDateString();
   refill($('events'), JSON.stringify([status.timeline, today]), () => status.timeline.map(eventRow).reverse());
 
   const details = await askDetails();
   if (!details) return;
+  showHeartbeats(details.heartbeats, details.heartbeat_timeout_seconds);
   const facts = factsOf(status, details);
   refill($('group-facts'), JSON.stringify(facts),
     () => facts.map(([label, text]) => make('div', {}, make('dt', {}, label), ' ', make('dd', {}, text), ' ')));
   const rows = details.readings.map(cellsOf).reverse();
   refill($('log'), JSON.stringify(rows), () => rows.map(cells => make('tr', {}, ...cells.map(cell => make('td', {}, cell)))));
   showElection(details.election, status);
+  if (details.election && details.election.at !== shownElection) {
+    shownElection = details.election.at;
+    openElectionUnlessFolded();
+  }
 }

@@ -1,52 +1,25 @@
-// The card "Alarm rules": rules, snoozes and past alarms.
+// The card "Alarm rules": rules and snoozes.
 
-import {acknowledge, board, placed} from './alarms.js';
+import {board} from './alarms.js';
 import {endButton} from './defrost.js';
 import {act, done, entry, form, inform} from './dialog.js';
-import {$, button, make, names, refill, say} from './dom.js';
+import {$, button, make, names, refill} from './dom.js';
 import {alternativesOf, fieldLabel, TEMPERATURE} from './fields.js';
 import {knownLimits, limitsOf} from './probes.js';
 import {delayText} from './limitfields.js';
 import {addRule, editRule} from './ruleform.js';
 import {nameOf, sensorOf} from './sensors.js';
-import {ask, attempt, changesSent, now, tell} from './server.js';
+import {ask, now, tell} from './server.js';
 import {untilText} from './snoozes.js';
-import {degrees, moment} from './units.js';
-
-const MOST_PAST = 200, PAST_EVERY_MS = 300_000;
-let pastFor = null, pastAt = 0;
-
-/** The newest alarms, open or not. */
-export let past = [];
-
-const at = time => moment(Date.parse(time), now());
-
-/** The peer reads a file for this, so it is asked only when alarms have changed. */
-export async function refreshPast() {
-  const key = board.alarms.map(alarm => alarm.alarm + alarm.state).join() + changesSent();
-  if (key === pastFor && now() - pastAt < PAST_EVERY_MS) return;
-  await attempt(async () => {
-    past = (await ask('alarms/history', {limit: MOST_PAST})).alarms.sort((a, b) => Date.parse(b.since) - Date.parse(a.since));
-    [pastFor, pastAt] = [key, now()];
-  });
-}
-
-/** An outage of the network needs no acknowledgement. */
-const isUnseen = alarm => !alarm.acknowledgements.length && !alarm.cut_off;
+import {degrees} from './units.js';
 
 export function showRules() {
-  const {rules, snoozes} = board, ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
+  const {rules, snoozes} = board;
   refill($('rules'), JSON.stringify([rules, rules.map(reach)]), () => rules.map(ruleRow));
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
     entry(`${one.name} is ${one.until_recovered ? 'in maintenance' : 'snoozed'} ${untilText(one, now())}.`, `by ${one.by}${one.comment && ': “' + one.comment + '”'}`, endButton(one))));
-  $('past').parentNode.hidden = !ended.length;
-  const unseen = ended.filter(isUnseen).length;
-  say($('past').previousElementSibling, 'Past alarms' + (unseen ? ` (${unseen} not acknowledged)` : ''));
-  refill($('past'), ended.map(alarm => alarm.alarm + alarm.acknowledgements.length).join(), () => ended.map(alarm => entry(`${at(alarm.since)}: ${alarm.outage ?? placed(alarm.ending, alarm)}`,
-    alarm.acknowledgements.map(ack => `Acknowledged by ${ack.by}${ack.comment ? ': “' + ack.comment + '”' : '.'}`).join(' '),
-    isUnseen(alarm) ? button('Acknowledge', () => acknowledge(alarm)) : null)));
 }
 
 /** The peer's count has each probe, and the owner counts freezers. */

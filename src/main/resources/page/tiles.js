@@ -4,6 +4,7 @@ import {showMenu} from './care.js';
 import {showSnooze} from './defrost.js';
 import {$, button, make, refill, say} from './dom.js';
 import {isInAlarm, stateText} from './glance.js';
+import {hasWeakBattery} from './health.js';
 import {mainLines} from './history.js';
 import {wordsOf} from './kinds.js';
 import {arrange} from './layout.js';
@@ -56,6 +57,7 @@ function tile(id) {
     star: make('button', {type: 'button', class: 'star', 'aria-label': 'Favourite: ' + id}, '★'),
     age: make('span', {class: 'age'}), big: make('b'), unit: make('span'), more: make('p', {class: 'more'}), via: make('p', {class: 'via last'}),
     status: make('p', {class: 'status'}), limits: make('p', {class: 'limits'}), probes: make('p', {class: 'probes'}), snooze: make('p', {class: 'snoozed'}),
+    battery: make('p', {class: 'battery'}),
     suggest: button('Set a limit', () => suggestRule(id), {class: 'link suggest'}),
     paths: Object.fromEntries(['band', 'limits', 'line'].map(name => [name, document.createElementNS(SVG, 'path')])), sparkFor: '', sparkAt: 0,
   };
@@ -65,7 +67,7 @@ function tile(id) {
   svg.setAttribute('aria-hidden', 'true');
   Object.entries(t.paths).forEach(([name, path]) => svg.appendChild(path).setAttribute('class', 'spark-' + name));
   t.box = make('li', {class: 'tile', 'data-sensor': id}, make('h3', {}, t.name, t.menu), make('p', {class: 'big'}, t.big, ' ', t.unit),
-    make('div', {}, t.limits, t.suggest, t.status, t.snooze, t.probes, t.more, t.via), make('div', {class: 'foot'}, t.age, svg, t.star));
+    make('div', {}, t.limits, t.suggest, t.status, t.snooze, t.probes, t.battery, t.more, t.via), make('div', {class: 'foot'}, t.age, svg, t.star));
   t.name.addEventListener('click', () => focusOn(id));
   t.star.addEventListener('click', () => change({favourites: toggled(state.favourites, id)}));
   return t;
@@ -106,6 +108,7 @@ function update(t, glance, isMock) {
   t.more.title = t.more.textContent;
   say(t.age, glance.age + (isMock ? ' · mock' : ''));
   say(t.status, glance.status);
+  say(t.battery, hasWeakBattery(sensor) ? 'Weak battery' : '');
   showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));
   t.probes.classList.toggle('last', hasFailedProbe(sensor));

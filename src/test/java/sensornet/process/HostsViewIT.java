@@ -102,6 +102,41 @@ class HostsViewIT {
         }
     }
 
+    @Test
+    void hungLeaderTurnsAmberAndItsElectionOpensUnlessFolded() throws IOException {
+        try (Browser browser = new Browser(1440, 900)) {
+            browser.size(1440, 900, false);
+            List<PeerProcess> three = Stream.of("peer1", "peer2", "peer3")
+                    .map(id -> peers.start(id, "--heartbeat-timeout", "15s")).toList();
+            PeerProcess leader = Peers.awaitOneGroup(three);
+            List<PeerProcess> members = Peers.without(three, leader);
+            record(leader, "porch", 1);
+            assertEquals(0, peers.ask(leader, "alarm", "add", "porch above 30").code());
+            openHostsView(browser, leader);
+            for (PeerProcess member : members) {
+                browser.awaitText("[data-host=" + member.id() + "]:not(.overdue) .heartbeat", "^Last heard . s ago$");
+            }
+
+            openHostsView(browser, members.get(0));
+            browser.awaitText("#election-fold:not([open])", "no election");
+            assertEquals(1L, browser.evaluate("document.querySelectorAll('.heartbeat:not(:empty)').length"),
+                    "a member monitors only the leader");
+            leader.pause();
+            browser.awaitText(".overdue:has(.tag.leader)", leader.id() + ".*Last heard \\d+ s ago · timeout in \\d+ s");
+            browser.awaitText("#election-fold[open]", "COORDINATOR before.*" + leader.id() + " was lost");
+            browser.await("two arrows are on the first screen",
+                    "document.querySelectorAll('.arrow')[1].getBoundingClientRect().bottom < innerHeight");
+            leader.resume();
+            browser.awaitText("#events", leader.id() + " is back( after \\d\\d s)?[.]");
+
+            browser.tap("#election-fold summary");
+            PeerProcess successor = Peers.awaitOneGroup(three);
+            successor.kill9();
+            browser.awaitText("#election-fold:not([open])", successor.id() + " was lost");
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
     private static void openHostsView(Browser browser, PeerProcess host) {
         browser.open("http://" + host.httpAddress() + "/index.html#view=hosts");
         browser.awaitText("#peer", host.id());

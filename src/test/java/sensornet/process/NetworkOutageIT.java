@@ -103,11 +103,12 @@ class NetworkOutageIT extends WalkSite {
         String page = "http://" + host.httpAddress() + "/";
         try (Browser browser = new Browser(390, 844)) {
             browser.open(page + "#view=alarms");
-            browser.awaitText("#past", "^[^a-z]*lab3 and the other hosts" + OUTAGE + "[^a-z]*lab1, lab2 and lab3" + OUTAGE + "$");
-            browser.evaluate("document.getElementById('past').parentNode.open = true");
+            browser.awaitText("#past tr:first-child th", "^Network outage lab3 and the other hosts" + OUTAGE + "$");
+            browser.awaitText("#past tr:nth-child(2):last-child th", "^Network outage lab1, lab2 and lab3" + OUTAGE + "$");
+            browser.awaitText("#past-count", "^$");
             browser.evaluate("document.getElementById('past').scrollIntoView()");
             browser.screenshot(Path.of("target", "screenshots", "outage.png"));
-            String past = (String) browser.evaluate("document.getElementById('past').parentNode.textContent");
+            String past = (String) browser.evaluate("document.getElementById('past').textContent");
             assertFalse(past.contains("cknowledge") || past.contains("is back"), past);
             assertEquals(List.of(), browser.errors());
         }

@@ -221,7 +221,7 @@ class SixtySensorsIT {
         browser.press("#past", "Acknowledge");
         browser.fill("comment", "a fuse");
         submit("Acknowledge");
-        browser.awaitText("#past", "Acknowledged by Zoë: “a fuse”");
+        browser.awaitText("#past", "Zoë, [^“]+: “a fuse”");
         browser.press("#health", "Acknowledge all");
         first.feed(List.of("DATA|Freezer-1|" + Instant.now() + "|-11.2|||battery_ok=1"));
         browser.awaitText("#alarms", "Freezer-1 .Room 2.14. is");

@@ -1,0 +1,33 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {textsOf} from '../../main/resources/page/past.js';
+import {settle} from '../../main/resources/page/state.js';
+import {learnQuantities} from '../../main/resources/page/units.js';
+
+learnQuantities({
+  temperature_c: {unit: '°C', fahrenheit_offset: 32},
+  door_open: {label: 'Door open', kind: 'state', states: ['Closed', 'Open']},
+});
+const THAW = {kind: 'limit', sensor: 'f1', quantity: 'temperature_c', worst: -10, since: '2020-03-01T09:00Z', raised: '2020-03-01T09:20Z',
+  until: '2020-03-01T09:45Z', ending: 'It is back', outage: null,
+  acknowledgements: [{by: 'Anna', at: '2020-03-01T09:30Z', comment: 'door'}]};
+
+test('a past thaw shows its figures in the unit that the viewer has chosen', () => {
+  settle({fahrenheit: true});
+  assert.deepEqual(textsOf(THAW), {subject: 'f1', note: '', start: '1 Mar 2020, 09:00', duration: '45 min', worst: '14.0\u00a0°F',
+    acknowledgements: ['Anna, 1 Mar 2020, 09:30: “door”']});
+});
+
+test('an alarm that was only acknowledged shows its minimum duration', () => {
+  assert.equal(textsOf({...THAW, raised: null}).duration, 'at least 45 min');
+});
+
+test('the worst value of a door is a word', () => {
+  assert.equal(textsOf({...THAW, quantity: 'door_open', worst: 1}).worst, 'Door open');
+});
+
+test('a missing host has a sentence instead of a worst value', () => {
+  const {subject, note, worst} = textsOf({...THAW, kind: 'host', sensor: undefined, host: 'lab2', quantity: null, worst: null});
+  assert.deepEqual([subject, note, worst], ['Host lab2', 'It is back', '']);
+});
