@@ -11,6 +11,11 @@ import sensornet.base.RateLimitedLog;
 /** Queries the alarm engine from other threads. */
 record AlarmQueries(AlarmThread thread) {
     private static final RateLimitedLog DEFECTS = new RateLimitedLog(LoggerFactory.getLogger(AlarmQueries.class));
+    private static final long PROMPT_MS = 300;
+
+    boolean isPrompt() {
+        return tryGet(PROMPT_MS, "Internal error in a query of the alarms: {}", now -> now).isPresent();
+    }
 
     /** @throws AlarmLock.Unavailable if the engine does not respond */
     <T> T get(Function<Now, T> query) {

@@ -164,6 +164,11 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         return selfCheckThread.stalledPart();
     }
 
+    @Override
+    public boolean isResponsive() {
+        return stalledPart().isEmpty() && queries.isPrompt();
+    }
+
     boolean isRetired(String host) {
         return AlarmRecords.isRetired(logbook, host);
     }

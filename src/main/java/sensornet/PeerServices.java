@@ -39,6 +39,7 @@ import sensornet.shared.threads.PeerSharing;
 import sensornet.status.DiskSpace;
 import sensornet.status.ReadingLines;
 import sensornet.status.StatusSource;
+import sensornet.store.DataDirectory;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
 import sensornet.summary.Summaries;
@@ -96,7 +97,7 @@ final class PeerServices implements AutoCloseable {
         shownRows = new ReadingLines(feed, group.journal().last());
         group.setRetired(id -> AlarmRecords.isRetired(logbook, id));
         if (config.keepData() && !Interfaces.isThisMachineOnly(config.bind())) {
-            KnownHosts known = new KnownHosts(config.peerDir().resolve("known-hosts"), group, logbook);
+            KnownHosts known = new KnownHosts(config.peerDir().resolve(DataDirectory.KNOWN_HOSTS), group, logbook);
             known.update();
             logbook.addListener(known);
         }

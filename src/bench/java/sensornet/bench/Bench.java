@@ -29,7 +29,7 @@ public final class Bench {
     }
 
     private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, AlarmDelays.SECTION, "idle", "start",
-            SmallHost.SECTION, StartBytes.SECTION, LargeSite.SECTION);
+            CommandTimes.SECTION, SmallHost.SECTION, StartBytes.SECTION, LargeSite.SECTION);
     /** Whoever asks for a number of rounds wants them all. */
     private static final int MINUTES_FOR_ALL_ROUNDS = 24 * 60;
     private static final Map<String, Section> SECTIONS = new LinkedHashMap<>();
@@ -42,6 +42,7 @@ public final class Bench {
         SECTIONS.put(AlarmDelays.SECTION, AlarmDelays::run);
         SECTIONS.put("idle", Idle::run);
         SECTIONS.put("start", StartUp::run);
+        SECTIONS.put(CommandTimes.SECTION, CommandTimes::run);
         SECTIONS.put(SmallHost.SECTION, SmallHost::run);
         SECTIONS.put(StartBytes.SECTION, StartBytes::run);
         SECTIONS.put(LargeSite.SECTION, LargeSite::run);

@@ -155,7 +155,8 @@ final class SmallHost {
 
     private double cpuSecondsOf(String... words) throws Exception {
         List<String> command = new ArrayList<>(group.contender.subcommand(words));
-        command.addAll(List.of("--key-file", key, "--broadcast-port", Integer.toString(group.broadcastPort)));
+        command.addAll(List.of("--key-file", key, "--broadcast-port", Integer.toString(group.broadcastPort),
+                "--data-dir", group.base.resolve("data").toString()));
         long self = ProcessHandle.current().pid();
         double before = Node.cpuSecondsOfChildren(self);
         group.runCommand(command);

@@ -13,6 +13,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.base.Internal;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
 import sensornet.http.OwnNames;
 import sensornet.store.DataDirectory;
 import sensornet.tls.GroupKey;
@@ -42,23 +43,34 @@ public final class ChangeOptions {
 
     /** @throws IOException with a one-line message, if no matching peer is running or its data directory cannot be read */
     public static ChangeTarget target(ParseResult line) throws UsageException, IOException {
-        HttpText client = PeerOptions.client(line);
         List<GroupKey> keys = PeerOptions.keys(line);
-        return keys.isEmpty() ? byDirectory(line, client) : byKey(line, client, keys.get(0));
+        Optional<PeerClient> local = keys.isEmpty() ? Optional.empty() : AnyPeer.local(line, TIMEOUT_MS);
+        return local.isEmpty() ? targetBySearch(line) : withKey(local.get().http(), local.get().addresses().get(0), keys.get(0));
+    }
+
+    /** Like {@link #target}, but with a key, this host's peer gets no preference. */
+    @Internal
+    public static ChangeTarget targetBySearch(ParseResult line) throws UsageException, IOException {
+        List<GroupKey> keys = PeerOptions.keys(line);
+        return keys.isEmpty() ? byDirectory(line, PeerOptions.client(line)) : byKey(AnyPeer.search(line, TIMEOUT_MS), keys.get(0));
     }
 
     /** Returns the first peer that responds. TLS proves that the peer is a group member before the token is sent. */
-    private static ChangeTarget byKey(ParseResult line, HttpText client, GroupKey key) throws UsageException, IOException {
+    private static ChangeTarget byKey(PeerClient found, GroupKey key) throws IOException {
         IOException failure = null;
-        for (String address : PeerOptions.find(line)) {
+        for (String address : found.addresses()) {
             try {
-                client.get(address, "/healthz", TIMEOUT_MS, MAX_ANSWER);
-                return new ChangeTarget(client, address, key.changeToken(), key.viewToken(), user() + "@" + OwnNames.host());
+                found.http().get(address, "/healthz", TIMEOUT_MS, MAX_ANSWER);
+                return withKey(found.http(), address, key);
             } catch (IOException e) {
                 failure = e;
             }
         }
         throw failure == null ? new IOException("no peer answers") : failure;
+    }
+
+    private static ChangeTarget withKey(HttpText client, String page, GroupKey key) {
+        return new ChangeTarget(client, page, key.changeToken(), key.viewToken(), user() + "@" + OwnNames.host());
     }
 
     private static String user() {

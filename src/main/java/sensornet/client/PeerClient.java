@@ -20,6 +20,8 @@ import sensornet.sensor.SourceProgress;
  */
 @Internal
 public record PeerClient(HttpText http, List<String> addresses, int timeoutMs) {
+    /** The answer to {@code /readyz?commands}. */
+    public static final String READY_FOR_COMMANDS = "ready for commands";
     private static final int MAX_BYTES = 32 << 20;
     private static final int MAX_STATUS_BYTES = 1 << 20;
 

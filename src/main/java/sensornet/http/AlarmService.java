@@ -74,6 +74,12 @@ public interface AlarmService {
         throw new RuleException("this peer cannot suggest rules: try another peer");
     }
 
+    /** Returns whether no part of this host is stalled, and the alarm engine responds promptly. */
+    @Internal
+    default boolean isResponsive() {
+        return true;
+    }
+
     /** Returns what is monitored now, or nothing if the alarm thread is stalled. */
     @Internal
     default Optional<Coverage> coverage() {

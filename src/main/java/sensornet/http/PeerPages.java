@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -175,6 +176,13 @@ public final class PeerPages {
 
     /** 200 if the peer accepts readings: it is in a view, so it has caught up, and has a quorum. */
     private void ready(HttpExchange exchange) throws IOException {
+        // This route has always ignored unknown parameters, so it cannot use Query.
+        boolean isForCommand = List.of(String.valueOf(exchange.getRequestURI().getRawQuery()).split("&")).contains("commands");
+        Optional<Logbook> logbook = isForCommand ? sources.catalog().get().logbook() : Optional.empty();
+        if (logbook.isPresent() && sources.alarms() != null) {
+            CommandReadiness.answer(exchange, status.snapshot(), logbook.get().roster(), sources);
+            return;
+        }
         String why = status.snapshot().notReady();
         Answers.text(exchange, why == null ? 200 : 503, (why == null ? "ready" : why) + "\n");
     }

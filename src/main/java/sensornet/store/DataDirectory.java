@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import sensornet.base.Internal;
 import sensornet.base.file.FileChanges;
 
 /** A peer's directory. It is locked against a second process before anything else in it is touched. */
@@ -23,6 +24,9 @@ public final class DataDirectory implements AutoCloseable {
      * continues under these ids.
      */
     public static final String SENSOR_IDS = "sensor-ids";
+    /** The last addresses of the other hosts that are not retired. */
+    @Internal
+    public static final String KNOWN_HOSTS = "known-hosts";
     /** Who can read this file may change the group's settings. It stays when the directory is cleared, since browsers have a copy. */
     public static final String CHANGE_TOKEN = "change-token";
     /** Far after the pid in the file, because on Windows nobody else can read the locked part. */

@@ -16,7 +16,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +90,21 @@ class HungAlarmThreadIT {
             browser.screenshot(Path.of("target", "screenshots", "stalled-host-left.png"));
             debugger.dispose();
         }
+    }
+
+    @Test
+    void commandPrefersAnotherHostToTheStalledLocalPeer() throws Exception {
+        start();
+        PeerProcess other = peers.startPlain("b", List.of("--sensor", "none"));
+        Peers.awaitOneGroup(List.of(host, other));
+        Await.until("both are ready", () -> Stream.of(host, other).allMatch(one -> HttpIT.get(one, "/readyz?commands").startsWith("200")));
+        VirtualMachine debugger = hang();
+        assertEquals("503 it is stalled\n", HttpIT.get(host, "/readyz?commands"));
+
+        Path report = peers.dir().resolve("report.html");
+        peers.execute(List.of("report", "--from", Instant.now().minusSeconds(600).toString(), "--output", report.toString()));
+        assertTrue(Files.readString(report).contains("by host b "), "the report comes from the other host");
+        debugger.dispose();
     }
 
     @Test

@@ -14,18 +14,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
 import sensornet.base.host.Terminal;
+import sensornet.cli.AnyPeer;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.RelativeTime;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
+import sensornet.client.PeerClient;
 import sensornet.export.table.RequestOptions;
 import sensornet.sensor.source.Texts;
 
@@ -146,12 +149,24 @@ final class Download {
         }
     }
 
-    /** Returns the response of the first peer that serves the request. Busy peers are retried a few times. */
     private HttpText.Stream open(String path) throws UsageException, IOException {
-        HttpText client = PeerOptions.client(line);
-        List<String> peers = PeerOptions.find(line);
+        Optional<PeerClient> local = AnyPeer.local(line, RESPONSE_TIMEOUT_MS);
+        try {
+            if (local.isPresent()) {
+                return open(local.get(), path, 1);
+            }
+        } catch (IOException e) {
+            // Another peer may be free, so do not wait for a busy local peer.
+        }
+        return open(AnyPeer.search(line, RESPONSE_TIMEOUT_MS), path, ROUNDS_WHILE_BUSY);
+    }
+
+    /** Returns the response of the first peer that serves the request. Busy peers are retried in each round. */
+    private static HttpText.Stream open(PeerClient found, String path, int rounds) throws UsageException, IOException {
+        HttpText client = found.http();
+        List<String> peers = found.addresses();
         IOException failure = new IOException("no peer was asked");
-        for (int round = 0; !peers.isEmpty() && round < ROUNDS_WHILE_BUSY && (round == 0 || Threads.sleep(PAUSE_MS)); round++) {
+        for (int round = 0; !peers.isEmpty() && round < rounds && (round == 0 || Threads.sleep(PAUSE_MS)); round++) {
             List<String> busy = new ArrayList<>();
             for (String peer : peers) {
                 try {

@@ -5,10 +5,10 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.ParseResult;
+import sensornet.cli.AnyPeer;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
 import sensornet.cli.PeerCommand;
-import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
@@ -24,7 +24,7 @@ final class GroupQuestion {
             throws UsageException, IOException {
         boolean json = Format.of(line, "table", "json").equals("json");
         try {
-            HttpText.Said response = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), timeoutMs).get(path);
+            HttpText.Said response = AnyPeer.read(line, timeoutMs, peers -> peers.get(path));
             String text = Answer.read(response, answer -> table.apply(answer.members()));
             out.print(json ? response.text().strip() + "\n" : text);
             return PeerCommand.OK;

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PeerOptions;
+import sensornet.cli.AnyPeer;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.client.PeerClient;
@@ -23,7 +23,10 @@ final class ImportList {
     }
 
     static String fetch(ParseResult line) throws UsageException, IOException {
-        PeerClient peer = new PeerClient(PeerOptions.client(line), PeerOptions.find(line), TIMEOUT_MS);
+        return AnyPeer.read(line, TIMEOUT_MS, ImportList::fetchFrom);
+    }
+
+    private static String fetchFrom(PeerClient peer) throws IOException {
         List<ImportListing> imports = peer.get(ImportUndo.LIST, answer -> ImportListing.read(answer.members()));
         Map<String, String> names = new HashMap<>();
         peer.sensors().forEach(sensor -> sensor.ids().forEach(id -> names.put(id, sensor.name())));

@@ -51,7 +51,7 @@ public final class LinkCommand implements Subcommand {
     /** Finds the peer to link to. A read-only link to a group without a key needs no token, so any peer that responds will do. */
     private static ChangeTarget target(ParseResult line, boolean change) throws UsageException, IOException {
         try {
-            return ChangeOptions.target(line);
+            return ChangeOptions.targetBySearch(line); // This host's dashboard may listen only on loopback.
         } catch (IOException e) {
             if (change || !PeerOptions.keys(line).isEmpty()) {
                 throw e;

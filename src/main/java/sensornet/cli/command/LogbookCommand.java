@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.host.Terminal;
+import sensornet.cli.AnyPeer;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
@@ -50,8 +51,7 @@ public final class LogbookCommand implements Subcommand {
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
         boolean json = Format.of(line, "text", "json").equals("json");
         String path = path(line);
-        HttpText client = PeerOptions.client(line);
-        try (HttpText.Stream answer = open(client, PeerOptions.find(line), path)) {
+        try (HttpText.Stream answer = AnyPeer.read(line, TIMEOUT_MS, peers -> open(peers.http(), peers.addresses(), path))) {
             long events = print(new BufferedInputStream(answer.body()), json, ZoneId.systemDefault(),
                     line.hasMatchedOption("--kind") ? (event, fields) -> true : new BookkeepingFilter(), out);
             if (events == 0 && !json) {
