@@ -41,6 +41,7 @@ import sensornet.feed.RecordFeed;
 import sensornet.findings.MemberFindings;
 import sensornet.http.AlarmService;
 import sensornet.http.ChangeRefused;
+import sensornet.http.ChangeRequest;
 import sensornet.http.CheckedChange;
 import sensornet.http.LogbookChanges;
 import sensornet.internal.choice.GroupSetting;
@@ -363,7 +364,8 @@ final class PeerAlarms implements AlarmService, AutoCloseable {
         }
         String title = GroupSetting.TITLE.valueIn(logbook);
         Notice notice = new Notice(UUID.randomUUID().toString(), Notice.State.TEST, 0, "", "", "", null, System.currentTimeMillis(),
-                "This is a test by " + author + (title.isEmpty() ? "" : " for " + title) + ". Alarms will reach you this way."
+                "This is a test by " + ChangeRequest.describeAuthor(author) + (title.isEmpty() ? "" : " for " + title)
+                        + ". Alarms will reach you this way."
                         + " Try it once with the phone as it is at night: locked, and in Do Not Disturb.", to);
         LogbookChanges.append(logbook, author, List.of(notice.edit())); // Wait for delivery receipts, not for replication.
         long deadline = thread.now().steady() + TEST_TIMEOUT_MS;

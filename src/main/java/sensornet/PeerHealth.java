@@ -164,7 +164,7 @@ final class PeerHealth implements AutoCloseable {
         List<Rule> rules = rules();
         boolean hasRules = !rules.isEmpty();
 
-        List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules, whereabouts.toMeet()));
+        List<Finding> found = new ArrayList<>(MemberFindings.ofView(now, logbook.roster(), hasRules, whereabouts.joinAdvice()));
         found.addAll(new DegradedHosts(logbook).findings());
         List<ChannelHealth> channels = alarms.channels();
         found.addAll(ChannelFindings.of(channels, hasRules));

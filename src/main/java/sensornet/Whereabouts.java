@@ -177,8 +177,18 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
         meeting.look(counters.snapshot(), System.nanoTime() / 1_000_000);
     }
 
-    /** What would let this host meet others. */
-    String toMeet() {
+    /** Returns the advice of the finding that this host is alone. */
+    String joinAdvice() {
+        lookForSigns();
+        String firewall = "open these firewall ports: UDP " + config.broadcastPort()
+                + ", TCP " + (config.port() == 0 ? network.self().port() + " (random until you set --port)" : config.port())
+                + (config.httpPort() > 0 ? ", TCP " + config.httpPort() + " (dashboard)" : "")
+                + (config.mdns() ? ", UDP 5353 (mDNS)" : "");
+        return meeting.advice(network.self().address(), firewall, System.nanoTime() / 1_000_000);
+    }
+
+    /** Returns the same advice for the log, whose lines must not change. */
+    private String toMeet() {
         long now = System.nanoTime() / 1_000_000;
         Member self = network.self();
         lookForSigns();

@@ -2,7 +2,7 @@
 
 import {isWall} from './access.js';
 import {board} from './alarms.js';
-import {$, button, make, names, refill, say} from './dom.js';
+import {$, button, make, refill, say} from './dom.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from './hosts.js';
 import {keepTargets, others} from './move.js';
@@ -76,7 +76,7 @@ function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, no
   const problems = more.length && `${more.length} more ${more.length === 1 ? 'problem' : 'problems'}`;
   const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'recommendations'].filter(part => part);
   $('further').hidden = !folded.length;
-  say($('further').firstChild, capital(names(folded)));
+  say($('further').firstChild, folded.map(capital).join(' · '));
   showCauses($('hints'), [...more, ...advice]);
   say($('heard'), [key, ...notes.map(note => note.key ?? note.head)].join(' ')); // for screen readers: it changes only when something happens
 }

@@ -97,7 +97,7 @@ const channelsOf = host => board.channels.filter(channel => channel.hosts.includ
 /** @type {(duties: Duty[]) => Element[]} */
 function dutyParagraphs(duties) {
   const [only, others] = [true, false].map(isOnly => names(duties.filter(one => one.isOnly === isOnly).map(one => one.name), MAX_NAMED));
-  if (!only) return [make('p', {}, others || '–')];
+  if (!only) return [make('p', {}, others || 'none')];
   return [make('p', {}, make('mark', {}, 'Only here:'), ' ', only), ...others ? [make('p', {}, 'Also: ', others)] : []];
 }
 
@@ -158,7 +158,7 @@ function rowsOf(status, hosts) {
 
 /** @type {(row: Row, reads: Duty[], sends: Duty[]) => Element} */
 function card(row, reads, sends) {
-  const duties = [['Reads', reads], ['Sends to', sends]].filter(([, some]) => some.length || row.level === 'good');
+  const duties = [['Sensors', reads], ['Channels', sends]].filter(([, some]) => some.length || row.level === 'good');
   return make('li', {class: 'card', 'data-host': row.id},
     make('h3', {}, plainLinkTo(row.id) ? link(row.id) : row.id, row.isSelf ? make('small', {}, ' this host') : null, ' ',
       make('span', {class: 'tag'}), ' ', retireButton(row)),

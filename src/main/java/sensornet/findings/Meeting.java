@@ -1,5 +1,6 @@
 package sensornet.findings;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,8 +12,8 @@ import sensornet.base.Internal;
  */
 @Internal
 public final class Meeting {
-    /** The start of the remedy if no other host was detected. Setup replaces this text, since it does not suit a host that just joined. */
-    public static final String ADD_ONE = "add one with peer setup --join";
+    /** The start of the advice if no other host was detected. Setup replaces this text, since it does not suit a host that just joined. */
+    public static final String ADD_ONE = "run peer setup --join on a second host";
     /** How long a symptom counts as recent. It spans several of a host's attempts to discover others. */
     private static final long RECENT_MS = 30_000;
 
@@ -53,6 +54,15 @@ public final class Meeting {
         return seen.containsKey(symptom) && now - seen.get(symptom).at < RECENT_MS;
     }
 
+    /** Like {@link #remedy}, whose text is fixed because it is logged, but shorter for a host that has detected no other host. */
+    public String advice(String address, String firewall, long now) {
+        if (Arrays.stream(Symptom.values()).anyMatch(symptom -> has(symptom, now))) {
+            return remedy(address, firewall, now);
+        }
+        String option = address.startsWith("127.") ? "set --bind to a network interface" : "give the other host --seed " + address;
+        return ADD_ONE + ". If the hosts do not connect, " + option + ", and " + firewall;
+    }
+
     /**
      * Returns advice on connecting this host to others. A host that receives nothing cannot distinguish dropped broadcasts from its own
      * firewall, so the advice names both. The other host can distinguish them, since a firewall still lets broadcasts out.
@@ -73,7 +83,7 @@ public final class Meeting {
         }
         String others = has(Symptom.GROUP, now)
                 ? "a host of another --group is heard. If it is yours, run peer setup --join on the newer one"
-                : ADD_ONE;
+                : "add one with peer setup --join";
         return others + (address.startsWith("127.") ? ". If others run, give --bind the interface that reaches them, and "
                 : ". No host of this group is heard. One in another subnet needs --seed " + address
                         + ", and so does one in the same subnet if the Wi-Fi drops broadcasts. Otherwise ")

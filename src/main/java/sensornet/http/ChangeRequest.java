@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import sensornet.base.Internal;
 import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
 
@@ -15,6 +16,7 @@ public final class ChangeRequest {
     public static final int MAX_BODY = 4 << 20;
     /** The maximum size of a JSON body, in bytes. Parsed JSON takes many times its size in memory. */
     private static final int MAX_JSON = 64 << 10;
+    private static final String UNNAMED_AUTHOR = "page at ";
     private static final int MAX_AUTHOR = 80;
 
     private final String author;
@@ -37,7 +39,7 @@ public final class ChangeRequest {
     private static String author(HttpExchange exchange, InetAddress client) throws ChangeRefused {
         String header = exchange.getRequestHeaders().getFirst(HttpText.AUTHOR);
         if (header == null || header.isBlank()) {
-            return "page at " + client.getHostAddress();
+            return UNNAMED_AUTHOR + client.getHostAddress();
         }
         try {
             String name = URLDecoder.decode(header, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();
@@ -45,6 +47,12 @@ public final class ChangeRequest {
         } catch (IllegalArgumentException e) {
             throw new ChangeRefused(400, "the header " + HttpText.AUTHOR + " is not correctly URL-encoded");
         }
+    }
+
+    /** Returns an {@link #author} for use in a sentence. The logbook keeps the short form, which scripts may match. */
+    @Internal
+    public static String describeAuthor(String author) {
+        return author.replaceFirst("^" + UNNAMED_AUTHOR, "a dashboard user at ");
     }
 
     /** Returns the sender's self-reported name. It is unverified: the token only proves the right to make changes. */

@@ -160,7 +160,8 @@ record Overview(Writer out, ReportPeriod period) {
 
         List<Change> changes = new ArrayList<>();
         imports.stream().filter(past -> past.undone().isEmpty())
-                .forEach(past -> changes.add(new Change(past.at(), names(past, sensors), "Import: " + past.summary(), past.by())));
+                .forEach(past -> changes.add(new Change(past.at(), names(past, sensors),
+                        past.summary().replaceFirst("^(import of )?", "Import: "), past.by())));
         for (NamedSensor sensor : sensors) {
             String name = isolated(sensor.name());
             for (SensorTimeline.PastNote past : sensor.life().everNoted()) {

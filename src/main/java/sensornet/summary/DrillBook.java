@@ -70,7 +70,7 @@ public record DrillBook(Logbook logbook, Supplier<List<Phone>> phones, BooleanSu
     public Decision set(String typed, long now) {
         DrillSchedule schedule = DrillSchedule.parse(typed);
         Plan plan = plan().filter(old -> old.schedule().equals(schedule)).orElse(new Plan(schedule, now));
-        String summary = "Set the drill to " + schedule.text();
+        String summary = "Set the drill to " + schedule.inWords();
         String next = "The next drill is on " + SummaryText.moment(next(plan, now), schedule.days().zone()) + ".";
         String warning = pauseReason().map(obstacle -> "\nWarning: drills are paused while " + obstacle + ".").orElse("");
         return new Decision(summary + ". " + next + warning, List.of(Edit.put(KIND, KEY,

@@ -3,6 +3,7 @@ package sensornet.summary;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.time.format.TextStyle;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,17 @@ public record DrillSchedule(SummarySchedule days, boolean isOnlyFirst) {
     /** Returns the canonical text, which is the same for equivalent schedules. */
     public String text() {
         return isOnlyFirst ? days.text().replaceFirst("weekly", "monthly") : days.text();
+    }
+
+    /** Describes the schedule, as in "every Monday at 12:00 (Europe/Berlin)". */
+    String inWords() {
+        String weekday = days.weekday().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+        String when = switch (days.frequency()) {
+            case DAILY -> "every day";
+            case WEEKLY -> isOnlyFirst ? "the first " + weekday + " of each month" : "every " + weekday;
+            case MONTHLY -> "the first day of each month";
+        };
+        return when + " at " + days.time() + " (" + days.zone().getId().replace("Etc/UTC", "UTC") + ")";
     }
 
     /** Returns a daily schedule with the same time of day, used to retry a postponed drill. */

@@ -167,6 +167,7 @@ class OneMeaningIT {
             assertEquals(4, ((Number) at(present, "temperature_c")).doubleValue(), published);
         }
         assertEquals(3, published.lines().filter(line -> line.contains("/readings/fridge")).count());
+        assertTrue(get("/report?from=" + now.minusSeconds(90) + "&to=" + now.minusSeconds(5)).contains("Import: 2 rows from"));
 
         run("import", "--undo", "last");
         assertTrue(get("/report?from=1h").contains("Imports that were undone"));

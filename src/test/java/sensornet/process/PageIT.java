@@ -152,13 +152,13 @@ class PageIT {
             browser.press("#hosts", "Retire");
             browser.press("dialog", "Retire");
             browser.awaitText("[data-host=pi1]", "retired Undo");
-            browser.awaitText("[data-host=pi2]", "leader.*Sends toOnly here: phone");
+            browser.awaitText("[data-host=pi2]", "leader.*ChannelsOnly here: phone");
             browser.awaitText("#events", " leads");
             browser.view("Alarms");
             removeTheFirstRule(browser);
             browser.await("no alarm", "!document.querySelector('.tile.alarm, #alarms li')");
             browser.press("#done", "Undo");
-            browser.awaitText("#rules", "freezer-1above -70 °C10 min");
+            browser.awaitText("#rules", "freezer-1above -70 °C20 min");
         }
     }
 

@@ -153,7 +153,7 @@ class SummaryFiguresTest {
                 record.run("alarm", "add", (isGap ? "Cellar above -15 for " : "Cellar silent for ") + delay + "m");
                 Await.until("the chart", () -> isGap != record.get("/history?sensor=probe&quantity=temperature_c&about=true")
                         .contains("\"gaps\":[]"));
-                assertTrue(record.run("alarm", "list").contains("Silence limit " + delay + " min: Cellar\n"));
+                assertTrue(record.run("alarm", "list").contains("(alarm after " + delay + " min without a reading): Cellar\n"));
                 assertEquals(isGap, lineOf("Cellar", record.run("summary", "show")).contains("gaps"));
             }
         }

@@ -138,8 +138,8 @@ class TwelveSensorsIT {
         awaitCounts(Map.of("#alarms details:not([open])", 3, "#health .main:not([hidden])", 1));
         browser.await("each is short", "[...document.querySelectorAll('#alarms li')].every(row => row.offsetHeight < 60)");
         browser.view("Hosts");
-        browser.awaitText("[data-host=lab1]", "missing for.*ReadsOnly here: Freezer 1, Freezer 2");
-        browser.awaitText("[data-host=lab2]", "ReadsOnly here: Freezer 8, Fridge 2 and Fridge 4Sends tontfy");
+        browser.awaitText("[data-host=lab1]", "missing for.*SensorsOnly here: Freezer 1, Freezer 2");
+        browser.awaitText("[data-host=lab2]", "SensorsOnly here: Freezer 8, Fridge 2 and Fridge 4Channelsntfy");
         browser.view("Charts");
         browser.awaitText("#h-history", "^Room 2.14$");
         awaitCounts(Map.of("#panels .legend li", 3));

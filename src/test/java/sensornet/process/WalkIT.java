@@ -215,7 +215,7 @@ class WalkIT extends WalkSite {
                         + etc(host).resolve("data") + "\n");
                 hosts.add(startHost(lan, host));
             }
-            awaitDoctor(lan, "One in another subnet needs --seed " + Lan.address(1) + ":4711");
+            awaitDoctor(lan, "give the other host --seed " + Lan.address(1) + ":4711");
             hosts.get(0).awaitLogged("One in another subnet needs --seed " + Lan.address(1) + ":4711");
 
             hosts.get(1).kill9();
@@ -223,7 +223,7 @@ class WalkIT extends WalkSite {
             lan.ip(2, "addr add " + Lan.address(2) + "/24 brd + dev $");
             lan.mute(2);
             startHost(lan, 2);
-            awaitDoctor(lan, "another host was heard, but takes no connection. If it is on, let each host's firewall");
+            awaitDoctor(lan, "another host was heard, but takes no connection. If it is on, open these firewall ports");
 
             lan.heal(2);
             awaitDoctor(lan, "another host answers, but the two do not have the same key");

@@ -55,8 +55,8 @@ final class AlarmTables {
             limits.forEach((id, seconds) -> sensors.computeIfAbsent(DurationText.rounded(((Number) seconds).longValue() * 1000),
                     ms -> new ArrayList<>()).add(name(id, board)));
         }
-        return sensors.entrySet().stream().map(each -> Table.printable("Silence limit " + Spans.words(each.getKey()) + ": "
-                + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
+        return sensors.entrySet().stream().map(each -> Table.printable("Silence limit (alarm after " + Spans.words(each.getKey())
+                + " without a reading): " + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
     }
 
     /** Returns the sensor's name from the response, or else its id. Older peers send no names. */

@@ -96,13 +96,9 @@ final class Prompter {
         if (asks) {
             say("\n" + heading);
             for (int i = 0; i < choices.size(); i++) {
-                sayChoice(i + 1, label.apply(choices.get(i)));
+                say(String.format(Locale.ROOT, "%3d  %s", i + 1, label.apply(choices.get(i))));
             }
         }
-    }
-
-    void sayChoice(int number, String label) {
-        say(String.format(Locale.ROOT, "%3d  %s", number, label));
     }
 
     static <T> T pick(String number, List<T> choices) {

@@ -69,7 +69,10 @@ public record NtfyTopic(URI address) {
         return address.getScheme() + "://" + address.getRawAuthority();
     }
 
-    /** Returns paragraphs on how to make a phone ring reliably at night. The terminal and the dashboard show them with the QR code. */
+    /**
+     * Returns paragraphs on how to make a phone ring reliably at night, which are shown with the QR code. The dashboard relies on their
+     * order: Android, iPhone, and then the user's own server, if there is one.
+     */
     public List<String> advice() {
         boolean isPublic = address.getRawAuthority().equals(PUBLIC_SERVER);
         return isPublic ? List.of(ANDROID, IPHONE) : List.of(ANDROID, IPHONE, OWN_SERVER);

@@ -124,7 +124,7 @@ class DoctorCommandTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
-            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(a random one: set --port)",
+            assertFindings(doctor("PEER_NOTIFY=siren=run:true,new=run:false"), "(random until you set --port)",
                     "no rule monitors a-freezer", "only a has channel siren", "all hosts are down", "channel new is in the options");
         }
     }

@@ -193,8 +193,7 @@ class SetupCommandTest {
         write("data/attic/journal", "");
         write("a/peer.env", env);
         String menu = String.join("|", setup("a", "\n").lines().toList());
-        assertTrue(menu.contains("attic is set up, in the group sensors.||Sensors|  1  Add a sensor|  2  Names and limits|"
-                + "  7  Remove a sensor| 10  Replace a probe||People|  3  Add a phone"), menu);
+        assertTrue(menu.contains("attic is set up, in the group sensors.|  1  Add a sensor|  2  Names and limits|  3  Add a phone"), menu);
         assertEquals(env, read("a/peer.env"));
         write("a/peer.env", env + "PEER_KEY_FILE=" + dir.resolve("a/group.key"));
         assertTrue(assertThrows(IOException.class, () -> setup("a", "", "--yes")).getMessage().contains("is missing"));
