@@ -2,7 +2,8 @@ import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {board} from '../../main/resources/page/alarms.js';
-import {maintenanceLines, snoozeFindings} from '../../main/resources/page/defrost.js';
+import {endWarning, maintenanceLines, snoozeFindings} from '../../main/resources/page/defrost.js';
+import {setKnownLimits} from '../../main/resources/page/probes.js';
 import {snoozeOf, untilText} from '../../main/resources/page/snoozes.js';
 
 const NOW = Date.parse('2026-03-01T03:40Z');
@@ -20,6 +21,16 @@ test('a sensor shows the snooze that lasts longest, by any of its ids or a patte
 test('it says what ends the snooze', () => {
   assert.equal(text(snooze('p1', '06:00')), 'until 06:00');
   assert.equal(text(snooze('p1', '06:00', {until_recovered: true})), 'until 06:00 at the latest');
+});
+
+test('ending maintenance warns of a warm or silent sensor, but not of one that is back in range', () => {
+  setKnownLimits([{sensor: 'p1', quantity: 'temperature_c', low: null, high: -15}]);
+  const warning = (state, value, more) => endWarning({...FREEZER, state, temperature_c: value, further: {}, derived: {}, ...more});
+  assert.match(warning('past_limit', 5), /still out of range/);
+  assert.match(warning('silent', -20), /not reporting/);
+  assert.match(warning('alarm', -20, {quiet_since: '2026-03-01T03:00Z'}), /not reporting/);
+  assert.equal(warning('alarm', -20), '');
+  assert.equal(warning('ok', 5), '', 'the limit is outside its scheduled hours');
 });
 
 const maintenance = name => snooze(name, '06:00', {name, until_recovered: true, by: 'Anna', comment: ''});

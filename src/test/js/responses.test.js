@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {splitResponse} from '../../main/resources/page/responses.js';
+import {splitResponse, withSummary} from '../../main/resources/page/responses.js';
 import {testResponse} from '../../main/resources/page/rules.js';
 
 test('warnings are taken from any line, and the first other line is the summary', () => {
@@ -26,4 +26,8 @@ test('each channel that a test message did not reach gets a warning', () => {
 test('a standby host that fails its check is named, and the test message still counts as sent', () => {
   const receipts = [{channel: 'a', status: 'sent', host: 'lab1'}, {channel: 'a', status: 'failed', host: 'lab2', problem: 'refused'}];
   assert.equal(testResponse(receipts), 'Sent a test message to a.\nWarning: host lab2 may be unable to take over sending to a (refused).');
+});
+
+test('a replaced summary keeps the details and warnings', () => {
+  assert.equal(withSummary('Snoozed a.\nMore.\nWarning: b', 'Started.'), 'Started.\nMore.\nWarning: b');
 });

@@ -1,11 +1,14 @@
 // The "Start maintenance" dialog, and the snooze texts for tiles and the banner. A maintenance window is a snooze that can end early.
 
 import {board, maintenanceWindows} from './alarms.js';
-import {act, commit, field, form, select} from './dialog.js';
+import {act, cautions, commit, field, form, learnMore, select} from './dialog.js';
 import {button, make, names, refill} from './dom.js';
-import {canonical} from './sensors.js';
+import {sideOf} from './glance.js';
+import {limitsOf} from './probes.js';
+import {canonical, everySensor} from './sensors.js';
 import {now} from './server.js';
 import {snoozeOf, untilText} from './snoozes.js';
+import {rawValuesOf} from './units.js';
 
 const DURATIONS = [['2h', '2 hours'], ['4h', '4 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['2d', '2 days'], ['7d', '1 week']];
 /** The banner lists at most this many sensors in maintenance one by one. */
@@ -38,16 +41,41 @@ export function snoozeFindings() {
       text: `${snooze.name} is snoozed ${untilText(snooze, now())}`, remedy: ''}));
 }
 
+/** @type {(sensor: string, name: string) => [string, object, null, string]} Returns the arguments of `commit` that end a maintenance. */
+const endRequest = (sensor, name) => ['alarms/snooze', {sensor, for: '0'}, null, `Ended maintenance for ${name}.`];
+
+/** @type {(sensor: Sensor | undefined) => string} Returns why the maintenance should not end yet, or '' if it can end. */
+export function endWarning(sensor) {
+  if (!['alarm', 'past_limit', 'silent'].includes(sensor?.state)) return '';
+  const isOutOfRange = rawValuesOf(sensor)
+    .some(([quantity, value]) => limitsOf(sensor).some(limit => limit.quantity === quantity && sideOf(limit, value)));
+  if (isOutOfRange) {
+    return `${sensor.name} is still out of range, so ending maintenance now raises an alarm. Wait until the value is back in range.`;
+  }
+  const isSilent = sensor.state === 'silent' || sensor.quiet_since;
+  return isSilent ? `${sensor.name} is not reporting, so ending maintenance now may raise an alarm.` : '';
+}
+
+/** @param {Snooze} snooze */
+async function endMaintenance({sensor, name}) {
+  /** @type {Sensor[]} The Alarms view also lists sensors whose tiles are not loaded. */
+  const all = await everySensor();
+  const about = endWarning(all.find(one => one.ids.includes(sensor))), request = endRequest(sensor, name);
+  if (about) form({title: 'End maintenance?', about, action: 'End anyway', send: () => commit(...request)});
+  else await act('End maintenance', ...request);
+}
+
 /** @type {(snooze: Snooze, attributes?: object) => HTMLElement} */
-export function endButton({sensor, until_recovered: isMaintenance}, attributes) {
-  const label = (isMaintenance ? 'End maintenance' : 'End snooze') + (sensor.includes('*') ? ' for ' + sensor : '');
+export function endButton(snooze, attributes) {
+  if (snooze.until_recovered) return button('End maintenance', () => endMaintenance(snooze), attributes);
+  const {sensor} = snooze, label = 'End snooze' + (sensor.includes('*') ? ' for ' + sensor : '');
   return button(label, () => act(label, 'alarms/snooze', {sensor, for: '0'}), attributes);
 }
 
 /** @type {(line: HTMLElement, sensor: Sensor | undefined) => void} Empties `line` if the sensor is not snoozed. */
 export function showSnooze(line, sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes), text = snooze ? snoozeText(snooze) + '. ' : '';
-  refill(line, text + snooze?.sensor, () => snooze ? [text, endButton(snooze, {class: 'link'})] : []);
+  refill(line, text + snooze?.sensor + snooze?.name, () => snooze ? [text, endButton(snooze, {class: 'link'})] : []);
 }
 
 /** @param {Sensor} sensor */
@@ -57,16 +85,17 @@ export function defrost({name, id}) {
   maxDuration.required = true;
   /** @param {{comment: string, length: string}} values */
   const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
-    ['alarms/snooze', {sensor: name, for: '0'}]);
+    endRequest(name, name), `Started maintenance for ${name}, for at most ${maxDuration.selectedOptions[0].text}.`);
   form({title: 'Start maintenance: ' + name, action: 'Start', needsName: true, send,
-    about: 'This sensor sends no alarms during a defrost or service. Monitoring resumes once the value has gone out of range and '
-      + 'recovered, or has gone from too high to too low (or the reverse). Any problem that remains after maintenance raises an alarm.',
-    fields: [field('Reason', reason, 'The report shows the reason and your name.'),
-      field('Maximum duration', maxDuration,
-        'A sensor that never leaves its range stays unmonitored for this long, unless you tap “End maintenance” on its tile.'),
-      make('p', {class: 'caution'}, 'Tap “End maintenance” on the tile when you have finished. Otherwise, if the work was brief, '
-        + 'monitoring resumes only once the value has been in range for two hours, and opening the door restarts the timer. '
-      + 'A thaw at night could then go unnoticed.'),
-      make('p', {}, 'Start just before the work, and leave the host running: switching it off raises an alarm. '
-        + 'For an incubator’s heat cycle, use “Snooze” instead.')]});
+    about: 'This sensor sends no alarms during a defrost or service.',
+    fields: [field('Reason', reason), field('Maximum duration', maxDuration),
+      cautions('Tap “End maintenance” when the work is done and the value is back in range.',
+        'Leave the host running, or you get an alarm.', 'For an incubator’s heat cycle, use “Snooze”.'),
+      learnMore('Start just before the work. The report shows the reason and your name.',
+        'Monitoring resumes by itself once the value has gone out of range and recovered, or has gone from too high to too low. '
+        + 'Any problem that remains after maintenance raises an alarm.',
+        'After brief work, monitoring resumes only once the value has been in range for two hours, and opening the door restarts '
+        + 'the timer. A thaw at night could then go unnoticed.',
+        'A sensor that never leaves its range stays unmonitored for the maximum duration, '
+        + 'unless you tap “End maintenance” on its tile.')]});
 }

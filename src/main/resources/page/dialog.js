@@ -2,7 +2,7 @@
 
 import {mayChange, recall, remember, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
-import {showResponse, showWarning} from './responses.js';
+import {showResponse, showWarning, withSummary} from './responses.js';
 import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
 
@@ -16,6 +16,9 @@ export const select = (name, options, chosen) =>
 
 /** Creates a warning that stays visible, because it prevents a missed or false alarm. It is hidden while its text is empty. */
 export const caution = text => make('p', {class: 'caution', role: 'status'}, text || null);
+
+/** Creates a list of such warnings, each one short line. Empty ones are skipped. */
+export const cautions = (...lines) => make('ul', {class: 'caution'}, ...lines.filter(line => line).map(line => make('li', {}, line)));
 
 /** Folds the explanations that a user does not need to fill in a dialog. Each argument is a paragraph; empty ones are skipped. */
 export const learnMore = (...paragraphs) => make('details', {class: 'learn'}, make('summary', {}, 'Learn more'),
@@ -77,10 +80,14 @@ export function form({title, about, fields = [], action, send, isChange = true, 
   const box = make('form', {}, about ? make('p', {class: 'about'}, about) : null, locked, ...fields,
     isChange ? field(needsName ? 'Your name' : 'Your name, for the logbook (optional)', author) : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
   locked.hidden = !isLocked();
+  function showProblem(text) {
+    say(problem, text);
+    problem.scrollIntoView({block: 'nearest'}); // On a small screen, the buttons stay visible while the form scrolls.
+  }
   box.addEventListener('submit', async event => {
     event.preventDefault();
     const values = Object.fromEntries(new FormData(box));
-    if (isLocked() && !unlock(values.token)) return say(problem, 'That is not the link that allows changes. The right one has “change=” in it.');
+    if (isLocked() && !unlock(values.token)) return showProblem('That is not the link that allows changes. The right one has “change=” in it.');
     remember('author', author.value.trim());
     submit.disabled = true;
     say(problem, '');
@@ -89,7 +96,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
       if (box.isConnected) close();
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      if (box.isConnected && $('dialog').open) say(problem, error.message);
+      if (box.isConnected && $('dialog').open) showProblem(error.message);
       else showWarning(error.message);
     } finally {
       submit.disabled = false;
@@ -101,13 +108,17 @@ export function form({title, about, fields = [], action, send, isChange = true, 
   box.querySelector(isLocked() ? 'input' : '.locked ~ * :is(input, select, textarea, .main)').focus();
 }
 
-/** Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that. */
-export async function commit(path, body, undo) {
-  done((await tell(path, body)).text, undo);
+/**
+ * Sends a change and says what was done. With `undo`, the path and body of the opposite change, it offers that.
+ * A `summary` replaces the first line of the peer's response.
+ */
+export async function commit(path, body, undo, summary) {
+  const {text} = await tell(path, body);
+  done(summary ? withSummary(text, summary) : text, undo);
 }
 
 /** A change that needs no question. Only a browser without the token gets a dialog. */
-export const act = (title, path, body, undo) => perform(title, () => commit(path, body, undo));
+export const act = (title, path, body, undo, summary) => perform(title, () => commit(path, body, undo, summary));
 
 /** Like `act`, for a change that the function `send` makes. */
 export async function perform(title, send) {

@@ -18,14 +18,32 @@ export function splitResponse(text) {
   return {warnings: lines.filter(line => line.startsWith(WARNING)), summary, details};
 }
 
+/** @type {(text: string, summary: string) => string} Replaces a response's summary, and keeps its details and warnings. */
+export function withSummary(text, summary) {
+  const {warnings, details} = splitResponse(text);
+  return [summary, ...details, ...warnings].join('\n');
+}
+
 /** @type {(lines: string[]) => HTMLElement[]} */
 const paragraphs = lines => lines.map(line => make('p', {}, line.replaceAll(' °', '\u00a0°')));
 
-/** @type {(message: Element, label: string, lines: string[]) => void} */
-function addDetails(message, label, lines) {
+/** @type {(message: Element, lines: string[]) => void} */
+function addDetails(message, lines) {
   if (!lines.length) return;
-  if (!message.querySelector('details')) message.firstElementChild.append(make('details', {}, make('summary', {}, label)));
+  if (!message.querySelector('details')) message.firstElementChild.append(make('details', {}, make('summary', {}, 'Details')));
   message.querySelector('details').append(...paragraphs(lines));
+}
+
+/**
+ * Names the change that caused a warning. Otherwise the warning would seem to be about the next confirmation below it.
+ *
+ * @type {(warning: Element, summary: string, details: string[]) => void}
+ */
+function addOrigin(warning, summary, details) {
+  const [origin] = paragraphs([summary]);
+  origin.prepend(make('b', {}, 'About an earlier change: '));
+  warning.firstElementChild.prepend(origin);
+  addDetails(warning, details);
 }
 
 /** @type {(text: string) => Element} Shows a warning or an error. A repeated message moves to the top instead of appearing twice. */
@@ -34,7 +52,7 @@ export function showWarning(text) {
   const message = [...$('done').children].find(one => one.getAttribute('data-text') === text)
     ?? make('div', {class: 'warning', 'data-text': text}, make('div', {}, ...paragraphs(text.split('\n'))),
       button('×', () => message.remove(), {'aria-label': 'Dismiss the warning'}));
-  message.querySelector('summary')?.replaceChildren('Also from an earlier change');
+  message.querySelectorAll('b').forEach(label => label.replaceChildren('Also about an earlier change: '));
   $('done').prepend(message);
   $('done').scrollTop = 0;
   return message;
@@ -59,7 +77,7 @@ export function showResponse(text, undo) {
   }, CONFIRMATION_MS);
   function close() {
     clearInterval(timer);
-    if (warning && message.isConnected) addDetails(warning, 'From an earlier change', [summary, ...details]);
+    if (warning && message.isConnected) addOrigin(warning, summary, details);
     message.remove();
   }
   function undoChange() {
@@ -67,7 +85,7 @@ export function showResponse(text, undo) {
     if (!earlier.includes(warning)) warning?.remove();
     undo();
   }
-  addDetails(message, 'Details', details);
+  addDetails(message, details);
   $('done').append(message);
   closeConfirmation = close;
 }

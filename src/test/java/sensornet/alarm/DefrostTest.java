@@ -34,6 +34,17 @@ class DefrostTest extends DefrostScenario {
         hears("phone: raised", "siren: raised");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4})
+    void endingMaintenanceJustAfterTheValueIsBackInRangeSendsNothing(int minutes) throws RuleException {
+        defrost("freezer", "24h");
+        reads(15, 3 * HOUR);
+        reads(-20, minutes * MINUTE + 30_000);
+        g.ask((desk, now) -> desk.snooze("freezer", "0", now));
+        g.run(HOUR);
+        hears();
+    }
+
     @Test
     void anOpenDoorDoesNotEndItAtOnceAndItsTimeEndsQuietly() throws RuleException {
         defrost("freezer", "2h");

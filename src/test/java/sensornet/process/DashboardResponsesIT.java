@@ -28,7 +28,7 @@ class DashboardResponsesIT {
             setLimit("f1", "15");
             browser.awaitText("#done .warning:first-child", "^Warning: .*-15 °C");
             setLimit("f2", "-15");
-            browser.awaitText("#done .warning details", "^From an earlier changeAlarm when f1");
+            browser.awaitText("#done .warning > div > p", "^About an earlier change: Alarm when f1 is above 15 °C");
             browser.awaitText("#done .confirmation details:not([open])", "temperature of f2");
             takePictures("responses");
             assertEquals(true, browser.evaluate("document.getElementById('done').offsetHeight < innerHeight / 4"));

@@ -205,7 +205,7 @@ class DefrostIT {
         browser.fill("comment", "yearly defrost");
         browser.fill("author", "Anna");
         browser.await("no length is preselected", "document.querySelector('dialog [name=length]').validity.valueMissing");
-        browser.awaitText("dialog .caution", "Tap “End maintenance” on the tile when you have finished.* opening the door");
+        browser.awaitText("dialog .caution", "Tap “End maintenance” when the work is done and the value is back in range");
         browser.awaitText("dialog", "heat cycle, use “Snooze”");
         look(browser, "dialog");
         browser.fill("length", "8h");
