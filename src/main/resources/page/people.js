@@ -1,7 +1,7 @@
 // The dialogs that add, edit and remove a recipient. Few visits need them, so the dashboard loads this module on demand.
 
 import {mayChange} from './access.js';
-import {commit, field, form, inform, menu, select} from './dialog.js';
+import {caution, cautions, commit, field, form, inform, learnMore, menu, select} from './dialog.js';
 import {button, make, say} from './dom.js';
 import {delayText} from './limitfields.js';
 import {splitResponse} from './responses.js';
@@ -15,8 +15,8 @@ import {invitation, qrCode} from './settings.js';
 const DEFAULT_DELAY = '30m';
 const POLL_MS = 1_000;
 const NO_ANSWER = 'this host did not answer';
-const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and each recipient’s copy counts as one message. '
-  + 'If two people are notified immediately, one power failure can use up this quota.';
+const QUOTA_WARNING = 'With two people notified immediately, one power failure can use up ntfy.sh’s daily quota.';
+const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and each recipient’s copy counts as one message.';
 
 /** @type {() => Promise<Group>} */
 const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
@@ -24,8 +24,8 @@ const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [
 /** @type {(value: string, group: Group) => Element[]} */
 function delayFields(value, group) {
   const input = make('input', {name: 'after', value, required: true, autocomplete: 'off', autocapitalize: 'off'});
-  const hint = 'This person is notified only if an alarm is still unacknowledged after this delay. Enter “now” for no delay.';
-  return [field('Delay', input, hint), ...group.public_server ? [make('small', {}, QUOTA_NOTE)] : []];
+  const hint = 'Notified only if an alarm stays unacknowledged this long. Enter “now” for no delay.';
+  return [field('Delay', input, hint), ...group.public_server ? [caution(QUOTA_WARNING), learnMore(QUOTA_NOTE)] : []];
 }
 
 /**
@@ -58,7 +58,7 @@ function topicToCopy(topic) {
     // Plain HTTP has no navigator.clipboard. If execCommand fails too, the topic stays selected so that the user can copy it.
     if (document.execCommand('copy')) say(copyButton, 'Copied');
   });
-  return make('p', {class: 'copy'}, shown, copyButton);
+  return make('span', {class: 'copy'}, shown, copyButton);
 }
 
 /** @type {(title: string, ...content: Element[]) => Element} */
@@ -73,21 +73,40 @@ async function awaitTap(name, tick, isNew) {
   /** @type {string | null | undefined} The person's last confirmation before the dialog opened; undefined until it is fetched. */
   let before = isNew ? null : undefined;
   do {
-    await attempt(async () => {
-      const answered = (await ask('people')).people.find((/** @type {{name: string}} */ one) => one.name === name)?.answered ?? null;
+    const response = await ask('people').catch(() => {}); // After a network error, the next poll tries again.
+    if (response) {
+      const answered = response.people.find((/** @type {{name: string}} */ one) => one.name === name)?.answered ?? null;
       if (before === undefined) before = answered;
       tick.classList.toggle('good', answered !== before);
-    });
+    }
     if (tick.classList.contains('good')) return say(tick, `✓ ${name} has confirmed the test.`);
     await new Promise(resolve => { setTimeout(resolve, POLL_MS); });
   } while (tick.closest('dialog[open]'));
+}
+
+/** @type {(code: Code) => {label: string, subscribe: Element, warnings: string[], more: (string | Element)[]}[]} */
+function phoneGuides({topic, server, advice: [android, iPhone, ownServer], link, rows}) {
+  const reachable = ownServer && 'The phone must reach your ntfy server from home too.';
+  return [{
+    label: 'Android',
+    subscribe: step('Install the ntfy app, and scan', qrCode(rows), make('a', {href: link}, 'Or subscribe on this phone')),
+    warnings: ['Turn on “Instant delivery” for the topic, and let ntfy override Do Not Disturb.', reachable],
+    more: [android, `To subscribe without the code, enter this topic on ${server}:`, topicToCopy(topic)]
+  }, {
+    label: 'iPhone',
+    subscribe: step('Install the ntfy app, and subscribe', make('p', {}, `Enter this topic on ${server}:`), topicToCopy(topic)),
+    warnings: ['A muted iPhone stays silent, and a push can be lost. Add a second channel.', reachable,
+      ownServer && 'Your server needs upstream-base-url.'],
+    more: [iPhone]
+  }];
 }
 
 /**
  * @param {Code} code
  * @param {boolean} isNew whether the topic is new; it is then tested immediately, so that the owner sees if the server rejects it
  */
-function instructions({name, text, topic, server, advice, link, rows}, isNew) {
+function instructions(code, isNew) {
+  const {name} = code, response = splitResponse(code.text);
   const outcome = make('p', {class: 'lines outcome'});
   const ringButton = button('Ring the phone', ring, {class: 'main'});
   async function ring() {
@@ -99,14 +118,21 @@ function instructions({name, text, topic, server, advice, link, rows}, isNew) {
     ringButton.disabled = false;
   }
   if (isNew) ring();
-  const scan = make('p', {}, 'Install the ntfy app. On Android, scan this code or ', make('a', {href: link}, 'open it'),
-    `. On an iPhone, subscribe in the app to this topic on ${server}.`);
   const tick = make('p', {class: 'tick'}, 'Waiting for confirmation from the phone …');
   awaitTap(name, tick, isNew);
-  const steps = make('ol', {class: 'guide'}, step('Scan', qrCode(rows), scan, topicToCopy(topic)), step('Ring', ringButton, outcome),
-    step('Tap “I hear it” in the message', tick));
-  return [steps, ...advice.map(paragraph => make('p', {}, paragraph)),
-    make('small', {class: 'lines'}, text)];
+  const phones = phoneGuides(code), guide = make('div', {class: 'stack'});
+  const choices = phones.map((phone, i) => button(phone.label, () => choose(i)));
+  /** @param {number} index */
+  function choose(index) {
+    const {subscribe, warnings, more} = phones[index];
+    choices.forEach((choice, i) => choice.setAttribute('aria-pressed', i === index));
+    guide.replaceChildren(
+      make('ol', {class: 'guide'}, subscribe, step('Ring, and tap “I hear it”', ringButton, outcome, tick)),
+      cautions(...warnings, `${name} does not get “The site is dark” when all hosts are down.`, ...response.warnings),
+      learnMore(...more, response.summary, ...response.details));
+  }
+  choose(0);
+  return [make('div', {'class': 'group phones', 'role': 'group', 'aria-label': 'Type of phone'}, ...choices), guide];
 }
 
 export async function add() {

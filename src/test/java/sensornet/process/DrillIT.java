@@ -110,6 +110,9 @@ class DrillIT {
         browser.awaitText("dialog .outcome", "^A test message was sent");
         browser.awaitText("dialog .tick", "^Waiting");
         picture("add");
+        browser.evaluate("{ const real = fetch; window.fetch = (url, options) => { if (url !== 'people') return real(url, options);"
+                + " window.fetch = real; window.hasFailed = true; return Promise.reject(new TypeError('offline')); }; }");
+        browser.await("one poll meets a network error", "window.hasFailed");
         String topic = topicIn(ask("person", "show", name));
         ntfy.tap(ntfy.poll(topic, "").get(0), HEARD);
         browser.awaitText("dialog .tick", "^✓");

@@ -94,7 +94,9 @@ class PeopleIT {
     }
 
     private void copyForAnIphone(String topic) throws IOException {
-        browser.awaitText("dialog", "Keep alerting[^]*iPhone stays silent[^]*Pushover");
+        browser.awaitText("dialog", "Keep alerting");
+        browser.press("dialog", "iPhone");
+        browser.awaitText("dialog", "iPhone stays silent[^]*Pushover");
         browser.evaluate("delete Navigator.prototype.clipboard"); // as over plain HTTP, on any address but loopback
         browser.evaluate("addEventListener('copy', () => window.copied = String(getSelection()))");
         browser.tap("dialog .copy button");
