@@ -11,7 +11,7 @@ const DEFROST_WARNING = 'A real thaw is reported 70 minutes later, and a failed 
 
 /** @type {Record<string, {label: string, low?: number, high: number, delay: number}>} The limits are in °C. */
 const APPLIANCES = {
-  fridge: {label: 'Fridge', low: 2, high: 8, delay: DEFAULT_DELAY},
+  fridge: {label: 'Fridge', low: 2, high: 8, delay: 1800},
   freezer: {label: 'Freezer', high: -15, delay: DEFAULT_DELAY},
   defrosting: {label: 'Self-defrosting freezer (no-frost)', high: -15, delay: DEFROST_DELAY},
   ultralow: {label: 'Ultra-low freezer', high: -70, delay: DEFAULT_DELAY}
@@ -53,12 +53,12 @@ export function limitFields(initialUnit, initial = {low: '', high: '', delay: ''
   const showWarning = () => say(warning, !presets.hidden && Number(delay.value) === DEFROST_DELAY ? DEFROST_WARNING : '');
   /** @type {(newUnit: string, hasLimits: boolean) => void} A rule without limits, such as "silent", shows only the delay. */
   function show(newUnit, hasLimits) {
+    if (newUnit !== unit) appliance.value = ''; // Its limits were filled in for the old unit.
     unit = newUnit;
     say(low.previousSibling, 'Below' + (unit && ', ' + unit));
     say(high.previousSibling, 'Above' + (unit && ', ' + unit));
     low.parentElement.hidden = high.parentElement.hidden = !hasLimits;
     presets.hidden = !hasLimits || !['°C', '°F'].includes(unit);
-    if (presets.hidden) appliance.value = '';
     showWarning();
   }
   appliance.addEventListener('input', () => {

@@ -47,8 +47,6 @@ export function cautionFor(known, edited, {sensor, quantity}) {
 
 /** @type {typeof cautionFor} Returns the warning for changing a pattern rule for only one of its sensors. */
 export function cautionForOne(known, pattern, {sensor, quantity}) {
-  const effect = `If you tighten the limit, a rule is added for ${sensor}. If you widen the limit, lengthen the delay or change the `
-    + `quantity, the rule for ${pattern.name} is split into one rule per existing sensor, `
-    + 'so future sensors will no longer be covered.';
+  const effect = `Unless you only tighten the limit, future sensors will no longer be covered by ${pattern.name}.`;
   return `${effect} ${rulesWarning(known, pattern, sensor, quantity)}`.trim();
 }

@@ -1,7 +1,7 @@
 // The dialog that adds or edits a rule. Its fields generate the rule's text, which the user can edit for options that have no field.
 
 import {board} from './alarms.js';
-import {commit, field, form, menu, select} from './dialog.js';
+import {commit, field, form, learnMore, menu, select} from './dialog.js';
 import {button, make, names, say} from './dom.js';
 import {alternativesOf, fieldOption, isTemperatureInDoubt, onlyCandidateOf, scaleOf, TEMPERATURE, withValues} from './fields.js';
 import {wordsOf} from './kinds.js';
@@ -31,6 +31,8 @@ const SCOPE = 'scope';
 /** The value of a quantity option such as "Temperatures", which stands for several fields. The user must then choose one field. */
 const SEVERAL = '*';
 const NO_LIMIT = 'Enter a limit under “Below” or “Above”.', NO_FIELD = 'Choose the value to monitor.';
+const SPLIT_NOTE = 'If you tighten the limit of only one sensor, a rule is added for it. If you widen its limit, lengthen its delay or '
+  + 'change its quantity, the shared rule is split into one rule per existing sensor.';
 /** The labels for 0 and 1 of the generic states, which a rule such as "Mains off" uses without naming a column. */
 const STATES = new Map([['open', ['Closed', 'Open']], ['wet', ['Dry', 'Wet']], ['on', ['Off', 'On']]]);
 
@@ -319,7 +321,8 @@ export async function editRule(rule, title = 'Edit the rule', sensor) {
     else await commit('alarms/edit', edit);
   }
   const removal = scope?.length > 1 ? 'Remove the rule for all its sensors …' : 'Remove the rule …';
-  form({title, about, action: 'Save', send, fields: [...fields, button(removal, () => removeRule(rule), {class: 'link'})]});
+  form({title, about, action: 'Save', send,
+    fields: [...fields, scope?.length > 1 ? learnMore(SPLIT_NOTE) : null, button(removal, () => removeRule(rule), {class: 'link'})]});
 }
 
 /**

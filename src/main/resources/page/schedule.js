@@ -25,5 +25,5 @@ export function scheduleText(schedule) {
 }
 
 /** @type {(periods: string[][], period: string, time: string) => Element} Creates the form fields `period` and `time`. */
-export const scheduleFields = (periods, period, time) => make('div', {class: 'row'}, field('When', select('period', periods, period)),
+export const scheduleFields = (periods, period, time) => make('div', {class: 'stack'}, field('When', select('period', periods, period)),
   field('At', make('input', {name: 'time', type: 'time', required: true, value: time})));

@@ -112,8 +112,10 @@ class BluetoothIT {
             browser.tap(ours + " .offer .main");
             browser.fill("name", "Freezer 1");
             browser.fill("place", "Cellar");
-            browser.fill("high", "-15");
+            browser.fill("appliance", "defrosting");
+            browser.await("the dialog fits", "(box => box.scrollHeight === box.clientHeight)(document.querySelector('dialog'))");
             browser.screenshot(Path.of("target/screenshots/thermometer-form.png"));
+            browser.fill("appliance", "freezer");
             browser.press("dialog", "Save");
             browser.awaitText(ours, "^Freezer 1.*Limit ≤ -15 °C");
             browser.awaitText(".place", "Cellar");

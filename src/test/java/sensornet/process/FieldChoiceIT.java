@@ -126,7 +126,7 @@ class FieldChoiceIT {
         browser.press("#sensor-facts", "Change the limit");
         browser.awaitText("dialog[open] .fields", "Probe40.0 °F");
         browser.tap("dialog .fields [value=probe_f]");
-        browser.awaitText("dialog", "a different unit, so enter its limits again.Below, °F");
+        browser.awaitText("dialog", "a different unit, so enter its limits again.*Below, °F");
         assertEquals("", browser.evaluate("document.querySelector('dialog [name=high]').value"));
         pictures("other-unit");
     }
