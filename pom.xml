@@ -7,7 +7,7 @@
   <version>0.12.0</version>
   <packaging>jar</packaging>
   <name>Sensornet</name>
-  <description>The distributed sensor log without a server.</description>
+  <description>The distributed sensor system without a server.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -194,7 +194,7 @@ public final class PeerCommand {
     public static CommandSpec spec() {
         CommandSpec spec = RawOptions.spec();
         spec.usageMessage().width(110).sortOptions(false).abbreviateSynopsis(true)
-                .header("Runs one peer of a distributed sensor log until Ctrl-C or SIGTERM.", "",
+                .header("Runs one peer of a distributed sensor system until Ctrl-C or SIGTERM.", "",
                         "  java -jar target/peer.jar --peer-id attic",
                         "      records mock readings; start more peers in other terminals, and they form one group",
                         "  java -jar target/peer.jar --peer-id cellar --sensor stdin < readings.csv",

@@ -38,7 +38,7 @@ public final class ManCommand implements Subcommand {
     static String page() {
         StringBuilder roff = new StringBuilder(".TH PEER 1 \"\" \"").append(escaped(PeerCommand.version())).append("\" \"\"\n");
         CommandSpec root = PeerCommand.spec();
-        roff.append(".SH NAME\npeer \\- a distributed sensor log without a server\n.SH SYNOPSIS\n.B peer\n[options]\n");
+        roff.append(".SH NAME\npeer \\- a distributed sensor system without a server\n.SH SYNOPSIS\n.B peer\n[options]\n");
         for (CommandSpec sub : Subcommands.specs()) {
             roff.append(".br\n.B peer ").append(escaped(sub.name())).append("\n[options]\n");
         }
