@@ -3,6 +3,7 @@ package sensornet.cli;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
@@ -39,7 +40,10 @@ public final class Subcommands {
      * @throws UsageException there is none
      */
     static Subcommand named(String name) throws UsageException {
-        for (Subcommand command : ALL) {
+        // Building the options of all commands takes up to a quarter of a command's time, so try the class with that name first.
+        List<Subcommand> likelyFirst = new ArrayList<>(ALL);
+        likelyFirst.sort(Comparator.comparing(command -> !command.getClass().getSimpleName().equalsIgnoreCase(name + "Command")));
+        for (Subcommand command : likelyFirst) {
             if (command.spec().name().equals(name)) {
                 return command;
             }
