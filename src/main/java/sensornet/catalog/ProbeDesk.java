@@ -82,7 +82,9 @@ public final class ProbeDesk {
 
     /** Undoes {@link #add} or {@link #replace}. A probe that belongs to no sensor afterwards is offered as new again. */
     public Decision takeBack() {
-        if (use.state() != ProbeState.ADDED || (use.replaces().isEmpty() && !isAnonymous(use.id()))) {
+        // A rule for * monitors a probe as soon as it is added, so being monitored does not show that the owner has used it.
+        boolean wasNew = isUnnamed(use.id()) && use.before() != ProbeState.ADDED;
+        if (use.state() != ProbeState.ADDED || (use.replaces().isEmpty() && !wasNew)) {
             return remove();
         }
         String summary = removed();
@@ -94,7 +96,9 @@ public final class ProbeDesk {
         edits.addAll(names.removeName(use.id()).edits());
         // Hide the id, or its few readings would stay on the dashboard as a silent sensor.
         edits.addAll(new CatalogDesk(Catalog.EMPTY, Set.of(use.id())).hide(use.id(), false).edits());
-        return new Decision(summary + noLongerRead(use.id()), edits);
+        // The alarm engine does not reopen a silence alarm that the replacement has ended.
+        String effect = use.replaces().isEmpty() ? "" : " Repair or replace its earlier probe, whose silence may raise no new alarm.";
+        return new Decision(summary + noLongerRead(use.id(), effect), edits);
     }
 
     public Decision remove() {
@@ -148,7 +152,11 @@ public final class ProbeDesk {
 
     /** Returns whether the id was made up for this probe, and the owner has done nothing with it since. */
     private boolean isAnonymous(String id) {
-        return id.contains(serial) && !catalog.names().containsKey(id) && !isMonitored.test(id) && !catalog.isRetired(id);
+        return isUnnamed(id) && !isMonitored.test(id);
+    }
+
+    private boolean isUnnamed(String id) {
+        return id.contains(serial) && !catalog.names().containsKey(id) && !catalog.isRetired(id);
     }
 
     /** Returns the edit that shows an id again after {@link #takeBack} has hidden it. */
@@ -163,9 +171,12 @@ public final class ProbeDesk {
     }
 
     /** Returns the warning that guarantee A10 requires. {@code Coverage} compares only rules, and so does not notice this loss. */
+    private String noLongerRead(String id, String effect) {
+        return isMonitored.test(id) ? "\nWarning: this probe no longer measures " + catalog.name(id) + "." + effect : "";
+    }
+
     private String noLongerRead(String id) {
-        return !isMonitored.test(id) ? "" : "\nWarning: this probe no longer measures " + catalog.name(id)
-                + ". Its rules stay, and will raise a silence alarm unless you add a probe or retire the sensor.";
+        return noLongerRead(id, " Its rules stay, and will raise a silence alarm unless you add a probe or retire the sensor.");
     }
 
     /** Returns advice if the id's last host runs a release that reports a leftover option as a problem. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import sensornet.alarm.Pairing;
 import sensornet.base.Internal;
 import sensornet.internal.choice.ConnectedProbes;
 import sensornet.internal.choice.ProbeClaim;
@@ -30,7 +31,7 @@ public final class ProbeOffers {
     final Catalog catalog;
     final ProbeIds claims;
     final List<String> hosts;
-    final Map<String, SensorTable.Last> newest = new HashMap<>();
+    private final Map<String, SensorTable.Last> newest = new HashMap<>();
     private final SensorProbes ofSensor;
     private final Instant now;
 
@@ -71,11 +72,25 @@ public final class ProbeOffers {
         return List.copyOf(byId.values());
     }
 
+    /** A removed probe's sensor stays in service, because the owner may remove a broken probe before she has a new one. */
     private boolean isInService(String id) {
-        ProbeState state = useOf(id).map(ProbeUse::state).orElse(ProbeState.NONE);
-        // The successor is missing if two hosts have given one new probe to two sensors at once.
-        boolean hasSuccessor = (state == ProbeState.REPLACED && catalog.ids(id).size() > 1) || isOutlived(id);
-        return state != ProbeState.REMOVED && !hasSuccessor && !catalog.isHidden(id);
+        if (catalog.isHidden(id)) {
+            return false;
+        }
+        if (isReplaced(id)) {
+            // The successor is missing if two hosts have given one new probe to two sensors at once.
+            return catalog.ids(id).size() == 1;
+        }
+        return !isOutlived(id) || pairStillHasReplacedProbe(id);
+    }
+
+    /** If both probes of a pair are silent, the alarm engine may drop the one that the owner has not replaced yet. */
+    private boolean pairStillHasReplacedProbe(String id) {
+        return catalog.ids(id).stream().anyMatch(other -> isReplaced(other) && Pairing.of(logbook, other).isMember());
+    }
+
+    private boolean isReplaced(String id) {
+        return useOf(id).filter(use -> use.state() == ProbeState.REPLACED).isPresent();
     }
 
     /** Returns the entry of the probe that has this sensor id, if a probe still has it. */

@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.internal.choice.ConnectedProbes;
 import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.choice.OwnProbes;
+import sensornet.internal.choice.ProbeClaim;
 import sensornet.internal.choice.ProbeState;
 import sensornet.internal.choice.ProbeUse;
+import sensornet.internal.choice.SensorOrigins;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -141,6 +143,38 @@ class ProbeDeskTest {
         apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
         assertEquals(List.of(ProbeState.REPLACED), offered());
         assertEquals(List.of(), offers().replaceable());
+    }
+
+    @Test
+    void sensorWhoseBrokenProbeWasRemovedCanStillGetAReplacement() {
+        connect("b", OLD, NEW);
+        waitAMinute();
+        apply(desk(OLD).add("b", false));
+        apply(desk(OLD).remove());
+        apply(desk(NEW).replace("b", "a"));
+        assertEquals("Freezer", Catalog.of(logbook).name(NEW_ID));
+    }
+
+    @Test
+    void secondSilentProbeOfAPairStaysReplaceableAfterTheAlarmEngineHasDroppedIt() {
+        read("a", "28-0000075d1a03", "a-2");
+        apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
+        logbook.append("", Edit.put(SensorOrigins.MEMO, "a", Map.of("twin", "true")));
+        connect("b", NEW);
+        waitAMinute();
+        apply(desk(NEW).replace("b", "a"));
+        read("b", NEW, NEW_ID);
+        assertEquals(List.of("a-2"), offers().replaceable().stream().map(ProbeClaim::id).toList());
+    }
+
+    @Test
+    void undoingAnAdditionUnderARuleForAllSensorsLeavesNoSilentSensor() {
+        connect("b", NEW);
+        apply(desk(NEW).add("b", true));
+        read("b", NEW, NEW_ID);
+        apply(new ProbeDesk(offers(), id -> true, NEW).takeBack());
+        assertTrue(Catalog.of(logbook).isHidden(NEW_ID));
+        assertEquals(List.of(ProbeState.NEW), offered());
     }
 
     @Test
