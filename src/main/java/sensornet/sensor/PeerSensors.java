@@ -23,6 +23,7 @@ import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.choice.ProbeState;
 import sensornet.internal.choice.ProbeUse;
 import sensornet.internal.choice.SensorOrigins;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.sensor.device.WiredProbes;
@@ -38,6 +39,7 @@ public final class PeerSensors implements AutoCloseable {
     private static final RateLimitedLog LOG = new RateLimitedLog(LoggerFactory.getLogger(PeerSensors.class));
     private static final long SCAN_MS = 5_000;
     private static final long STOP_MS = 2_000;
+    private static final String HIDE = "hide";
 
     /** Identifies a running {@link Sensors}. Each probe has its own, so that adding or removing one does not disturb the others. */
     private record Reader(String serial, String id) {
@@ -100,6 +102,9 @@ public final class PeerSensors implements AutoCloseable {
         updateReaders();
         for (String serial : configured.takeReportingDevices()) {
             ProbeUse use = ProbeUse.of(logbook, serial);
+            if (use.wasTakenBack()) { // The undo has hidden the id, and rules with a pattern skip hidden sensors.
+                logbook.append("", Edit.remove(HIDE, use.id()));
+            }
             if (use.state() != ProbeState.NONE) {
                 logbook.append("", use.with(ProbeState.NONE).edit("An option of " + host + " now reads the probe " + serial));
             }

@@ -1,6 +1,7 @@
 package sensornet.sensor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
+import sensornet.catalog.Catalog;
+import sensornet.catalog.CatalogDesk;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.internal.choice.ConnectedProbes;
 import sensornet.internal.choice.ProbeClaim;
@@ -78,6 +81,17 @@ class PeerSensorsTest {
         sensors.update();
         Await.until("its thread ends",
                 () -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().startsWith("sensor-added")));
+    }
+
+    @Test
+    void idThatAnUndoHasHiddenIsShownOnceAnOptionReadsItsProbe() {
+        plug();
+        write(SERIAL, ProbeState.NEW, "a");
+        new CatalogDesk(Catalog.EMPTY, Set.of("added")).hide("added", false).edits().forEach(edit -> logbook.append("owner", edit));
+        start("added=hwmon:" + SERIAL);
+        Await.until("the option gets values", () -> recorded.contains("added"));
+        sensors.update();
+        assertFalse(logbook.get("hide", "added").isPresent());
     }
 
     @Test

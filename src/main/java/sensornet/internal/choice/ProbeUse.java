@@ -43,6 +43,11 @@ public record ProbeUse(String serial, ProbeState state, ProbeState before, Strin
         return state == ProbeState.REPLACED || (state == ProbeState.ADDED && !host.equals(formerHost));
     }
 
+    /** Returns whether the owner has undone adding the probe, and has not added it since. */
+    public boolean wasTakenBack() {
+        return state == ProbeState.NEW || (state == ProbeState.IGNORED && before == ProbeState.NEW);
+    }
+
     public ProbeUse with(ProbeState next) {
         return new ProbeUse(serial, next, state, host, id, replaces);
     }
