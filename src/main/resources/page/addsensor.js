@@ -27,7 +27,7 @@ const STEPS = {
   ],
   'File from a data logger': [
     ['Export the readings as CSV or XLSX, and copy the file to a host.'],
-    ['Preview the import, with the file’s name:', 'sudo peer import FILE --dry-run'],
+    ['Preview the import with the file’s name, and add any option that it asks for:', 'sudo peer import FILE --dry-run'],
     ['If the plan is right, run the command again without --dry-run.'],
   ],
 };

@@ -66,7 +66,9 @@ function addAsNew(probe) {
 function replace(probe) {
   const {serial, host} = probe;
   const options = replaceableBy(probe).map(old => [old.id, `${old.name} (probe ${shortSerial(old)} on ${old.host})`]);
-  const choice = select('replaces', options.length > 1 ? [['', 'Choose a sensor'], ...options] : options);
+  // If two probes have moved together, the only choice for each is the other's sensor, which is rarely meant.
+  const isObvious = options.length === 1 && probe.state !== 'moved';
+  const choice = select('replaces', isObvious ? options : [['', 'Choose a sensor'], ...options]);
   choice.required = true;
   form({title: 'Replace a probe', action: 'Replace',
     about: `The probe ${shortSerial(probe)} on ${host} takes over the sensor’s name, limits, chart and report. `

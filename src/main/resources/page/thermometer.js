@@ -8,7 +8,7 @@ import {addRule, limitText, quoted} from './ruleform.js';
 import {allSensors, askSensors, sensorOf} from './sensors.js';
 import {Refusal, tell} from './server.js';
 import {amount, degrees, valuesOf} from './units.js';
-import {shortSerial, wired} from './wired.js';
+import {refreshWired, shortSerial, wired} from './wired.js';
 
 const VALUE_EVERY_MS = 1000;
 const NO_VALUE = 'This probe has not sent a value yet. Try again in a moment, or check its wiring.';
@@ -83,10 +83,27 @@ export function openNameDialog(id, model) {
     async send(/** @type {Record<string, string>} */ values) {
       const hasValue = sensorOf(id) || await currentValue(id).catch(() => '');
       if (!hasValue) throw new Refusal(NO_VALUE);
+      await replaceNamesake(id, values.name.trim());
       await save(id, values, unit);
       if (hasChoice) await addRule(id);
     }});
   followValue(id, value);
+}
+
+/**
+ * Turns Add into Replace if a wired probe gets the name of a silent probe on its host. Otherwise the host would keep reporting the old
+ * probe as a problem.
+ *
+ * @param {string} id
+ * @param {string} name
+ */
+async function replaceNamesake(id, name) {
+  const probe = wired.added.find(one => one.id === id && one.name === id);
+  const old = wired.silent.find(one => one.name === name && one.host === probe?.host && one.id !== id);
+  if (!old) return;
+  await tell('probes/add', {serial: probe.serial, undo: true});
+  await tell('probes/replace', {serial: probe.serial, host: probe.host, replaces: old.id});
+  await refreshWired();
 }
 
 /**

@@ -7,6 +7,7 @@ import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.client.AlarmStatus;
 import sensornet.client.PeerStatus;
+import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Roster;
 import sensornet.model.Member;
@@ -149,9 +150,11 @@ public final class MemberFindings {
         }
         boolean mayBuffer = sensor.source().equals("follow") && sensor.reason() == null;
         String buffering = mayBuffer ? "the program may be buffering its output, so make it flush each line. Otherwise " : "";
+        boolean isProbe = ProbeIds.isSerial(sensor.source().replaceFirst("^hwmon:", ""));
+        String replacing = isProbe ? "if you have wired a new probe, press Replace on its tile on the dashboard. Otherwise " : "";
         return Finding.trouble("no_value", sensor.id(), "host " + host + " reads this sensor from " + sensor.source()
                 + (shownReason == null ? "" : ": " + shownReason),
-                buffering + "check the device and the log of " + host
+                buffering + replacing + "check the device and the log of " + host
                         + "; list the attached sensors with peer sensors, and choose which to read with peer setup")
                 .meaning("sensor " + names.apply(sensor.id()) + " has never reported a value, so it is not monitored");
     }
