@@ -1,6 +1,7 @@
 package sensornet.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -175,6 +176,30 @@ class ProbeDeskTest {
         apply(new ProbeDesk(offers(), id -> true, NEW).takeBack());
         assertTrue(Catalog.of(logbook).isHidden(NEW_ID));
         assertEquals(List.of(ProbeState.NEW), offered());
+
+        assertThrows(IllegalArgumentException.class, () -> desk(NEW).add("a", true));
+        apply(desk(NEW).add("b", true));
+        assertFalse(Catalog.of(logbook).isHidden(NEW_ID));
+    }
+
+    @Test
+    void usedProbeReplacesAnotherUnderANewIdAndLeavesItsHistoryBehind() {
+        read("b", NEW, NEW_ID);
+        apply(new CatalogDesk(Catalog.of(logbook), Set.of(NEW_ID)).name(NEW_ID, "Fridge"));
+        connect("b", NEW);
+        waitAMinute();
+        apply(desk(NEW).replace("b", "a"));
+        assertEquals("Fridge", Catalog.of(logbook).name(NEW_ID));
+        assertEquals("Freezer", Catalog.of(logbook).name(ProbeUse.of(logbook, NEW).id()));
+    }
+
+    @Test
+    void sensorStaysReplaceableIfASimultaneousRequestTookItsNewProbe() {
+        read("a", "28-0000075d1a03", "a-2");
+        connect("b", NEW);
+        waitAMinute();
+        List.of(desk(NEW).replace("b", "a"), desk(NEW).replace("b", "a-2")).forEach(this::apply);
+        assertEquals(List.of("a"), offers().replaceable().stream().map(ProbeClaim::id).toList());
     }
 
     @Test

@@ -53,6 +53,24 @@ class WiredProbesPageIT {
     }
 
     @Test
+    void addingAProbeUnderASilentSensorsNameReplacesTheOldProbe() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            startWithFreezer(phone);
+            lab.unplug(OLD);
+            lab.plug(NEW, "lab2", -22);
+            restartBoth(phone, "hwmon:" + OLD);
+            WiredLab.await(lab1, "/findings", "press Replace on its tile");
+            phone.awaitText("#offers", "Replace");
+            phone.press("#offers", "Add");
+            phone.awaitText("dialog", "Now -22.0 °C");
+            phone.fill("name", "Freezer 1");
+            phone.press("dialog", "Save");
+            WiredLab.await(lab1, "/probes", "'name':'Freezer 1','replaces':'lab2'");
+            assertThawRaisesAlarm(phone, NEW, -5);
+        }
+    }
+
+    @Test
     void tabThatClosesHalfwayLeavesATileThatAsksForAName() throws IOException {
         try (Browser phone = new Browser(390, 844)) {
             lab.plug(NEW, "lab2", 21);
@@ -128,14 +146,19 @@ class WiredProbesPageIT {
     }
 
     private void assertThawRaisesAlarm(Browser phone, String serial, int celsius) {
+        long earlier = limitAlarms();
         lab.setTemperature(serial, celsius);
-        Await.until("the alarm is raised",
-                () -> Stream.of(lab1, lab2).anyMatch(host -> host.logged("Alarm raised: Freezer 1 is at ")));
+        Await.until("the alarm is raised", () -> limitAlarms() > earlier);
         phone.awaitText("#health", "Freezer 1.*above -15");
         lab.setTemperature(serial, -20);
         WiredLab.await(lab1, "/alarms", "'alarms':\\[]");
         WiredLab.await(lab1, "/findings", "'well':true");
         phone.await("the banner is green", "document.querySelector('#health').matches('.good')");
+    }
+
+    private long limitAlarms() {
+        return Stream.of(lab1, lab2).flatMap(host -> host.log().stream())
+                .filter(line -> line.contains("Alarm raised: Freezer 1 is at ")).count();
     }
 
     private void startWithFreezer(Browser phone) throws IOException {
