@@ -15,8 +15,8 @@ const THAW = {kind: 'limit', sensor: 'f1', quantity: 'temperature_c', worst: -10
 
 test('a past thaw shows its figures in the unit that the viewer has chosen', () => {
   settle({fahrenheit: true});
-  assert.deepEqual(textsOf(THAW), {subject: 'f1', note: '', start: '1 Mar 2020, 09:00', duration: '45 min', worst: '14.0\u00a0°F',
-    acknowledgements: ['Anna, 1 Mar 2020, 09:30: “door”']});
+  assert.deepEqual(textsOf(THAW), {subject: 'f1', place: '', ending: 'It is back', start: '1 Mar 2020, 09:00', duration: '45 min',
+    worst: '14.0\u00a0°F', acknowledgements: ['Anna, 1 Mar 2020, 09:30: “door”']});
 });
 
 test('an alarm that was only acknowledged shows its minimum duration', () => {
@@ -28,6 +28,6 @@ test('the worst value of a door is a word', () => {
 });
 
 test('a missing host has a sentence instead of a worst value', () => {
-  const {subject, note, worst} = textsOf({...THAW, kind: 'host', sensor: undefined, host: 'lab2', quantity: null, worst: null});
-  assert.deepEqual([subject, note, worst], ['Host lab2', 'It is back', '']);
+  const {subject, ending, worst} = textsOf({...THAW, kind: 'host', sensor: undefined, host: 'lab2', quantity: null, worst: null});
+  assert.deepEqual([subject, ending, worst], ['Host lab2', 'It is back', '']);
 });

@@ -57,16 +57,16 @@ function worstText({kind, sensor, quantity, worst}) {
 
 /** @param {PastAlarm} alarm */
 export function textsOf(alarm) {
-  const worst = worstText(alarm), place = sensorOf(alarm.sensor)?.place;
   // If an alarm was acknowledged but never raised, the logbook lacks its end, and `until` is its last acknowledgement.
   const isEndUnknown = !alarm.raised && alarm.acknowledgements.length > 0;
   return {
     subject: subjectOf(alarm),
-    // Without a worst value, only the peer's sentence says what went wrong.
-    note: alarm.outage ?? [place, !worst && alarm.ending].filter(text => text).join(' · '),
+    place: alarm.outage ? '' : sensorOf(alarm.sensor)?.place ?? '',
+    // Only the peer's sentence distinguishes a recovery from an end without an all-clear, such as the removal of the rule.
+    ending: alarm.outage ?? alarm.ending,
     start: timeText(alarm.since),
     duration: (isEndUnknown ? 'at least ' : '') + length((Date.parse(alarm.until) - Date.parse(alarm.since)) / 1000),
-    worst,
+    worst: worstText(alarm),
     acknowledgements: alarm.acknowledgements.map(({by, at, comment}) => `${by}, ${timeText(at)}${comment ? `: “${comment}”` : ''}`),
   };
 }
@@ -81,13 +81,13 @@ function openChart({sensor, quantity, since, until}) {
 
 /** @param {PastAlarm} alarm */
 function row(alarm) {
-  const {subject, note, start, duration, worst, acknowledgements} = textsOf(alarm);
+  const {subject, place, ending, start, duration, worst, acknowledgements} = textsOf(alarm);
   const hasChart = alarm.sensor && !alarm.outage;
   const name = hasChart ? button(subject, () => openChart(alarm), {class: 'link', 'aria-label': 'Chart of ' + subject}) : subject;
   const handling = needsAcknowledgement(alarm) ? [button('Acknowledge', () => acknowledge(alarm))]
     : acknowledgements.map(text => make('p', {'data-label': 'Acknowledged by'}, text));
-  const element = make('tr', {'data-alarm': alarm.alarm, tabindex: -1, title: worst ? alarm.ending : null},
-    make('th', {scope: 'row'}, name, ' ', make('small', {}, note)), make('td', {}, start),
+  const element = make('tr', {'data-alarm': alarm.alarm, tabindex: -1},
+    make('th', {scope: 'row'}, name, ' ', make('small', {}, place), make('small', {class: 'ending'}, ending)), make('td', {}, start),
     make('td', {'data-label': 'for'}, duration), make('td', {'data-label': worst ? 'worst' : null}, worst), make('td', {}, ...handling));
   element.addEventListener('click', (/** @type {{target: Element}} */ {target}) => {
     if (hasChart && !target.closest('button')) openChart(alarm);

@@ -57,6 +57,15 @@ class DashboardViewsIT {
     }
 
     @Test
+    void pastAlarmWhoseRuleWasRemovedDoesNotLookLikeARecovery() throws IOException {
+        feedFreezers(1, -9);
+        browser.view("Alarms");
+        Await.until("the alarm is in the logbook", () -> peers.ask(host, "alarm", "history").out().contains("raised"));
+        command("alarm", "remove", "1");
+        browser.awaitText("#past", "without an all-clear: its rule was removed");
+    }
+
+    @Test
     void focusStaysInTheBannerAfterAcknowledging() throws IOException {
         feedFreezers(1, -9);
         browser.awaitText("#alarms .main", "Acknowledge");
