@@ -53,8 +53,11 @@ public final class HeartbeatMonitor implements ViewListener {
         commitMovedAt = group.now();
         commitSeen = group.journal().committed();
         for (Member m : group.view().members()) {
-            heardAt.put(m.identity(), group.now());
             acked.put(m.identity(), new long[] {-1, group.now()});
+        }
+        // Members do not hear each other, so a member's entries would look like long silences when it becomes the leader.
+        if (group.leading()) {
+            group.others().forEach(m -> heardAt.put(m.identity(), group.now()));
         }
         beatAt = group.now();
     }
@@ -88,7 +91,6 @@ public final class HeartbeatMonitor implements ViewListener {
         }
         Map<Identity, Silence> silences = new HashMap<>();
         heardAt.forEach((member, time) -> silences.put(member, silenceSince(time)));
-        silences.remove(group.me());
         return silences;
     }
 

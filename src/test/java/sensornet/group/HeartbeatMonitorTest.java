@@ -3,8 +3,10 @@ package sensornet.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static sensornet.group.GroupFixture.A;
 import static sensornet.group.GroupFixture.B;
+import static sensornet.group.GroupFixture.C;
 import static sensornet.group.GroupFixture.HEARTBEAT_TIMEOUT_MS;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,25 @@ class HeartbeatMonitorTest {
         assertEquals(Map.of(B.identity(), new Silence(7_001, true)), membership.heartbeat().silences());
         membership.heard(B.identity());
         assertEquals(Map.of(B.identity(), new Silence(0, false)), membership.heartbeat().silences());
+    }
+
+    @Test
+    void newLeaderReportsNoSilenceForPeersThatItDidNotMonitor() {
+        List<Map<Identity, Silence>> atFailures = new ArrayList<>();
+        leader.group().addListener(new ViewListener() {
+            @Override
+            public void onInstalled() {
+            }
+
+            @Override
+            public void onFailed(Identity peer, Failure failure) {
+                atFailures.add(membership.heartbeat().silences());
+            }
+        });
+        leader.install(C, A, B, C);
+        leader.pass(3_600_000);
+        leader.install(A, A);
+        assertEquals(List.of(Map.of(), Map.of()), atFailures);
     }
 
     @Test

@@ -131,8 +131,12 @@ class HostsViewIT {
 
             browser.tap("#election-fold summary");
             PeerProcess successor = Peers.awaitOneGroup(three);
+            successor.pause();
+            browser.awaitText(".overdue h3", successor.id());
             successor.kill9();
             browser.awaitText("#election-fold:not([open])", successor.id() + " was lost");
+            // The wait includes the silence before the kill.
+            browser.awaitText("#events", "New readings waited [1-9].*" + successor.id() + " was lost");
             assertEquals(List.of(), browser.errors());
         }
     }

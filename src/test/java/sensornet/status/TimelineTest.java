@@ -126,6 +126,17 @@ class TimelineTest {
     }
 
     @Test
+    void secondFailureDoesNotCountFromTheStartOfTheFirst() {
+        install(true, "b", "a", "c");
+        for (String reason : List.of("killed", "not in the new view")) {
+            fail("c", reason);
+            install(true, "b", "a");
+            install(true, "b", "a", "c");
+        }
+        assertEquals("view: c is back.", told().get(6));
+    }
+
+    @Test
     void losingAndRegainingTheQuorumGivesNoWaitingTime() {
         install(true, "b", "a");
         fail("b", "killed");
