@@ -8,7 +8,7 @@ export const WRONG_CLOCK_S = 60;
 const UNSET_CLOCK_S = 20 * 365 * 86_400;
 const MAX_SCHEDULES = 3;
 /** For each battery flag, the value that means that the battery is low. */
-const LOW_BATTERY = new Map([['battery_ok', 0], ['battery_low', 1]]);
+export const LOW_BATTERY = new Map([['battery_ok', 0], ['battery_low', 1]]);
 /** @type {Level[]} */
 const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'maintenance', 'within', 'unjudged'];
 

@@ -3,7 +3,7 @@
 import {showMenu} from './care.js';
 import {showSnooze} from './defrost.js';
 import {$, button, make, refill, say} from './dom.js';
-import {isInAlarm, stateText} from './glance.js';
+import {isInAlarm, LOW_BATTERY, stateText} from './glance.js';
 import {hasWeakBattery} from './health.js';
 import {mainLines} from './history.js';
 import {wordsOf} from './kinds.js';
@@ -96,6 +96,8 @@ function update(t, glance, isMock) {
   const values = valuesOf(sensor).filter(([name]) => !isDerived(sensor, name) || asked.includes(name));
   const main = values.find(([name]) => name === quantity);
   const shown = main && newest(sensor.id, main[0]), about = main && described(main[0]);
+  const isWeak = hasWeakBattery(sensor);
+  const repeatsWarning = ([name]) => isWeak && LOW_BATTERY.has(name);
   [t.main, t.kind] = [main?.[0], shown?.kind];
   t.gauge = {present: glance.isOld ? undefined : main?.[1], limits: glance.bounds, unit: about?.unit};
   drawSpark(t);
@@ -104,11 +106,11 @@ function update(t, glance, isMock) {
   say(t.big, shown?.text ?? 'no value');
   say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
   say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) && about.label !== 'On' ? [about.label] : [],
-    ...values.filter(pair => pair !== main).map(pair => small(sensor.id, ...pair))].join(' · '));
+    ...values.filter(pair => pair !== main && !repeatsWarning(pair)).map(pair => small(sensor.id, ...pair))].join(' · '));
   t.more.title = t.more.textContent;
   say(t.age, glance.age + (isMock ? ' · mock' : ''));
   say(t.status, glance.status);
-  say(t.battery, hasWeakBattery(sensor) ? 'Weak battery' : '');
+  say(t.battery, isWeak ? 'Weak battery' : '');
   showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));
   t.probes.classList.toggle('last', hasFailedProbe(sensor));

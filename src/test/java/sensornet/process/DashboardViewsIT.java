@@ -57,12 +57,16 @@ class DashboardViewsIT {
     }
 
     @Test
-    void pastAlarmWhoseRuleWasRemovedDoesNotLookLikeARecovery() throws IOException {
+    void pastAlarmsSayHowTheyEndedWithTheNewestFirst() throws IOException {
         feedFreezers(1, -9);
         browser.view("Alarms");
-        Await.until("the alarm is in the logbook", () -> peers.ask(host, "alarm", "history").out().contains("raised"));
+        awaitRaised(1);
+        feedFreezers(2, -9);
+        awaitRaised(2);
+        feedFreezers(1, -20);
+        browser.awaitText("#past", "f1 is back");
         command("alarm", "remove", "1");
-        browser.awaitText("#past", "without an all-clear: its rule was removed");
+        browser.awaitText("#past", "^f2.*without an all-clear: its rule was removed.*f1 is back");
     }
 
     @Test
@@ -92,13 +96,19 @@ class DashboardViewsIT {
 
     @Test
     void tileShowsAWeakBatteryAndTheHoursOfItsLimit() throws IOException {
-        host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=12"));
+        host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=12|battery_ok=0"));
         command("name", "hall", "Main hall");
         command("alarm", "add", "hall above 25 during 08:00-17:00 Pacific/Palau");
         browser.awaitText("[data-sensor=hall]", "Limit ≤ 25 °C .08:00-17:00 Pacific.Palau.*Weak battery");
+        browser.awaitText("[data-sensor=hall] .more", "^Battery.12$");
         browser.awaitText("[data-sensor=f1] .battery", "^$");
-        host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=95"));
+        host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=95|battery_ok=1"));
         browser.awaitText("[data-sensor=hall] .battery", "^$");
+    }
+
+    private void awaitRaised(int count) {
+        Await.until("the history has " + count + " open alarms",
+                () -> peers.ask(host, "alarm", "history").out().lines().filter(line -> line.contains(" raised ")).count() == count);
     }
 
     private void command(String... arguments) {
