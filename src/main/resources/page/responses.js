@@ -41,9 +41,19 @@ function addDetails(message, lines) {
  */
 function addOrigin(warning, summary, details) {
   const [origin] = paragraphs([summary]);
+  origin.className = 'origin';
   origin.prepend(make('b', {}, 'About an earlier change: '));
   warning.firstElementChild.prepend(origin);
   addDetails(warning, details);
+}
+
+/** @type {(warning: Element) => void} Folds the earlier cause of a repeated warning, since many causes would push it out of sight. */
+function foldOrigin(warning) {
+  const origin = warning.querySelector('.origin');
+  if (!origin) return;
+  addDetails(warning, [origin.textContent]);
+  warning.querySelector('summary').replaceChildren('Also from an earlier change');
+  origin.remove();
 }
 
 /** @type {(text: string) => Element} Shows a warning or an error. A repeated message moves to the top instead of appearing twice. */
@@ -52,7 +62,7 @@ export function showWarning(text) {
   const message = [...$('done').children].find(one => one.getAttribute('data-text') === text)
     ?? make('div', {class: 'warning', 'data-text': text}, make('div', {}, ...paragraphs(text.split('\n'))),
       button('×', () => message.remove(), {'aria-label': 'Dismiss the warning'}));
-  message.querySelectorAll('b').forEach(label => label.replaceChildren('Also about an earlier change: '));
+  foldOrigin(message);
   $('done').prepend(message);
   $('done').scrollTop = 0;
   return message;

@@ -38,6 +38,7 @@ class DashboardResponsesIT {
             browser.awaitText("#done", "^$");
             assertEquals(List.of(), browser.errors());
             checkUndo();
+            checkRepeatedWarning();
             checkRepeatedError();
         }
     }
@@ -59,6 +60,16 @@ class DashboardResponsesIT {
             assertEquals("Warning: first",
                     browser.evaluate("[...document.querySelectorAll('#done .warning')].map(one => one.dataset.text).join()"));
         }
+        browser.press("#done .warning", "×");
+    }
+
+    /** A warning that several changes share stays on top, and the earlier changes are folded. */
+    private void checkRepeatedWarning() {
+        for (String sensor : List.of("f1", "f2", "f3")) {
+            browser.evaluate("import('./responses.js').then(module => module.showResponse('Added " + sensor + ".\\nWarning: same'))");
+        }
+        assertEquals("Warning: same", browser.evaluate("document.querySelector('#done .warning p').textContent"));
+        browser.awaitText("#done .warning details:not([open])", "^Also from an earlier change.*Added f1.*Added f2");
         browser.press("#done .warning", "×");
     }
 
