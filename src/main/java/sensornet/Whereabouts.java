@@ -180,7 +180,7 @@ final class Whereabouts implements AddressWatch.Bound, ViewListener {
     /** Returns the advice of the finding that this host is alone. */
     String joinAdvice() {
         lookForSigns();
-        String firewall = "open these firewall ports: UDP " + config.broadcastPort()
+        String firewall = "open each host's firewall for UDP " + config.broadcastPort()
                 + ", TCP " + (config.port() == 0 ? network.self().port() + " (random until you set --port)" : config.port())
                 + (config.httpPort() > 0 ? ", TCP " + config.httpPort() + " (dashboard)" : "")
                 + (config.mdns() ? ", UDP 5353 (mDNS)" : "");

@@ -223,7 +223,7 @@ class WalkIT extends WalkSite {
             lan.ip(2, "addr add " + Lan.address(2) + "/24 brd + dev $");
             lan.mute(2);
             startHost(lan, 2);
-            awaitDoctor(lan, "another host was heard, but takes no connection. If it is on, open these firewall ports");
+            awaitDoctor(lan, "another host was heard, but takes no connection. If it is on, open each host's firewall");
 
             lan.heal(2);
             awaitDoctor(lan, "another host answers, but the two do not have the same key");
