@@ -103,6 +103,7 @@ class DialogsIT {
         assertTrue(visibleText().contains("70 minutes later"));
         assertRuleAfter("appliance", "freezer", "spare above -15 for 20m");
         assertFalse(visibleText().contains("70 minutes later"));
+        assertRuleAfter("delay", "300", "spare above -15 for 5m");
 
         browser.press("#degrees", "°F");
         browser.awaitText(FREEZER, "°F");
@@ -163,6 +164,23 @@ class DialogsIT {
         browser.view("Alarms");
         browser.press("#drill", "Set a drill");
         checkFit("Drill");
+    }
+
+    @Test
+    void warningAboutANewPersonIsNotFolded() {
+        // Only topics on ntfy.sh get the quota warning, so the test adds a warning to the peer's response.
+        browser.evaluate("""
+                const realFetch = fetch;
+                window.fetch = async (url, options) => {
+                  const response = await realFetch(url, options);
+                  if (!url.startsWith('people/add')) return response;
+                  return Response.json({...await response.json(), text: 'Added Anna.\\nWarning: quota'});
+                };""");
+        click("add-person");
+        browser.fill("name", "Anna");
+        browser.press("dialog", "Add");
+        browser.awaitText("dialog .tick", "^Waiting");
+        assertTrue(visibleText().contains("Warning: quota"));
     }
 
     private void startMaintenance() throws IOException {
