@@ -22,6 +22,8 @@ import sensornet.tls.GroupKey;
 public final class AnyPeer {
     /** A paused local peer delays the search by this long. */
     private static final int READY_MS = 800;
+    /** Limits the delay in a large group whose hosts are all slow or behind a firewall. */
+    private static final int MAX_PEERS_ASKED = 3;
     private static final int MAX_ANSWER = 1_024;
 
     /** A request that changes nothing, and so can be repeated on other peers. */
@@ -96,15 +98,13 @@ public final class AnyPeer {
         return new PeerClient(http, pages, timeoutMs);
     }
 
-    private static int firstReady(HttpText http, List<String> pages) {
-        for (int i = 0; i < pages.size(); i++) {
+    static int firstReady(HttpText http, List<String> pages) {
+        for (int i = 0; i < Math.min(pages.size(), MAX_PEERS_ASKED); i++) {
             try {
                 askIfReady(http, pages.get(i));
                 return i;
-            } catch (HttpText.StatusException notReady) {
-                // Try the next peer.
             } catch (IOException e) {
-                return i; // The command reports a wrong key or waits for a slow host itself.
+                // If no peer is ready, the command itself reports a wrong key or waits for a slow host.
             }
         }
         return 0;
