@@ -18,7 +18,7 @@ final class CommandReadiness {
         Answers.text(exchange, obstacle.isEmpty() ? 200 : 503, obstacle.orElse(PeerClient.READY_FOR_COMMANDS) + "\n");
     }
 
-    private static Optional<String> obstacle(Snapshot state, Roster roster, PeerPages.Sources sources) {
+    static Optional<String> obstacle(Snapshot state, Roster roster, PeerPages.Sources sources) {
         if (state.notReady() != null) {
             return Optional.of(state.notReady());
         }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** One of the jar's subcommands, run as a user runs it. */
@@ -25,10 +26,10 @@ final class Jar {
 
     /** @param jar one of those in {@code target} */
     static Process startOf(String jar, String... args) {
-        return startProgram(List.of("-jar", Path.of("target", jar).toString()), args);
+        return startProgram(Map.of(), List.of("-jar", Path.of("target", jar).toString()), args);
     }
 
-    private static Process startProgram(List<String> program, String... args) {
+    private static Process startProgram(Map<String, String> environment, List<String> program, String... args) {
         List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand()));
         command.addAll(PeerProcess.Launch.PLAIN.jvm());
         if (program.contains(PeerProcess.JAR.toString())) {
@@ -39,6 +40,7 @@ final class Jar {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
                 || k.startsWith("JDK_JAVA") || k.equals("_JAVA_OPTIONS"));
+        builder.environment().putAll(environment);
         try {
             return builder.start();
         } catch (IOException e) {
@@ -58,7 +60,14 @@ final class Jar {
 
     /** @param program what Java runs, such as an earlier release */
     static Ended runProgram(List<String> program, String... args) {
-        Process process = startProgram(program, args);
+        return awaitEnd(startProgram(Map.of(), program, args));
+    }
+
+    static Ended runWith(Map<String, String> environment, String... args) {
+        return awaitEnd(startProgram(environment, List.of("-jar", PeerProcess.JAR.toString()), args));
+    }
+
+    private static Ended awaitEnd(Process process) {
         try {
             process.getOutputStream().close();
             CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));

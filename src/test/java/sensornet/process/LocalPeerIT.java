@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,6 +63,23 @@ class LocalPeerIT {
             assertEquals(1, refused.code(), refused.out());
             assertTrue(refused.out().contains("not in this key's group"), refused.out());
         }
+    }
+
+    @Test
+    void peerOptionIsObeyedIfItHasThePortOfTheLocalPeer() {
+        PeerProcess b = start("b");
+        awaitReady(b);
+        String absentHost = b.httpAddress().replace("127.0.0.1", "127.0.0.2");
+        Jar.Ended result = run("alarm", "list", "--peer", absentHost);
+        assertTrue(result.out().contains("no answer from https://" + absentHost), result.out());
+    }
+
+    @Test
+    void defaultGroupWinsOverTheLocalPeersGroupUnlessDataDirIsOnTheCommandLine() throws IOException {
+        awaitReady(start("a"));
+        awaitReady(start("b", "--group", "other"));
+        assertEquals("a", hostThatReads());
+        assertEquals("b", hostThatReads("--data-dir", dataOf("b").toString()));
     }
 
     @Test
@@ -143,9 +161,11 @@ class LocalPeerIT {
         return result.out();
     }
 
+    /** The options are not on the command line, as on an installed host. */
     private Jar.Ended run(String... words) {
-        String[] common = {"--data-dir=" + dataOf("b"), "--key-file=" + key, "--broadcast-port=" + peers.broadcastPort()};
-        Jar.Ended result = Jar.run(with(common, words));
+        Map<String, String> environment = Map.of("PEER_DATA_DIR", dataOf("b").toString(), "PEER_KEY_FILE", key.toString(),
+                "PEER_BROADCAST_PORT", String.valueOf(peers.broadcastPort()));
+        Jar.Ended result = Jar.runWith(environment, words);
         return new Jar.Ended(result.code(), result.out() + result.err(), "");
     }
 
