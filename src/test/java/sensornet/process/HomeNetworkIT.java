@@ -101,7 +101,7 @@ class HomeNetworkIT {
         PeerProcess one = start(1);
         Peers.awaitOneGroup(List.of(one));
         String doctor = doctor();
-        assertTrue(doctor.contains("--seed 10.77.0.1:4711, and so does one in the same subnet if the Wi-Fi drops broadcasts"), doctor);
+        assertTrue(doctor.contains("If the hosts do not connect, give the other host --seed 10.77.0.1:4711"), doctor);
         Peers.awaitOneGroup(List.of(one, start(2, lan.host(2), "--seed", "10.77.0.1:4711")));
     }
 
@@ -125,7 +125,7 @@ class HomeNetworkIT {
         lan.ip(1, "addr add 10.78.0.1/24 brd + dev wlan0");
         Await.until("its finding names the Wi-Fi", () -> lan.get(1, peer.httpAddress(), "/findings").contains(USE_WIFI + '"'));
         String doctor = doctor();
-        assertTrue(doctor.contains(USE_WIFI) && doctor.contains("TCP port 4711"), doctor);
+        assertTrue(doctor.contains(USE_WIFI) && doctor.contains("TCP 4711"), doctor);
         assertFalse(peer.logged("10.78.0.1"), "it does not switch unasked");
     }
 

@@ -46,7 +46,7 @@ class HostsViewIT {
             assertEquals(true, browser.evaluate(requestsFor("/group") + " === 0"), "a closed view fetches nothing");
             browser.tap("#leader");
             browser.awaitText("#election-fold[open]", "no election.*stop the peer on " + leader.id());
-            browser.awaitText("[data-host=" + leader.id() + "]", "leader.*Readsporch.*log ends at #3");
+            browser.awaitText("[data-host=" + leader.id() + "]", "leader.*Sensorsporch.*log ends at #3");
 
             List<Integer> linesBefore = survivors.stream().map(peer -> peer.log().size()).toList();
             leader.kill9();
@@ -95,7 +95,7 @@ class HostsViewIT {
             for (PeerProcess host : List.of(cellar, attic)) {
                 openHostsView(browser, host);
                 browser.awaitText("#events", "Merge Merged");
-                browser.awaitText("[data-host=attic]", "member.*Readsroof");
+                browser.awaitText("[data-host=attic]", "member.*Sensorsroof");
                 browser.awaitText("#log", "^#14atticroof2.0 °C#13atticroof1.0 °C#12cellarwine12.0 °C.*#5cellarwine5.0 °C$");
                 assertEquals(true, browser.evaluate("!document.querySelector('.fold[open]')"), "a group with rules starts folded");
             }

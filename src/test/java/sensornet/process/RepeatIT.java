@@ -33,6 +33,7 @@ class RepeatIT {
             clock.set(-300); // After the restart, the alarm is five minutes old.
             PeerProcess first = start("b", launch, ntfy);
             Peers.awaitOneGroup(List.of(first));
+            Await.until("the sensor exists", () -> HttpIT.get(first, "/sensors").contains("\"id\":\"b\""));
             assertEquals(0, peers.ask(first, "alarm", "add", "b* above -15").code());
             Await.until("both channels have it", () -> Stream.of("to maria", "to office")
                     .allMatch(HttpIT.get(first, "/logbook?kind=delivery")::contains));
