@@ -173,6 +173,23 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Reports skipped tests to SkipLog. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Assertions that show the text when they fail. Only its soft assertions and assumptions need Byte Buddy. -->
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <version>3.27.7</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Compares the public types with those of earlier releases (PublicTypesIT). Its XML reports are not used. -->
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
@@ -848,6 +865,67 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn clean verify -Pfull,coverage: writes JaCoCo's report to target/site/jacoco. CoverageAgent adds the tests' peers. -->
+      <id>coverage</id>
+      <properties>
+        <coverage.dir>${project.build.directory}/coverage</coverage.dir>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>measure</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <destFile>${coverage.dir}/tests.exec</destFile>
+                  <includes><include>sensornet.*</include></includes>
+                  <!-- Code that is reached only through a planted defect does not count. -->
+                  <exclClassLoaders>sensornet.bite.*</exclClassLoaders>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>post-integration-test</phase>
+                <goals><goal>merge</goal><goal>report</goal></goals>
+                <configuration>
+                  <fileSets>
+                    <fileSet>
+                      <directory>${coverage.dir}</directory>
+                      <includes><include>*.exec</include></includes>
+                    </fileSet>
+                  </fileSets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>long-tests</id>
+                <configuration>
+                  <!-- JaCoCo adds its agent to the property argLine, which these tests otherwise do not use. -->
+                  <argLine>@{argLine} -XX:TieredStopAtLevel=4</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables><coverage.dir>${coverage.dir}</coverage.dir></systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -q -Plessons verify: only the three tests that the README names. -->
       <id>lessons</id>
       <properties>
@@ -990,12 +1068,6 @@
           <groupId>org.pitest</groupId>
           <artifactId>pitest-junit5-plugin</artifactId>
           <version>1.2.3</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class ClassArchive {
     private static final Path FILE = Path.of("target", "peer-classes.jsa");
-    private static final List<String> OPTIONS = make();
+    private static final List<String> OPTIONS = CoverageAgent.isEnabled() ? CoverageAgent.options() : make();
 
     private ClassArchive() {
     }
 
-    /** For Java, before {@code -jar target/peer.jar}; none if the archive could not be made. */
+    /** For Java, before {@code -jar target/peer.jar}; none if the archive could not be made. A coverage run gets its agents instead. */
     static List<String> options() {
         return OPTIONS;
     }
