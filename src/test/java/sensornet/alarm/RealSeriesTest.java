@@ -2,7 +2,6 @@ package sensornet.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sensornet.alarm.AlarmGroup.BEGIN;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -24,11 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replays public series through a host's alarms. They keep their own licences, so {@code -Dseries.dir} says where they lie. */
+/** Replays public series through a host's alarms. */
 @Tag("long")
 class RealSeriesTest {
-    private static final Path SERIES = Path.of(System.getProperty("series.dir", "../shared/data/series"));
-
     private record Row(long time, String sensor, double value) {
     }
 
@@ -40,7 +37,7 @@ class RealSeriesTest {
     @ParameterizedTest
     @CsvSource({"flat, * outside 10..30 for 20m, 84", "tower, tower below 0 for 20m, 0"})
     void allThatMattersIsToldAndLittleElse(String name, String text, int most) throws IOException, RuleException {
-        List<Row> rows = read(SERIES.resolve(name + ".csv.gz"));
+        List<Row> rows = read(RealSeries.file(name + ".csv.gz"));
         replay(rows, text);
         Rule rule = RuleParser.parse(text);
         long needless = 0;
@@ -57,7 +54,6 @@ class RealSeriesTest {
     }
 
     private static List<Row> read(Path file) throws IOException {
-        assumeTrue(Files.exists(file), "skipped: " + file + " is missing");
         try (BufferedReader in = new BufferedReader(new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)),
                 StandardCharsets.UTF_8))) {
             List<Row> rows = in.lines().map(line -> line.split(","))

@@ -3,7 +3,6 @@ package sensornet.alarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sensornet.alarm.AlarmGroup.BEGIN;
 import static sensornet.alarm.Spans.DAY;
 import static sensornet.alarm.Spans.HOUR;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,6 @@ import sensornet.internal.rules.RuleSuggestion;
 /** A rule is suggested from the past, and tried on what follows. */
 class SuggestionTest {
     private static final int SEEDS = Integer.getInteger("suggest.seeds", 3);
-    private static final Path SERIES = Path.of(System.getProperty("series.dir", "../shared/data/series"));
 
     private static NavigableMap<Long, Double> series(int days, int everyMin, IntToDoubleFunction byMinute) {
         NavigableMap<Long, Double> series = new TreeMap<>();
@@ -147,9 +144,8 @@ class SuggestionTest {
 
     /** For each sensor and each start, ten days apart, how often the rule from so many days rings in the next 30. */
     private static List<Long> ringsOfRealMonths(String file, int days) throws IOException, RuleException {
-        assumeTrue(Files.exists(SERIES.resolve(file)), "the real series are not in " + SERIES);
         Map<String, NavigableMap<Long, Double>> sensors = new TreeMap<>();
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(SERIES.resolve(file)))) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(RealSeries.file(file)))) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().map(line -> List.of(line.split(","))).forEach(cells -> sensors
                     .computeIfAbsent(cells.get(1), id -> new TreeMap<>()).put(Long.valueOf(cells.get(0)), Double.valueOf(cells.get(3))));
         }
