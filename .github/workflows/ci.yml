@@ -1,0 +1,62 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  linux:
+    name: All tests on Linux
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    # .ci/run installs Debian's packages. The tests create network namespaces and mounts, and need an init that reaps orphans.
+    container:
+      image: debian:12
+      options: --privileged --init
+    env:
+      LANG: C.UTF-8
+    steps:
+      # Without git, the checkout would be an archive with no history.
+      - name: Install git, a JDK and Maven
+        run: |
+          apt-get update
+          apt-get install -y git openjdk-17-jdk maven
+          git config --system --add safe.directory '*'
+      - uses: actions/checkout@v7
+        with:
+          # The compatibility tests build each earlier release.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
+      - run: STRICT=1 .ci/run
+
+  lessons:
+    name: Lesson tests on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -Plessons verify
