@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,10 +45,9 @@ class DefectsTest {
                     return; // the hint is stale, the sweep still finds it
                 }
             }
-            assumeTrue(defect.within() <= bound, "the noted seed does not find it any more, nor do 1.." + bound
-                    + "; its bound is " + defect.within() + ": run scripts/bite.sh --write " + defect.name());
+            fail("Neither the noted seed nor seeds 1.." + bound + " find: " + defect.title() + " (" + defect.attack()
+                    + "). Search for a new seed with: scripts/bite.sh --write " + defect.name());
         }
-        fail("no seed of 1.." + defect.within() + " finds: " + defect.title() + " (" + defect.attack() + ")");
     }
 
     /** What the seeds find is the defect, and not the product. */

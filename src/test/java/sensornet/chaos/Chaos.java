@@ -45,7 +45,7 @@ final class Chaos {
                     + "[--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS (" + LEAST_KEPT + " or more)]"
                     + " [--tls] [--fsync]");
         }
-        String impossible = ChaosRun.impossible();
+        String impossible = CutNetwork.impossible();
         if (impossible != null) {
             fail(impossible);
         }

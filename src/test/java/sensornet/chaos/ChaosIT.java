@@ -16,7 +16,7 @@ class ChaosIT {
 
     @Test
     void everyGuaranteeHoldsAfterAStorm() throws IOException, InterruptedException {
-        String impossible = ChaosRun.impossible();
+        String impossible = CutNetwork.impossible();
         if (impossible != null) {
             System.out.println("SKIPPED: " + impossible);
             Assumptions.abort(impossible);

@@ -206,21 +206,4 @@ final class ChaosRun {
     Path reportFile() {
         return report.file();
     }
-
-    /** Null if a run can be made here, or why not. */
-    static String impossible() {
-        if (!Files.isDirectory(Path.of("/proc/self/ns"))) {
-            return "this needs Linux";
-        }
-        String name = "chaos-" + ProcessHandle.current().pid() + "-try";
-        Sh.Result result = Sh.tryToRun("ip", "netns", "add", name);
-        if (result.code() == 0) {
-            result = Sh.tryToRun("ip", "-n", name, "link", "add", "port1", "type", "veth", "peer", "name", "lan0");
-            result = result.code() != 0 ? result : Sh.tryToRun("ip", "-n", name, "link", "add", "link", "port1", "name",
-                    "tap1", "type", "macvtap", "mode", "passthru");
-            Sh.tryToRun("ip", "netns", "del", name);
-        }
-        return result.code() == 0 ? null : "this needs root, and ip of iproute2 with network namespaces and macvtap: "
-                + result.output();
-    }
 }

@@ -65,11 +65,9 @@ class PartialNetworkIT {
     }
 
     private CutNetwork network(Weather weather) throws IOException {
-        try {
-            return new CutNetwork("part-" + ProcessHandle.current().pid() + "-", 3, peers.dir(), weather, 1);
-        } catch (IllegalStateException e) {
-            return Assumptions.abort("no network namespaces here: " + e.getMessage());
-        }
+        String impossible = CutNetwork.impossible();
+        Assumptions.assumeTrue(impossible == null, impossible);
+        return new CutNetwork("part-" + ProcessHandle.current().pid() + "-", 3, peers.dir(), weather, 1);
     }
 
     private PeerProcess start(CutNetwork network, int host, int quorum) {

@@ -2,7 +2,6 @@ package sensornet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -38,8 +37,9 @@ class PrometheusIT {
     @Test
     void eachAlertFiresWhenThereIsTroubleAndNotBefore() throws Exception {
         Prometheus.assumeInstalled();
+        Commands.assumeWorks("cc", "--version");
         Path library = WallClock.library(peers.dir());
-        assumeTrue(library != null, "a wrong clock needs a C compiler");
+        assertTrue(library != null, "wrong-clock.c does not compile");
         try (SmallDisk disk = new SmallDisk(peers.dir().resolve("small"))) {
             PeerProcess a = peers.start("a", "--quorum", "3", "--sensor", "hall=mock", "--sensor-interval", "500ms");
             PeerProcess b = peers.startQuick("b", List.of("--quorum", "3", "--sensor", "none"));

@@ -46,11 +46,9 @@ class SlowLineIT {
     }
 
     private CutNetwork network(Weather weather) throws IOException {
-        try {
-            return new CutNetwork("slow-" + ProcessHandle.current().pid() + "-", 2, peers.dir(), weather, 1);
-        } catch (IllegalStateException e) {
-            return Assumptions.abort("no network namespaces here: " + e.getMessage());
-        }
+        String impossible = CutNetwork.impossible();
+        Assumptions.assumeTrue(impossible == null, impossible);
+        return new CutNetwork("slow-" + ProcessHandle.current().pid() + "-", 2, peers.dir(), weather, 1);
     }
 
     private PeerProcess start(CutNetwork network, int host) {

@@ -85,7 +85,8 @@ class WornCardIT {
         try (InputStream text = WornCardIT.class.getResourceAsStream("/card/worn-card.c")) {
             Files.write(source, text.readAllBytes());
         }
-        Commands.assumeWorks("cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+        Commands.assumeWorks("cc", "--version");
+        Commands.run("cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString());
         List<String> env = Stream.concat(Stream.of("env", "LD_PRELOAD=" + library, "CARD=" + file(id, "")), Stream.of(environment))
                 .toList();
         Stream<String> own = Stream.of("--sensor", "stdin", "--keep-data", "--broadcast-port", "" + peers.broadcastPort());

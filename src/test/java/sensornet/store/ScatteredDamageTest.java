@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +37,7 @@ class ScatteredDamageTest {
     private static final int SEALED = 20_000;
     private static final int NOTED_ROWS = 6_000;
     private static final int ALL_ROWS = 6_400;
+    private static final int MOST_DRAWS = 6;
 
     @TempDir
     Path dir;
@@ -59,13 +61,7 @@ class ScatteredDamageTest {
     void whatAFullCheckRepairsIsRepairedAcrossRestarts(int seed) throws IOException {
         Random random = new Random(seed * 7_919L);
         List<String> sound = fill(memory);
-        List<SealedFiles.Part> parts = SealedFiles.among(memory.list());
-        for (int i = random.nextInt(3); i >= 0; i--) {
-            flip(random.nextInt(5) == 0 ? "journal" : parts.get(random.nextInt(parts.size())).name(), random.nextDouble());
-            flip(FILES.get(random.nextInt(FILES.size())), random.nextDouble());
-        }
-        assumeTrue(fullCheckRestores(sound), "a reading is damaged in both copies");
-
+        damageRepairably(random, sound);
         for (int restarts = random.nextInt(4); restarts > 0; restarts--) {
             start(memory);
             if (random.nextBoolean()) {
@@ -112,6 +108,23 @@ class ScatteredDamageTest {
         assertFalse(real.exists("checked-pages"));
         start(real);
         assertEquals(sound, rows(real));
+    }
+
+    /** Draws again if a reading is damaged in both copies, which nothing can repair. About one draw in eight does that. */
+    private void damageRepairably(Random random, List<String> sound) {
+        Map<String, byte[]> intact = memory.backup();
+        List<SealedFiles.Part> parts = SealedFiles.among(memory.list());
+        for (int draw = 0; draw < MOST_DRAWS; draw++) {
+            for (int i = random.nextInt(3); i >= 0; i--) {
+                flip(random.nextInt(5) == 0 ? "journal" : parts.get(random.nextInt(parts.size())).name(), random.nextDouble());
+                flip(FILES.get(random.nextInt(FILES.size())), random.nextDouble());
+            }
+            if (fullCheckRestores(sound)) {
+                return;
+            }
+            intact.forEach(memory::rot);
+        }
+        fail("a full check repaired none of " + MOST_DRAWS + " random damages");
     }
 
     private void assertRepairs(List<String> sound) throws IOException {
