@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -198,7 +199,8 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         goesTo(-10, "cleared");
         assertTrue(last().unresolved() && last().text().endsWith("is at -10 °C; but freezer is above -15 °C"), last().text());
         g.ask((desk, now) -> desk.remove(RULE, now));
-        assertTrue(last().unresolved() && last().text().endsWith("its rule was removed"));
+        assertTrue(last().unresolved());
+        assertThat(last().text()).endsWith("its rule was removed");
         g.add(RULE);
         g.reports("freezer", -20);
         assertEquals(List.of(Notice.State.CLEARED, false), List.of(last().state(), last().unresolved()));

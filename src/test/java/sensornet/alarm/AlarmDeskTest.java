@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.BEGIN;
@@ -43,7 +43,7 @@ class AlarmDeskTest {
     @Test
     void ruleWithReorderedChannelsIsNotAddedAgain() throws RuleException {
         addRuleForTwoOfThreeChannels();
-        assertTrue(g.add("f above 5 to b,a").endsWith("This rule already exists."));
+        assertThat(g.add("f above 5 to b,a")).endsWith("This rule already exists.");
         g.add("f above 5 to b,a,x");
         g.add("f above 6 to b,a");
         assertEquals(List.of("f above 5 to a,b", "f above 5 to b,a,x", "f above 6 to b,a"), rules());
@@ -155,7 +155,7 @@ class AlarmDeskTest {
         g.reports("freezer", -20);
         String answer = g.add(rule);
         assertTrue(answer.contains(warning), answer);
-        assertFalse(g.add("freezer above -15 for 1m").contains("Warning"));
+        assertThat(g.add("freezer above -15 for 1m")).doesNotContain("Warning");
     }
 
     @Test
@@ -204,6 +204,6 @@ class AlarmDeskTest {
         assertEquals(Arrays.asList("freezer above -16 for 90m", "fridge outside 1..8 for 60m", null),
                 all.stream().map(RuleSuggestion::rule).toList());
         assertEquals(List.of(), trial(all.get(0).rule()));
-        assertTrue(all.get(2).text().contains("too little history"));
+        assertThat(all.get(2).text()).contains("too little history");
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -123,7 +124,7 @@ class AlarmTakeoverTest extends FreezerScenario {
             other.run(2 * HOUR - SECOND);
             assertEquals(List.of(), other.news());
             other.reports("freezer", -20);
-            assertTrue(other.news().get(0).contains("after 2 h 59 min"));
+            assertThat(other.news().get(0)).contains("after 2 h 59 min");
         }
     }
 

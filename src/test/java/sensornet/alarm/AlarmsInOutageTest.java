@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -116,7 +117,7 @@ class AlarmsInOutageTest extends OutageScenario {
         g.run(28 * MINUTE + 20 * SECOND);
         g.offline.remove("c");
         g.run(10 * SECOND);
-        assertTrue(words(DEPUTY).toString().contains("freezer-c was at -5 °C"));
+        assertThat(words(DEPUTY).toString()).contains("freezer-c was at -5 °C");
     }
 
     @ParameterizedTest

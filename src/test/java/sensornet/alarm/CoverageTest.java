@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -109,11 +109,11 @@ class CoverageTest {
     @Test
     void widerHoursAndALongerSnoozeLoseNothing() {
         lab.add("lab1-3 above -15 during 08:00-09:00 UTC");
-        assertFalse(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC").contains("now without"));
-        assertTrue(lab.edit("3", "lab1-3 above -15 during Mon-Sat 07:00-19:00 UTC").contains("now without"));
+        assertThat(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC")).doesNotContain("now without");
+        assertThat(lab.edit("3", "lab1-3 above -15 during Mon-Sat 07:00-19:00 UTC")).contains("now without");
         lab.snooze("Freezer 1", "1h");
         lab.snooze("Freezer*", "1h");
-        assertFalse(lab.snooze("Freezer*", "2h").contains("still applies"));
+        assertThat(lab.snooze("Freezer*", "2h")).doesNotContain("still applies");
     }
 
     @Test
@@ -133,7 +133,7 @@ class CoverageTest {
     @Test
     void aHostIsNamedAlthoughItsUnnamedSensorWasAskedFor() {
         lab.care(desk -> desk.removeName("lab1"));
-        assertTrue(lab.snooze("lab1", "2h").contains("host lab1. If the host fails, Vaccines may stop reporting"));
+        assertThat(lab.snooze("lab1", "2h")).contains("host lab1. If the host fails, Vaccines may stop reporting");
     }
 
     @Test
@@ -149,7 +149,7 @@ class CoverageTest {
     void aLongListEndsWithACount() {
         IntStream.rangeClosed(1, 30).forEach(n -> lab.group.record("lab1", "box" + n, lab.group.wall("lab1"), Rule.TEMPERATURE, -20));
         lab.add("box* above -15");
-        assertTrue(lab.remove("3").endsWith("box18, box19 and 11 more."));
+        assertThat(lab.remove("3")).endsWith("box18, box19 and 11 more.");
     }
 
     @Test
@@ -263,13 +263,13 @@ class CoverageTest {
         AlarmDesk.Accepted rename = new AlarmDesk.Accepted(List.of(Edit.put("name", "lab1", Map.of("name", "Seeds"))), "Done");
         CheckedChange change = CheckedChange.apply(lab.group.member("lab2").logbook, lab.catalog(), Optional::empty, "anna", rename);
         assertEquals("Seeds", lab.catalog().name("lab1"));
-        assertTrue(change.warnings().contains("was not checked"));
+        assertThat(change.warnings()).contains("was not checked");
     }
 
     @Test
     void anUnconfirmedChangeKeepsItsWarnings() {
         CheckedChange change = new CheckedChange("Done.", "\nWarning: lost.",
                 CompletableFuture.completedFuture(Logbook.Outcome.UNCONFIRMED));
-        assertTrue(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage().endsWith("see peer status. Done. Warning: lost."));
+        assertThat(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage()).endsWith("see peer status. Done. Warning: lost.");
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.HOUR;
@@ -308,8 +309,8 @@ class DefrostMishapTest extends DefrostScenario {
     void anAcknowledgementDoesNotAnswerTheAlarmAfterTheSnooze(boolean isDefrost, boolean isEndedByHand) throws RuleException {
         g.ask((desk, now) -> isDefrost ? desk.defrost("freezer", "2h", "", now) : desk.snooze("freezer", "2h", now));
         reads(15, HOUR);
-        assertTrue(g.ask((desk, now) -> desk.acknowledge("freezer", "", now))
-                .endsWith("\nWarning: if the problem remains when the snooze ends, the alarm needs a new acknowledgement."));
+        assertThat(g.ask((desk, now) -> desk.acknowledge("freezer", "", now)))
+                .endsWith("\nWarning: if the problem remains when the snooze ends, the alarm needs a new acknowledgement.");
         if (isEndedByHand) {
             g.ask((desk, now) -> desk.snooze("freezer", "0", now));
         } else {

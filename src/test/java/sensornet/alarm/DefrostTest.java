@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,8 +20,8 @@ import sensornet.internal.health.Part;
 class DefrostTest extends DefrostScenario {
     @Test
     void itEndsAsAnAlarmWouldClearAndTheNextThawRings() throws RuleException {
-        assertTrue(defrost("freezer", "24h")
-                .startsWith("Snoozed freezer for at most 24 h.\nThe sensor is monitored again once it has exceeded a limit"));
+        assertThat(defrost("freezer", "24h"))
+                .startsWith("Snoozed freezer for at most 24 h.\nThe sensor is monitored again once it has exceeded a limit");
         reads(15, 3 * HOUR);
         reads(-16, HOUR);
         reads(-20, 4 * MINUTE);
@@ -223,7 +224,7 @@ class DefrostTest extends DefrostScenario {
     @Test
     void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
         List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
-        assertTrue(defrost("freezer*", "24h").startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h.\nEach sensor is"));
+        assertThat(defrost("freezer*", "24h")).startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h.\nEach sensor is");
         g.reports("freezer4", -20);
         reads(15, HOUR);
         reads(-20, 5 * MINUTE);
@@ -241,7 +242,7 @@ class DefrostTest extends DefrostScenario {
                 assertThrows(RuleException.class, () -> defrost("b", "1h")).getMessage());
         g.logbooks.noDeputies.add("b");
         g.view("a", "b", "c");
-        assertTrue(assertThrows(RuleException.class, () -> defrost("freezer", "1h")).getMessage().contains("before 0.9.0: upgrade b"));
+        assertThat(assertThrows(RuleException.class, () -> defrost("freezer", "1h")).getMessage()).contains("before 0.9.0: upgrade b");
     }
 
     private void weakBattery(int minutes) {

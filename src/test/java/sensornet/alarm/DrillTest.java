@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -250,7 +251,7 @@ class DrillTest {
         g.run(HOUR);
         assertEquals(List.of(), rung);
         assertTrue(book().phones().get().stream().noneMatch(phone -> phone.isOverdue(now() + 30 * DAY)));
-        assertTrue(((String) shown("waits")).startsWith("The last drill has not reached Ben, owner."));
+        assertThat((String) shown("waits")).startsWith("The last drill has not reached Ben, owner.");
         g.offline.addAll(List.of("a", "b", "c"));
         fastForward(21 * HOUR);
         g.run(HOUR + 20 * MINUTE);
@@ -308,7 +309,7 @@ class DrillTest {
         append(List.of(new Person("Cleo", 0, "third", "owner").edit("Added")));
         g.run(2 * HOUR);
         g.unreachable.clear();
-        assertTrue(((String) shown("waits")).startsWith("The last drill has not reached Ben."));
+        assertThat((String) shown("waits")).startsWith("The last drill has not reached Ben.");
         set(MONTHLY); // again, which must not forget him
         fastForward(2 * DAY);
         assertEquals(List.of("02T04:00 owner", "03T04:00 Ben"), rung);

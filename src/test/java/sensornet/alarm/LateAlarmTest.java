@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.BEGIN;
@@ -138,8 +139,8 @@ class LateAlarmTest extends FreezerScenario {
     void aRuleWatchesWhateverHoldsItsQuantityAndSaysWhatItDoesNot() throws RuleException {
         g.reports("c", "cold1", "probe_f", 0);
         g.reports("c", "cold2", "door_closed", 1);
-        assertTrue(g.add("cold* above -15").endsWith("matches cold1.\nMonitoring the temperature 'probe_f' of cold1 (now 0 °F)."
-                + "\nWarning: this rule does not monitor cold2: no temperature readings."));
+        assertThat(g.add("cold* above -15")).endsWith("matches cold1.\nMonitoring the temperature 'probe_f' of cold1 (now 0 °F)."
+                + "\nWarning: this rule does not monitor cold2: no temperature readings.");
         assertEquals(List.of(1, List.of("cold2")), List.of(g.board("b").withinLimits(), g.board("b").unwatched()));
         g.add("cold2 open for 5m");
         g.reports("c", "cold1", "probe_f", 41);
@@ -175,7 +176,7 @@ class LateAlarmTest extends FreezerScenario {
         heard("raised", "cleared");
         upload(MINUTE, IntStream.range(0, 180).mapToDouble(minute -> minute == 178 ? -20 : -13).toArray());
         g.run(MINUTE);
-        assertTrue(g.news().contains("raised: freezer was above -15 °C from 03:01 to 05:59; the worst was -13 °C"));
+        assertThat(g.news()).contains("raised: freezer was above -15 °C from 03:01 to 05:59; the worst was -13 °C");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -197,7 +198,7 @@ class NetworkOutageTest extends OutageScenario {
         g.run(3 * MINUTE);
         g.offline.clear();
         g.run(5 * MINUTE);
-        assertTrue(words(OWNER).toString().contains("Host a has been missing"));
+        assertThat(words(OWNER).toString()).contains("Host a has been missing");
     }
 
     @Test
@@ -289,7 +290,7 @@ class NetworkOutageTest extends OutageScenario {
         g.run(5 * MINUTE);
         heal(5 * SECOND, "abc");
         g.run(2 * MINUTE);
-        assertTrue(words(OWNER).stream().anyMatch(text -> text.matches("loud .*freezer-b has been silent.*")));
+        assertThat(words(OWNER)).anyMatch(text -> text.matches("loud .*freezer-b has been silent.*"));
         reads("b", -20);
         g.run(MINUTE);
         String read = String.join("\n", words(OWNER));

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,7 @@ class PatternSplitTest {
     @ParameterizedTest
     @ValueSource(strings = {"outside -30..-10", "outside -30..-18 for 1h", "below -25", "outside -30..-18 during 12:00-13:00 UTC"})
     void aWiderLimitGivesEachSensorItsOwnRule(String condition) {
-        assertTrue(change(condition).contains("later will not get this limit"));
+        assertThat(change(condition)).contains("later will not get this limit");
         lab.name("Freezer 2", "Seeds");
         List.of("lab1", "lab2", "lab2-2").forEach(probe -> lab.reads(probe, -12));
         assertEquals(List.of("lab2", "lab2-2"), lab.raised());
@@ -52,7 +53,7 @@ class PatternSplitTest {
 
     @Test
     void aStricterLimitForOtherRecipientsSplitsThePattern() {
-        assertTrue(change("outside -30..-18 to ops").contains("later will not get this limit"));
+        assertThat(change("outside -30..-18 to ops")).contains("later will not get this limit");
     }
 
     @Test
@@ -99,7 +100,7 @@ class PatternSplitTest {
         List<String> news = lab.group.news();
         assertTrue(news.size() == 1 && news.get(0).contains("without an all-clear: its rule was changed"), news::toString);
         lab.reads("lab2", 0);
-        assertTrue(lab.raised().contains("lab2"));
+        assertThat(lab.raised()).contains("lab2");
     }
 
     @Test
@@ -144,7 +145,7 @@ class PatternSplitTest {
     @Test
     void aRuleThatTheSensorHasAlreadyIsKept() {
         lab.add("Freezer 1 outside -30..-10");
-        assertTrue(change("outside -30..-10").contains("later will not get this limit"));
+        assertThat(change("outside -30..-10")).contains("later will not get this limit");
         assertEquals(List.of("Vaccines outside -30..-15", "Freezer 1 outside -30..-10", "\"Freezer 2\" outside -30..-15",
                 "\"Freezer 3\" outside -30..-15"), lab.rules());
     }
@@ -154,7 +155,7 @@ class PatternSplitTest {
         change("outside -30..-10");
         lab.add(PATTERN);
         lab.raised();
-        assertTrue(lab.rules().contains(PATTERN));
+        assertThat(lab.rules()).contains(PATTERN);
     }
 
     private String raiseAndAcknowledge() {
@@ -175,7 +176,7 @@ class PatternSplitTest {
     void theSplitRespectsTheLimitOnRules() {
         List<Edit> fillers = IntStream.range(0, AlarmDesk.MAX_RULES - 3).mapToObj(n -> Edit.put("rule", "x above " + n, Map.of())).toList();
         lab.alarm((desk, now) -> new AlarmDesk.Accepted(fillers, ""));
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> change("outside -30..-10")).getMessage().contains("limit of 500"));
+        assertThat(assertThrows(IllegalArgumentException.class, () -> change("outside -30..-10")).getMessage()).contains("limit of 500");
         lab.remove("x above 0");
         change("outside -30..-10");
         assertEquals(AlarmDesk.MAX_RULES, lab.rules().size());

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +21,7 @@ class RetiredProbeTest {
     private void replace() {
         lab.retire("Vaccines");
         lab.reads("lab1-2", 21);
-        assertTrue(lab.name("lab1-3", "Vaccines").contains("\nWarning: the probe lab1-2 stays retired"));
+        assertThat(lab.name("lab1-3", "Vaccines")).contains("\nWarning: the probe lab1-2 stays retired");
         lab.add("Vaccines above -15");
     }
 
@@ -70,7 +71,7 @@ class RetiredProbeTest {
             case "rule" -> lab.add("lab1-2 above -10");
             default -> lab.undoRetire("lab1-2");
         }
-        assertTrue(lab.raised().contains("lab1-2"));
+        assertThat(lab.raised()).contains("lab1-2");
     }
 
     @Test

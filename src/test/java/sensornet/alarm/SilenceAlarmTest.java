@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -141,7 +142,7 @@ class SilenceAlarmTest {
         assertEquals("Host c has been missing since 03:05. That leaves 1 sensor unwatched: Freezer",
                 Sentences.missing("c", "03:05", List.of("Freezer"), List.of()).text());
         List<String> names = IntStream.range(100, 300).mapToObj(i -> "Kühlraum " + i).toList();
-        assertTrue(Sentences.missing("c", "03:05", names.subList(0, 46), List.of()).text().endsWith("Kühlraum 144 and Kühlraum 145"));
+        assertThat(Sentences.missing("c", "03:05", names.subList(0, 46), List.of()).text()).endsWith("Kühlraum 144 and Kühlraum 145");
         String full = Sentences.missing("c", "03:05", names, List.of()).text();
         assertTrue(full.endsWith("Kühlraum 144 and 155 more") && full.length() < Notice.MAX_TEXT - 150, full);
     }
@@ -163,7 +164,7 @@ class SilenceAlarmTest {
         g.start("b", "a");
         after(2 * HOUR);
         g.ask((desk, now) -> desk.retire("c", true, now));
-        assertTrue(g.news().get(0).startsWith("raised: Host c has been missing since 03:05"));
+        assertThat(g.news().get(0)).startsWith("raised: Host c has been missing since 03:05");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -236,7 +237,7 @@ class SilenceLimitTest extends FreezerScenario {
         assertEquals(List.of("dead"), g.received.stream().map(Notice::sensor).toList());
         g.kill("a");
         g.run(MINUTE);
-        assertTrue(g.news().stream().anyMatch(message -> message.startsWith("raised: freezer has been silent")));
+        assertThat(g.news()).anyMatch(message -> message.startsWith("raised: freezer has been silent"));
     }
 
     private static boolean isRepeat(RepeatedRows repeats, CommittedReading reading, long time) {

@@ -1,7 +1,7 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.alarm.AlarmGroup.BEGIN;
 import static sensornet.alarm.Spans.DAY;
@@ -126,11 +126,11 @@ class SuggestionTest {
 
     @Test
     void lessThanAWeekIsTooShortToTrustAndAGapIsNoHistory() throws RuleException {
-        assertTrue(suggest(series(6, 5, SuggestionTest::cycle)).text().contains("too short to trust"));
-        assertFalse(suggest(series(7, 5, SuggestionTest::cycle)).text().contains("too short"));
+        assertThat(suggest(series(6, 5, SuggestionTest::cycle)).text()).contains("too short to trust");
+        assertThat(suggest(series(7, 5, SuggestionTest::cycle)).text()).doesNotContain("too short");
         NavigableMap<Long, Double> interrupted = series(20, 5, SuggestionTest::cycle);
         interrupted.subMap(BEGIN + DAY, BEGIN + 19 * DAY).clear();
-        assertTrue(suggest(interrupted).text().contains("too short to trust"));
+        assertThat(suggest(interrupted).text()).contains("too short to trust");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -298,7 +299,7 @@ class ValueAlarmTest extends FreezerScenario {
         AlarmMember watcher = g.member("a");
         watcher.watcher.step(watcher.now());
         assertEquals(Assessment.MAX_OPEN_PER_RULE, g.board("a").alarms().size());
-        assertTrue(g.board("a").troubles().get(0).matches("some alarms are not raised.*the maximum is .* open alarms per rule.*"));
+        assertThat(g.board("a").troubles().get(0)).matches("some alarms are not raised.*the maximum is .* open alarms per rule.*");
     }
 
     @Test
@@ -309,7 +310,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.add("* above -15");
         g.reports("freezer", -10);
         heard("raised");
-        assertTrue(g.board("a").troubles().get(0).contains("(Input/output error)"));
+        assertThat(g.board("a").troubles().get(0)).contains("(Input/output error)");
     }
 
     @Test
@@ -326,7 +327,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.add("* above -15");
         g.reports("freezer", -10);
         heard("raised");
-        assertTrue(g.board("a").troubles().get(0).contains("the host rebuilds it from its journal"));
+        assertThat(g.board("a").troubles().get(0)).contains("the host rebuilds it from its journal");
     }
 
     @Test

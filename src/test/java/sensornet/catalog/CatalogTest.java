@@ -1,5 +1,6 @@
 package sensornet.catalog;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -61,10 +62,10 @@ class CatalogTest {
     @Test
     void slipsAreRefusedWithTheWayOut() {
         assertEquals("there is no sensor 'porbe': did you mean 'probe'?", refusal(desk -> desk.name("porbe", "x")));
-        assertTrue(refusal(desk -> desk.name("probe", "x".repeat(101))).endsWith("shorten it to 100"));
-        assertTrue(refusal(desk -> desk.hide("*", true)).contains("every sensor"));
-        assertTrue(refusal(desk -> desk.note("probe", "x", null, null, true, 5)).endsWith("add --from"));
-        assertTrue(refusal(desk -> desk.note("probe", "x", 9L, 3L, false, 5)).endsWith("after --from"));
+        assertThat(refusal(desk -> desk.name("probe", "x".repeat(101)))).endsWith("shorten it to 100");
+        assertThat(refusal(desk -> desk.hide("*", true))).contains("every sensor");
+        assertThat(refusal(desk -> desk.note("probe", "x", null, null, true, 5))).endsWith("add --from");
+        assertThat(refusal(desk -> desk.note("probe", "x", 9L, 3L, false, 5))).endsWith("after --from");
     }
 
     @Test
@@ -86,7 +87,7 @@ class CatalogTest {
         ask(desk -> desk.note("Tank", "on the bench", 5_000L, null, false, 9_000));
         ask(desk -> desk.name("probe", "Pond"));
         assertEquals(2, catalog().notes("probe").size());
-        assertTrue(refusal(desk -> desk.removeNote("Pond", "on the bench", null, null)).startsWith("2 notes match"));
+        assertThat(refusal(desk -> desk.removeNote("Pond", "on the bench", null, null))).startsWith("2 notes match");
         ask(desk -> desk.removeNote("Pond", "on the bench", 1_000L, null));
         assertEquals(List.of(), catalog().exclusions("probe"));
     }
@@ -111,7 +112,7 @@ class CatalogTest {
     @Test
     void aNameCanBeSeenAndDoesNotReverseWhatFollowsIt() {
         assertEquals("probe is now called Tank", ask(desk -> desk.name("probe", "\u202eTank")));
-        assertTrue(refusal(desk -> desk.name("probe", "\u200b\u00a0")).contains("is empty"));
+        assertThat(refusal(desk -> desk.name("probe", "\u200b\u00a0"))).contains("is empty");
     }
 
     @Test
@@ -128,13 +129,13 @@ class CatalogTest {
         assertEquals("probe has no notes", refusal(desk -> desk.removeNote("probe", "", null, null)));
         ask(desk -> desk.note("probe", "bench", 1_000L, 2_000L, false, 9_000));
         ask(desk -> desk.note("probe", "door", 1_000L, 3_000L, false, 9_000));
-        assertTrue(refusal(desk -> desk.removeNote("probe", "lid", null, null)).startsWith("probe has no such note: choose a note"));
-        assertTrue(ask(desk -> desk.removeNote("probe", "", null, 3_000L)).endsWith(": door"));
+        assertThat(refusal(desk -> desk.removeNote("probe", "lid", null, null))).startsWith("probe has no such note: choose a note");
+        assertThat(ask(desk -> desk.removeNote("probe", "", null, 3_000L))).endsWith(": door");
     }
 
     @Test
     void aStretchNeedsABeginningAndAnExclusionALength() {
-        assertTrue(refusal(desk -> desk.note("probe", "x", null, 3L, false, 5)).endsWith("add --from"));
-        assertTrue(refusal(desk -> desk.note("probe", "x", 3L, 3L, true, 5)).endsWith("after --from"));
+        assertThat(refusal(desk -> desk.note("probe", "x", null, 3L, false, 5))).endsWith("add --from");
+        assertThat(refusal(desk -> desk.note("probe", "x", 3L, 3L, true, 5))).endsWith("after --from");
     }
 }

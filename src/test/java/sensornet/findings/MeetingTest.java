@@ -1,5 +1,6 @@
 package sensornet.findings;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,8 +15,8 @@ class MeetingTest {
         Meeting meeting = new Meeting();
         assertEquals("run peer setup --join on a second host. If the hosts do not connect, give the other host --seed 10.0.0.1:4711,"
                 + " and FIREWALL", meeting.advice("10.0.0.1:4711", "FIREWALL", 0));
-        assertTrue(meeting.advice("127.0.0.1:4711", "FIREWALL", 0).contains("--bind"));
-        assertTrue(meeting.remedy("10.0.0.1:4711", "FIREWALL", 0).startsWith("add one with peer setup --join. No host of this group"));
+        assertThat(meeting.advice("127.0.0.1:4711", "FIREWALL", 0)).contains("--bind");
+        assertThat(meeting.remedy("10.0.0.1:4711", "FIREWALL", 0)).startsWith("add one with peer setup --join. No host of this group");
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package sensornet.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,7 +70,7 @@ class ChangesTest {
         assertEquals(401, status("POST", "Authorization: Basic " + password + "\r\n"), "a browser adds that to another site's form");
         assertEquals(404, status("GET", "Authorization: Bearer " + TOKEN + "\r\n"));
         assertEquals(405, status("PUT", "Authorization: Bearer " + TOKEN + "\r\n"));
-        assertTrue(assertThrows(IOException.class, () -> with("wrong").post("/name", "{}")).getMessage().endsWith("token sent is wrong"));
+        assertThat(assertThrows(IOException.class, () -> with("wrong").post("/name", "{}")).getMessage()).endsWith("token sent is wrong");
         assertEquals(List.of(), changed);
         assertEquals(1, counters.get("http_wrong_token"));
     }

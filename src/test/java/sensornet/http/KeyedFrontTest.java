@@ -1,5 +1,6 @@
 package sensornet.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -69,11 +70,11 @@ class KeyedFrontTest {
 
     @Test
     void aPhoneUsesPlainHttpWithALinkAndThenWithItsCookie() throws IOException {
-        assertTrue(plain("GET /", "X: y").startsWith("401"));
-        assertTrue(plain("GET /?token=" + GroupKey.random().viewToken(), "X: y").startsWith("401"));
+        assertThat(plain("GET /", "X: y")).startsWith("401");
+        assertThat(plain("GET /?token=" + GroupKey.random().viewToken(), "X: y")).startsWith("401");
         String opened = plain("GET /?token=" + NEW.viewToken(), "X: y");
         assertTrue(opened.startsWith("200") && opened.contains("sensornet-80=" + NEW.viewToken() + ";"), opened);
-        assertTrue(plain("GET /status", "Cookie: a=b; sensornet-80=" + NEW.viewToken()).endsWith("readings"));
+        assertThat(plain("GET /status", "Cookie: a=b; sensornet-80=" + NEW.viewToken())).endsWith("readings");
     }
 
     @Test
@@ -82,9 +83,9 @@ class KeyedFrontTest {
             String answer = plain(request, BROWSER);
             assertTrue(answer.startsWith("401") && answer.contains("Ask whoever") && !answer.contains(CHALLENGE), answer);
         }
-        assertTrue(plain("GET /report", BROWSER).contains(CHALLENGE));
-        assertTrue(plain("GET /", "Accept: */*").contains(CHALLENGE));
-        assertTrue(plain("GET /", "Accept: text/html, image/gif, image/jpeg\r\nUser-Agent: Java/17").contains(CHALLENGE));
+        assertThat(plain("GET /report", BROWSER)).contains(CHALLENGE);
+        assertThat(plain("GET /", "Accept: */*")).contains(CHALLENGE);
+        assertThat(plain("GET /", "Accept: text/html, image/gif, image/jpeg\r\nUser-Agent: Java/17")).contains(CHALLENGE);
     }
 
     @Test
@@ -93,22 +94,22 @@ class KeyedFrontTest {
         HttpToken token = HttpToken.of("0123456789abcdef");
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, Tls.of(List.of(NEW), "attic"), token, new Counters());
         front.start();
-        assertTrue(plain("GET /", BROWSER).contains(CHALLENGE));
+        assertThat(plain("GET /", BROWSER)).contains(CHALLENGE);
     }
 
     @Test
     void onlyTheChangeTokenAsBearerChangesAnything() throws IOException {
-        assertTrue(plain("POST /change", "Authorization: Bearer " + OLD.viewToken()).startsWith("401"));
-        assertTrue(plain("POST /change", "Cookie: sensornet-80=" + OLD.changeToken()).startsWith("401"));
-        assertTrue(plain("POST /change?token=" + OLD.changeToken(), "X: y").startsWith("401"));
+        assertThat(plain("POST /change", "Authorization: Bearer " + OLD.viewToken())).startsWith("401");
+        assertThat(plain("POST /change", "Cookie: sensornet-80=" + OLD.changeToken())).startsWith("401");
+        assertThat(plain("POST /change?token=" + OLD.changeToken(), "X: y")).startsWith("401");
         assertFalse(plain("GET /?token=" + OLD.changeToken(), "X: y").contains(OLD.changeToken()), "it does not become a cookie");
-        assertTrue(plain("POST /change", "Authorization: Bearer " + OLD.changeToken()).endsWith("page at 127.0.0.9"));
+        assertThat(plain("POST /change", "Authorization: Bearer " + OLD.changeToken())).endsWith("page at 127.0.0.9");
     }
 
     @Test
     void aCookieCountsBesideAnOldPasswordAndIsRenewedWithThePage() throws IOException {
         String cookie = "Cookie: sensornet-80=" + NEW.viewToken();
-        assertTrue(plain("GET /status", cookie + "\r\nAuthorization: Basic YTpi").endsWith("readings"));
-        assertTrue(plain("GET /", cookie).contains("sensornet-80=" + NEW.viewToken() + "; Path=/; Max-Age="));
+        assertThat(plain("GET /status", cookie + "\r\nAuthorization: Basic YTpi")).endsWith("readings");
+        assertThat(plain("GET /", cookie)).contains("sensornet-80=" + NEW.viewToken() + "; Path=/; Max-Age=");
     }
 }

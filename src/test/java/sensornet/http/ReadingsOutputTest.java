@@ -1,5 +1,6 @@
 package sensornet.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.feed.TestRecord.payload;
@@ -99,10 +100,10 @@ class ReadingsOutputTest {
     void noNameStandsTwiceBesideTheIdentityAndTheBridgesGetTheNamesAsTheyAre() throws Exception {
         serve();
         record.commit(payload("s", 0, "|||n=1|origin=2|q_n=3"));
-        assertTrue(tail("--identity --quantity n").contains(",origin,n,position,q_n\n"));
-        assertTrue(tail("--identity").contains(",origin,n,position,q_q_n,q_origin,q_n\n"));
-        assertTrue(get("/readings?identity&from=1").contains(",origin,n,position,q_q_n,q_origin,q_n\n"));
-        assertTrue(get("/readings?identity&format=json").contains("\"q_q_n\":1,\"q_origin\":2,\"q_n\":3,\"origin\":\"a/1\",\"n\":1,"));
+        assertThat(tail("--identity --quantity n")).contains(",origin,n,position,q_n\n");
+        assertThat(tail("--identity")).contains(",origin,n,position,q_q_n,q_origin,q_n\n");
+        assertThat(get("/readings?identity&from=1")).contains(",origin,n,position,q_q_n,q_origin,q_n\n");
+        assertThat(get("/readings?identity&format=json")).contains("\"q_q_n\":1,\"q_origin\":2,\"q_n\":3,\"origin\":\"a/1\",\"n\":1,");
         String asABridgeAsks = new HttpText(null).get(front.address(), "/readings?identity&after=0&follow=no", 10_000, 10_000);
         assertTrue(asABridgeAsks.contains(",origin,n,position,n,origin,q_n\n"), asABridgeAsks);
     }

@@ -1,8 +1,8 @@
 package sensornet.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,6 +55,6 @@ class SeriesTest {
 
     @Test
     void anUnknownSensorIsNotFound() {
-        assertTrue(assertThrows(IOException.class, () -> get(1, "/series?sensor=t&all")).getMessage().contains("status 404"));
+        assertThat(assertThrows(IOException.class, () -> get(1, "/series?sensor=t&all")).getMessage()).contains("status 404");
     }
 }

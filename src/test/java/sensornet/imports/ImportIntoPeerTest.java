@@ -1,8 +1,8 @@
 package sensornet.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -120,7 +120,7 @@ class ImportIntoPeerTest {
             assertEquals(1, count(run(peer, "--undo", "last"), "already been undone"));
             assertTrue(peer.get("/sensors").contains("-19.5"), peer.get("/sensors"));
             run(peer, "--undo", run(peer, "--list").lines().toList().get(2).split(" ")[0]);
-            assertFalse(peer.get("/sensors").contains("freezer"));
+            assertThat(peer.get("/sensors")).doesNotContain("freezer");
         }
     }
 
@@ -129,7 +129,7 @@ class ImportIntoPeerTest {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             run(peer, file(120, 180, "4.25"));
             run(peer, "--undo", "last");
-            assertFalse(peer.get("/sensors").contains("freezer"));
+            assertThat(peer.get("/sensors")).doesNotContain("freezer");
             run(peer, file(0, 60, "-19.5"));
             for (String route : List.of("/sensors", "/metrics")) {
                 assertTrue(peer.get(route).contains("-19.5"), peer.get(route));
@@ -155,7 +155,7 @@ class ImportIntoPeerTest {
             Await.until("the rows have come", () -> peer.get("/sensors").contains("-18.125"));
             run(peer, "--undo", "last");
             Await.until("the thaw is told", () -> peer.get("/logbook").contains("-3.75"));
-            assertFalse(peer.get("/logbook").contains("44.25"));
+            assertThat(peer.get("/logbook")).doesNotContain("44.25");
         }
     }
 
@@ -182,7 +182,7 @@ class ImportIntoPeerTest {
             List<Publication> ofLater = new ArrayList<>();
             feed(peer, new ReadingProgress(), bridge(ofLater));
             assertEquals(30, ofLater.stream().filter(each -> each.topic().equals("t/readings/freezer")).count());
-            assertFalse(ofLater.toString().contains("4.25"));
+            assertThat(ofLater.toString()).doesNotContain("4.25");
 
             run(peer, "--undo", run(peer, "--list").lines().toList().get(2).split(" ")[0]);
             feed(peer, progress, running);

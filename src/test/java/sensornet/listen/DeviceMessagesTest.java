@@ -1,5 +1,6 @@
 package sensornet.listen;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,7 +67,7 @@ class DeviceMessagesTest {
     void aLongTextAndManyBadLinesCostNoPoint() throws IOException {
         try (ListenerRig rig = new ListenerRig(dir, new MemoryRecord(), null)) {
             ListenerRig.assertStatus(204, rig.post("/write", "m log=\"" + "x".repeat(60_000) + "\",temp=1"));
-            assertTrue(rig.post("/write", "bad\n".repeat(50) + "m temp=2").contains("dropped=50"));
+            assertThat(rig.post("/write", "bad\n".repeat(50) + "m temp=2")).contains("dropped=50");
             assertEquals(List.of("m now temperature_c=1", "m now temperature_c=2"), rig.rows());
         }
     }

@@ -1,5 +1,6 @@
 package sensornet.listen;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,9 +69,9 @@ class DeviceRoutesTest {
 
     @Test
     void theAnswerSaysThatAValueWasLeftOut() throws IOException {
-        assertTrue(rig.get("/in/a?temp=1").endsWith("\r\nok\n"));
-        assertTrue(rig.get("/in/a?temp=nan&hum=4").contains("ok, but a field was left out"));
-        assertTrue(rig.get("/in/a?temp=1&hum=400").contains("ok, but humidity of a 400"));
+        assertThat(rig.get("/in/a?temp=1")).endsWith("\r\nok\n");
+        assertThat(rig.get("/in/a?temp=nan&hum=4")).contains("ok, but a field was left out");
+        assertThat(rig.get("/in/a?temp=1&hum=400")).contains("ok, but humidity of a 400");
     }
 
     @Test
@@ -141,8 +142,8 @@ class DeviceRoutesTest {
                 "m 2026-01-01T00:00:00Z temperature_c=1", "m now temperature_c=2"), rig.rows());
         assertStatus(204, rig.get("/ping"));
         assertStatus(200, rig.get("/ping?verbose=true"));
-        assertTrue(rig.get("/health").contains("\"status\":\"pass\""));
-        assertTrue(rig.post("/query", "q=CREATE+DATABASE+x").endsWith("{\"results\":[{\"statement_id\":0}]}\n"));
+        assertThat(rig.get("/health")).contains("\"status\":\"pass\"");
+        assertThat(rig.post("/query", "q=CREATE+DATABASE+x")).endsWith("{\"results\":[{\"statement_id\":0}]}\n");
     }
 
     @Test
@@ -217,8 +218,8 @@ class DeviceRoutesTest {
 
     @Test
     void stationsWithoutAnIdInThePathStayApart() throws IOException {
-        assertTrue(rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1234&dateutc=now&tempf=32&baromin=29.92"
-                + "&UV=-9999&softwaretype=WH2600 V2.2.8&indoortempf=68&action=updateraw").endsWith("\r\n\r\nsuccess\n"));
+        assertThat(rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1234&dateutc=now&tempf=32&baromin=29.92"
+                + "&UV=-9999&softwaretype=WH2600 V2.2.8&indoortempf=68&action=updateraw")).endsWith("\r\n\r\nsuccess\n");
         assertEquals(List.of("ROOF now temperature_c=0.00 pressure_hpa=1013.21", "ROOF-indoor now temperature_c=20.00"), rig.rows());
         assertStatus(200, rig.post("/data/report/", "PASSKEY=AA&dateutc=now&tempf=32"));
         assertStatus(200, rig.post("/data/report/", "PASSKEY=AB&dateutc=now&tempf=32"));
@@ -234,7 +235,7 @@ class DeviceRoutesTest {
         assertStatus(200, rig.post("/in", uplink));
         assertStatus(200, rig.post("/in/farm", uplink));
         assertStatus(200, rig.post("/in", ids + "\"join_accept\":{\"session_key_id\":\"AX\"}}"));
-        assertTrue(rig.post("/in", ids + "\"uplink_message\":{\"frm_payload\":\"gkHe\"}}").contains("payload formatter"));
+        assertThat(rig.post("/in", ids + "\"uplink_message\":{\"frm_payload\":\"gkHe\"}}")).contains("payload formatter");
         String values = " 2026-01-01T00:00:01.123456789Z temperature_c=4.50 batv=3.1";
         assertEquals(List.of("pond" + values, "farm-pond" + values), rig.rows());
     }

@@ -1,8 +1,8 @@
 package sensornet.logbook;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
 import java.util.List;
@@ -61,7 +61,7 @@ class EventTextTest {
         assertEquals("the comment has 2001 characters; shorten it to 2000",
                 assertThrows(IllegalArgumentException.class, () -> Edit.put("ack", "k", Map.of("comment", "x".repeat(2_001))))
                         .getMessage());
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Edit.remove("ack", "\ud83c")).getMessage().contains("Unicode"));
+        assertThat(assertThrows(IllegalArgumentException.class, () -> Edit.remove("ack", "\ud83c")).getMessage()).contains("Unicode");
         assertThrows(IllegalArgumentException.class, () -> Edit.put("ack", "k", Map.of("a", "語".repeat(2_000), "b", "語".repeat(2_000))));
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.notify;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -59,11 +60,11 @@ class PeopleDeskTest {
     void herTopicIsAnHmacAndStaysOutOfTheLogbook() {
         NtfyTopic topic = add("Anna");
         assertEquals("http://127.0.0.1:1/sensornet-6f6aed5c493ddc24e0c2be98", topic.address().toString());
-        assertFalse(logbook.all(Person.KIND).toString().matches(".*(sensornet-|lab|127\\.0).*"));
+        assertThat(logbook.all(Person.KIND).toString()).doesNotMatch(".*(sensornet-|lab|127\\.0).*");
         assertEquals(1_800_000, desk.people().get(0).afterMs());
         apply(desk.setDelay("anna", Duration.ZERO));
         assertEquals(Optional.of(topic), desk.show("Anna").topic());
-        assertTrue(apply(desk.remove("Anna")).text().contains("\nWarning: dashboard links stay valid"));
+        assertThat(apply(desk.remove("Anna")).text()).contains("\nWarning: dashboard links stay valid");
         assertNotEquals(topic, add("Anna"));
     }
 
@@ -130,7 +131,7 @@ class PeopleDeskTest {
         assertEquals(List.of(), PeopleDesk.findings(logbook));
         apply(earlier);
         assertEquals(List.of("b"), PeopleDesk.findings(logbook).stream().map(Finding::subject).toList());
-        assertTrue(desk.obstacle().endsWith("upgrade b"));
+        assertThat(desk.obstacle()).endsWith("upgrade b");
         assertRefused("upgrade b", () -> add("Ben"));
         assertRefused("upgrade b", () -> desk.remove("Anna"));
         assertRefused("upgrade b", () -> desk.setDelay("Anna", Duration.ZERO));
@@ -139,28 +140,28 @@ class PeopleDeskTest {
 
     @Test
     void warnsOfTheQuotaOnlyForASecondImmediateTopicOnThePublicServer() {
-        assertFalse(desk.add("Anna", AT_ONCE, "").text().contains("Warning"));
+        assertThat(desk.add("Anna", AT_ONCE, "").text()).doesNotContain("Warning");
         desk = deskWith("ntfy://lab");
-        assertFalse(apply(desk.add("Anna", Optional.empty(), "")).text().contains("Warning"));
-        assertTrue(apply(desk.setDelay("Anna", Duration.ZERO)).text().contains("Warning: 2 topics on ntfy.sh"));
-        assertTrue(desk.add("Ben", AT_ONCE, "").text().lines()
-                .anyMatch(line -> line.startsWith("Warning: 3 topics on ntfy.sh") && line.contains("use your own server")));
+        assertThat(apply(desk.add("Anna", Optional.empty(), "")).text()).doesNotContain("Warning");
+        assertThat(apply(desk.setDelay("Anna", Duration.ZERO)).text()).contains("Warning: 2 topics on ntfy.sh");
+        assertThat(desk.add("Ben", AT_ONCE, "").text().lines())
+                .anyMatch(line -> line.startsWith("Warning: 3 topics on ntfy.sh") && line.contains("use your own server"));
     }
 
     @Test
     void whatIsSaidOfTheServerDependsOnTheBase() {
         assertFalse(desk.usesPublicServer());
-        assertTrue(desk.add("Anna", AT_ONCE, "").topic().orElseThrow().advice().toString().contains("upstream-base-url"));
+        assertThat(desk.add("Anna", AT_ONCE, "").topic().orElseThrow().advice().toString()).contains("upstream-base-url");
         desk = deskWith("ntfy://lab");
         assertTrue(desk.usesPublicServer());
-        assertFalse(add("Anna").advice().toString().contains("upstream-base-url"));
+        assertThat(add("Anna").advice().toString()).doesNotContain("upstream-base-url");
     }
 
     @Test
     void theQuotaWarningCountsNobodyTwiceAndNoEscalation() {
         desk = deskWith("ntfy://lab", "ben=ntfy://other?after=30m");
         apply(desk.add("Anna", AT_ONCE, ""));
-        assertTrue(desk.newCode("Anna", AT_ONCE, "").text().contains("Warning: 2 topics on ntfy.sh"));
+        assertThat(desk.newCode("Anna", AT_ONCE, "").text()).contains("Warning: 2 topics on ntfy.sh");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package sensornet.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -160,9 +161,9 @@ class RealServersIT {
             List<Map<?, ?>> got = ntfy.poll("");
             assertEquals(List.of(5.0, 5.0, 3.0, 2.0, 5.0), got.stream().map(message -> message.get("priority")).toList());
             assertTrue(((String) got.get(0).get("message")).endsWith("Freezer 24, Freezer 25"), got.get(0).toString());
-            assertTrue(got.get(0).get("actions").toString().contains("%016d".formatted(25)));
+            assertThat(got.get(0).get("actions").toString()).contains("%016d".formatted(25));
             assertNull(got.get(2).get("actions"));
-            assertTrue(got.get(3).get("actions").toString().matches(".*ack a1.*Checked.*"));
+            assertThat(got.get(3).get("actions").toString()).matches(".*ack a1.*Checked.*");
             String shown = (String) got.get(3).get("message");
             assertTrue(shown.contains("and " + (501 - shown.lines().count()) + " more"), shown);
             assertEquals("1 alarm: Freezer 1 (Kühlraum); 1 cleared", got.get(4).get("title"));
@@ -241,7 +242,7 @@ class RealServersIT {
         assertEquals(context.report, get(api, "/api/v1/message/latest/part/2"));
         context.report = "<p>long</p>\n".repeat(100_000);
         assertEquals(SendResult.SENT, mail.perform(summary, context));
-        assertTrue(get(api, "/api/v1/message/latest").contains("could not be attached"));
+        assertThat(get(api, "/api/v1/message/latest")).contains("could not be attached");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -120,10 +121,10 @@ class BluetoothIT {
             browser.awaitText(ours, "^Freezer 1.*Limit ≤ -15 °C");
             browser.awaitText(".place", "Cellar");
             browser.screenshot(Path.of("target/screenshots/thermometer-named.png"));
-            assertTrue(HttpIT.get(host, "/alarms").contains("above -15 for 20m"));
+            assertThat(HttpIT.get(host, "/alarms")).contains("above -15 for 20m");
             browser.press("#tiles", "Not mine");
             browser.await("one plain tile is left", "document.querySelectorAll('.tile, .offer').length === 1");
-            assertTrue(HttpIT.get(host, "/catalog").contains("\"pattern\":\"" + THEIRS + "\",\"stop_recording\":true"));
+            assertThat(HttpIT.get(host, "/catalog")).contains("\"pattern\":\"" + THEIRS + "\",\"stop_recording\":true");
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -141,7 +142,7 @@ class BluetoothIT {
             assertTrue(view.contains("Attic"), view);
             assertFalse(view.contains(THEIRS), view);
         }
-        assertTrue(HttpIT.get(host, "/sensors").contains("\"model\":\"Bluetooth thermometer\""));
+        assertThat(HttpIT.get(host, "/sensors")).contains("\"model\":\"Bluetooth thermometer\"");
     }
 
     @Test
@@ -211,7 +212,7 @@ class BluetoothIT {
             setup.answer("Record the Bluetooth thermometers", "yes").answer("Switch it on", "").awaitExit(0);
         }
         assertEquals("0", Files.readString(rfkill.resolve("soft")));
-        assertTrue(Files.readString(etc.resolve("peer.env")).contains("mock,bluetooth"));
+        assertThat(Files.readString(etc.resolve("peer.env"))).contains("mock,bluetooth");
     }
 
     private TerminalSession addSensor() throws IOException {

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -83,7 +84,7 @@ class ButtonsIT {
         for (PeerProcess host : all) {
             Await.until("one line", () -> HttpIT.get(host, "/findings").contains("the ntfy server: alarms cannot reach you"));
             assertEquals(1, HttpIT.get(host, "/findings").split("\"kind\": ?\"channel_").length - 1);
-            assertTrue(HttpIT.get(host, "/metrics").contains("sensornet_channels_failing 1"));
+            assertThat(HttpIT.get(host, "/metrics")).contains("sensornet_channels_failing 1");
         }
     }
 
@@ -119,7 +120,7 @@ class ButtonsIT {
             // The alarms get a row a moment after the files do.
             Await.until("both have judged it", () -> all.stream().allMatch(peer -> HttpIT.get(peer, "/alarms").contains("is at -10 ")));
             ntfy.tap(alarm, "Acknowledge");
-            assertTrue(((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at -10 °C"));
+            assertThat((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at -10 °C");
 
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-8}"));
             Await.until("a second alarm", () -> ntfy.titled("Alarm: freezer").size() == 2);

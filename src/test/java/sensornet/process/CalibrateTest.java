@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,18 +72,18 @@ class CalibrateTest {
     @Tag("long")
     void theOffsetReplacesTheOptionAndStaysWithItsId() throws IOException {
         run("name", "old", "fridge");
-        assertTrue(run("calibrate", "fridge", "--offset", "-0,4", "--certificate", "K-17").startsWith("0 "));
+        assertThat(run("calibrate", "fridge", "--offset", "-0,4", "--certificate", "K-17")).startsWith("0 ");
         assertEquals("0 fridge is calibrated: offset -0.4 °C, certificate K-17, due 2027-03-01",
                 run("calibrate", "fridge", "--due", "2027-03-01"));
         peer.record(List.of("old,2026-03-01T11:00:00Z,4.0,,", "fridge,,4.0,,"));
         assertEquals(List.of("4.0"), temperatures("fridge"));
-        assertTrue(peer.get("/calibrations").contains("\"id\":\"old\",\"offset\":-0.4,\"due\":\"2027-03-01\""));
+        assertThat(peer.get("/calibrations")).contains("\"id\":\"old\",\"offset\":-0.4,\"due\":\"2027-03-01\"");
 
         run("calibrate", "old", "--undo");
         peer.record(List.of("old,,4.0,,"));
         assertEquals(List.of("5.0", "3.6", "5.0"), temperatures("old"));
         assertEquals("200 {\"calibrations\":[]}", peer.get("/calibrations").strip());
-        assertTrue(peer.get("/calibrations?history").contains("\"removed\":true"));
+        assertThat(peer.get("/calibrations?history")).contains("\"removed\":true");
     }
 
     @Test
@@ -90,14 +91,14 @@ class CalibrateTest {
     void onlyAMonitoredColumnThatTheProbeHasCausesAWarning() throws IOException {
         peer.record(List.of("{\"sensor_id\":\"box\",\"room_temp\":21.5,\"temperature_2_c\":4.5,\"humidity\":40}"));
         List.of("* temperature_2_c above 80", "box dew_point_c above 30", "box humidity above 90").forEach(this::addRule);
-        assertFalse(run("calibrate", "old", "--offset", "1").contains("Warning"));
-        assertTrue(peer.get("/calibrations?sensor=old").contains("\"corrects\":\"temperature_c\",\"monitored_instead\":[]"));
-        assertTrue(run("calibrate", "box", "--offset", "1").contains("does not correct the monitored value, temperature_2_c."));
-        assertTrue(peer.get("/calibrations?sensor=box").contains("\"monitored_instead\":[\"temperature_2_c\"]"));
+        assertThat(run("calibrate", "old", "--offset", "1")).doesNotContain("Warning");
+        assertThat(peer.get("/calibrations?sensor=old")).contains("\"corrects\":\"temperature_c\",\"monitored_instead\":[]");
+        assertThat(run("calibrate", "box", "--offset", "1")).contains("does not correct the monitored value, temperature_2_c.");
+        assertThat(peer.get("/calibrations?sensor=box")).contains("\"monitored_instead\":[\"temperature_2_c\"]");
         addRule("box room_temp above 30");
-        assertFalse(run("calibrate", "box").contains("Warning"));
-        assertTrue(peer.get("/calibrations?sensor=box").contains("\"monitored_instead\":[]"));
-        assertTrue(peer.get("/calibrations?sensor=../a/box").startsWith("400 sensor must be"));
+        assertThat(run("calibrate", "box")).doesNotContain("Warning");
+        assertThat(peer.get("/calibrations?sensor=box")).contains("\"monitored_instead\":[]");
+        assertThat(peer.get("/calibrations?sensor=../a/box")).startsWith("400 sensor must be");
     }
 
     private void addRule(String rule) {
@@ -115,10 +116,10 @@ class CalibrateTest {
             String response = run("calibrate", "old", "--offset", offset);
             assertTrue(response.startsWith("0 ") && response.contains("\nWarning: an offset of more than 5 °C"), response);
         }
-        assertTrue(run("calibrate", "old").contains("more than 5 °C"));
+        assertThat(run("calibrate", "old")).contains("more than 5 °C");
         peer.record(List.of("old,,4.0,,"));
         assertEquals(List.of("5.0", "-16.3"), temperatures("old"));
-        assertFalse(run("calibrate", "old", "--undo").contains("Warning"));
+        assertThat(run("calibrate", "old", "--undo")).doesNotContain("Warning");
     }
 
     @Test
@@ -168,7 +169,7 @@ class CalibrateTest {
         assertEquals("0 c is calibrated: offset -0.5 °C on probe_c", run("calibrate", "c", "--offset", "-0.5").split("\\.\n")[0]);
         run("calibrate", "c", "--certificate", "K-1");
         run("calibrate", "f", "--offset", "1");
-        assertTrue(run("calibrate", "two", "--offset", "1").contains("reports probe_c and probe_f: choose one"));
+        assertThat(run("calibrate", "two", "--offset", "1")).contains("reports probe_c and probe_f: choose one");
         peer.record(List.of(reading.formatted("c", 11, "probe_c"), reading.formatted("f", 11, "probe_f")));
         peer.record(List.of(peer.get("/readings?format=json&from=7").substring("200 ".length()).strip()));
         restartListening();
@@ -188,12 +189,12 @@ class CalibrateTest {
     @Test
     @Tag("long")
     void mistakesChangeNothing() {
-        assertTrue(run("calibrate", "olf", "--offset", "1").matches("2 .*did you mean 'old'.*"));
+        assertThat(run("calibrate", "olf", "--offset", "1")).matches("2 .*did you mean 'old'.*");
         for (String wrong : List.of("--offset=NaN", "--offset=1e9", "--offset=400", "--offset=1ppm", "--due=2027-02-30")) {
             assertTrue(run("calibrate", "old", wrong).startsWith("2 "), wrong);
         }
         run("set", "unit", "F");
-        assertTrue(run("calibrate", "old", "--offset", "1").contains("write 1F or 1C"));
+        assertThat(run("calibrate", "old", "--offset", "1")).contains("write 1F or 1C");
         assertEquals("0 old: no calibration", run("calibrate", "old"));
     }
 }

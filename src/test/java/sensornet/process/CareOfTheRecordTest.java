@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -67,18 +68,18 @@ class CareOfTheRecordTest {
     @Test
     void twoIdsHaveOneHistoryWithoutItsExcludedStretch() {
         assertEquals("0 old is now called Freezer <1>", run("name", "old", "Freezer <1>"));
-        assertTrue(run("name", "new", "Freezer <1>").startsWith("0 "));
-        assertTrue(peer.get("/sensors?match=freezer").matches("200 \\{\"matching\":1,.*\"id\":\"new\".*\"ids\":\\[\"old\",\"new\"].*"));
+        assertThat(run("name", "new", "Freezer <1>")).startsWith("0 ");
+        assertThat(peer.get("/sensors?match=freezer")).matches("200 \\{\"matching\":1,.*\"id\":\"new\".*\"ids\":\\[\"old\",\"new\"].*");
         assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
 
-        assertTrue(run("note", "Freezer <1>", "on the bench", "--from", "2026-03-01T11:00Z", "--to", "2026-03-01T12:00Z", "--exclude")
-                .matches("0 Noted on Freezer <1> from . Mar 2026 ..:.. .*"));
+        assertThat(run("note", "Freezer <1>", "on the bench", "--from", "2026-03-01T11:00Z", "--to", "2026-03-01T12:00Z", "--exclude"))
+                .matches("0 Noted on Freezer <1> from . Mar 2026 ..:.. .*");
         assertEquals("2026-03-01T00:00:00Z,2,15,10,20", day("temperature_c"));
         assertEquals("2026-03-01T00:00:00Z,1,9.26,9.26,9.26", day("dew_point_c"));
-        assertTrue(peer.get("/history?sensor=new" + DAY).contains("\"text\":\"on the bench\",\"exclude\":true"));
+        assertThat(peer.get("/history?sensor=new" + DAY)).contains("\"text\":\"on the bench\",\"exclude\":true");
         assertTrue(peer.get("/readings").contains(",old,99,"), "rows never change");
 
-        assertTrue(run("note", "new", "on the bench", "--undo").startsWith("0 Removed"));
+        assertThat(run("note", "new", "on the bench", "--undo")).startsWith("0 Removed");
         assertEquals("2026-03-01T00:00:00Z,3,43,10,99", day("temperature_c"));
         assertEquals("2 peer: there is no sensor 'freezer 1': did you mean 'Freezer <1>'? Try --help", run("name", "freezer 1", "x"));
     }
@@ -100,8 +101,8 @@ class CareOfTheRecordTest {
         assertEquals("Room 2.14", placeOf("Freezer"));
         assertEquals("0 Freezer has no place", run("place", "Freezer", "--undo"));
         assertEquals("null", placeOf("Freezer"));
-        assertTrue(run("place", "Frezer", "Hall").startsWith("2 peer: there is no sensor 'Frezer': did you mean"));
-        assertTrue(run("place", "Freezer").startsWith("2 peer: the place is empty"));
+        assertThat(run("place", "Frezer", "Hall")).startsWith("2 peer: there is no sensor 'Frezer': did you mean");
+        assertThat(run("place", "Freezer")).startsWith("2 peer: the place is empty");
     }
 
     private String instructionOf(String sensor) {
@@ -120,9 +121,9 @@ class CareOfTheRecordTest {
         assertEquals("0 Alarms of Freezer include no instructions", run("instruct", "Freezer", "--undo"));
         assertEquals(List.of("null", "Basement"), List.of(instructionOf("Freezer"), placeOf("Freezer")));
 
-        assertTrue(run("instruct", "new", "ä".repeat(201)).startsWith("2 peer: the text has 201 characters: shorten it to 200"));
-        assertTrue(run("instruct", "new").startsWith("2 peer: the text is empty"));
-        assertTrue(run("instruct", "Frezer", "Run").startsWith("2 peer: there is no sensor 'Frezer': did you mean"));
+        assertThat(run("instruct", "new", "ä".repeat(201))).startsWith("2 peer: the text has 201 characters: shorten it to 200");
+        assertThat(run("instruct", "new")).startsWith("2 peer: the text is empty");
+        assertThat(run("instruct", "Frezer", "Run")).startsWith("2 peer: there is no sensor 'Frezer': did you mean");
 
         peer.record(List.of("hot," + Instant.now() + ",-20,,"));
         run("alarm", "add", "hot above -15");
@@ -134,43 +135,44 @@ class CareOfTheRecordTest {
     void unitAndTitleAreSetForTheGroup() {
         assertEquals("0 Temperatures are shown in °F", run("set", "unit", "f"));
         assertEquals("0 The title is -80 store", run("set", "title", "-80\nstore"));
-        assertTrue(run("set", "unit", "K").startsWith("2 peer: temperatures cannot be shown in 'K'"));
-        assertTrue(run("set", "colour", "red").startsWith("2 peer: there is no setting 'colour'"));
-        assertTrue(run("set", "title", "x".repeat(101)).startsWith("2 peer: the title has 101 characters"));
-        assertTrue(peer.get("/catalog?brief").contains("\"unit\":\"F\",\"title\":\"-80 store\""));
+        assertThat(run("set", "unit", "K")).startsWith("2 peer: temperatures cannot be shown in 'K'");
+        assertThat(run("set", "colour", "red")).startsWith("2 peer: there is no setting 'colour'");
+        assertThat(run("set", "title", "x".repeat(101))).startsWith("2 peer: the title has 101 characters");
+        assertThat(peer.get("/catalog?brief")).contains("\"unit\":\"F\",\"title\":\"-80 store\"");
         run("set", "unit", "--undo");
         run("set", "title", "--undo");
-        assertTrue(peer.get("/catalog?brief").contains("\"unit\":\"C\",\"title\":\"\""));
+        assertThat(peer.get("/catalog?brief")).contains("\"unit\":\"C\",\"title\":\"\"");
     }
 
     @Test
     void hiddenSensorsAreListedOnlyOnRequestAndStoppedOnesAreCounted() throws IOException {
         assertEquals("0 o* is hidden and no longer recorded: old", run("hide", "o*", "--stop-recording"));
-        assertFalse(peer.get("/sensors").contains("\"old\"") || peer.get("/status").contains("\"old\""));
-        assertTrue(peer.get("/sensors?hidden").contains("\"name\":\"old\",\"hidden\":true"));
+        assertThat(peer.get("/sensors")).doesNotContain("\"old\"");
+        assertThat(peer.get("/status")).doesNotContain("\"old\"");
+        assertThat(peer.get("/sensors?hidden")).contains("\"name\":\"old\",\"hidden\":true");
         peer.offer(List.of("other,2026-03-01T13:00:00Z,1,,", "new,2026-03-01T13:00:00Z,21,,"));
         Await.until("the second is recorded", () -> peer.get("/readings?from=4").contains(",new,21,"));
         Await.until("the first is counted", () -> peer.get("/status").contains("\"readings_of_stopped_sensors\":1"));
-        assertFalse(peer.get("/readings").contains("other"));
-        assertTrue(run("hide", "o*", "--undo").startsWith("0 "));
-        assertTrue(peer.get("/sensors").contains("\"old\""));
+        assertThat(peer.get("/readings")).doesNotContain("other");
+        assertThat(run("hide", "o*", "--undo")).startsWith("0 ");
+        assertThat(peer.get("/sensors")).contains("\"old\"");
     }
 
     @Test
     void aChangeThatLeavesASensorUnwatchedSaysSo() {
         run("name", "new", "Freezer 1");
-        assertTrue(run("alarm", "add", "Freezer* above 30").startsWith("0 "));
+        assertThat(run("alarm", "add", "Freezer* above 30")).startsWith("0 ");
         assertEquals("0 Freezer 1 is now called Freezer 2", run("name", "new", "Freezer 2"));
         assertEquals("0 Freezer 2 is now called Seeds\nWarning: the rule 'Freezer* above 30' no longer monitors Seeds."
                 + "\nWarning: no longer monitored: host a.", run("name", "new", "Seeds"));
         run("name", "new", "Freezer 2");
-        assertTrue(run("hide", "n*").contains("\nWarning: the rule 'Freezer* above 30' no longer monitors Freezer 2."));
+        assertThat(run("hide", "n*")).contains("\nWarning: the rule 'Freezer* above 30' no longer monitors Freezer 2.");
         run("hide", "n*", "--undo");
-        assertTrue(run("name", "new", "--undo").contains("no longer monitors new."));
+        assertThat(run("name", "new", "--undo")).contains("no longer monitors new.");
 
         run("alarm", "add", "new below 0");
-        assertTrue(run("hide", "new", "--stop-recording")
-                .endsWith("\nWarning: the rule 'new below 0' will report new as silent: remove the rule."));
+        assertThat(run("hide", "new", "--stop-recording"))
+                .endsWith("\nWarning: the rule 'new below 0' will report new as silent: remove the rule.");
         assertEquals("0 new is hidden, but its readings are recorded again", run("hide", "new"));
         assertEquals("0 new is shown again", run("hide", "new", "--undo"));
     }
@@ -191,12 +193,12 @@ class CareOfTheRecordTest {
     @Test
     void aNameMayBeginWithAMinusAndAMisspeltOptionIsNoName() {
         assertEquals("0 new is now called -80 freezer", run("name", "new", "-80 freezer"));
-        assertTrue(run("note", "-80 freezer", "-60 after defrost").endsWith(": -60 after defrost"));
-        assertTrue(run("alarm", "add", "-80*", "outside", "-85..90").startsWith("0 "));
-        assertTrue(run("alarm", "snooze", "-80 freezer", "1h").startsWith("0 "));
-        assertTrue(run("hide", "-80 freezer").startsWith("0 "));
-        assertTrue(run("name", "-80 freezer", "--udno").startsWith("2 "));
-        assertTrue(run("name", "new", "-u").startsWith("2 "));
+        assertThat(run("note", "-80 freezer", "-60 after defrost")).endsWith(": -60 after defrost");
+        assertThat(run("alarm", "add", "-80*", "outside", "-85..90")).startsWith("0 ");
+        assertThat(run("alarm", "snooze", "-80 freezer", "1h")).startsWith("0 ");
+        assertThat(run("hide", "-80 freezer")).startsWith("0 ");
+        assertThat(run("name", "-80 freezer", "--udno")).startsWith("2 ");
+        assertThat(run("name", "new", "-u")).startsWith("2 ");
     }
 
     @Test
@@ -204,7 +206,7 @@ class CareOfTheRecordTest {
         run("name", "old", "fridge");
         peer.record(List.of("fridge,2026-03-01T13:00:00Z,5,,"));
         Await.until("it is listed", () -> peer.get("/sensors?match=fridge").contains("\"id\":\"fridge\""));
-        assertTrue(peer.get("/sensors?match=fridge").startsWith("200 {\"matching\":1,"));
+        assertThat(peer.get("/sensors?match=fridge")).startsWith("200 {\"matching\":1,");
         String table = peer.get("/export?format=csv");
         assertEquals(1, table.split("fridge temperature", -1).length - 1, table);
         assertTrue(table.contains("T10:00:00.000Z,10") && table.contains("T13:00:00.000Z,5"), table);
@@ -217,17 +219,17 @@ class CareOfTheRecordTest {
         Await.until("it is overdue", () -> peer.get("/findings").contains("calibration_overdue"));
         run("name", "new", "old");
 
-        assertTrue(run("calibrate", "old", "--offset", "1").startsWith("0 old (new) is calibrated"));
+        assertThat(run("calibrate", "old", "--offset", "1")).startsWith("0 old (new) is calibrated");
         Await.until("a replaced probe is not due", () -> !peer.get("/findings").contains("calibration_overdue"));
-        assertTrue(run("calibrate", "damp", "--offset", "1").contains("an offset corrects one temperature"));
-        assertTrue(run("calibrate", "damp", "--certificate", "K-1").startsWith("0 "));
+        assertThat(run("calibrate", "damp", "--offset", "1")).contains("an offset corrects one temperature");
+        assertThat(run("calibrate", "damp", "--certificate", "K-1")).startsWith("0 ");
     }
 
     @Test
     void anAccentMayBeTypedInEitherForm() {
         run("name", "new", "Ku\u0308hler");
-        assertTrue(run("alarm", "add", "\"Ku\u0308hler\" above 30").startsWith("0 "));
-        assertTrue(run("alarm", "snooze", "Ku\u0308hler", "1h").startsWith("0 "));
+        assertThat(run("alarm", "add", "\"Ku\u0308hler\" above 30")).startsWith("0 ");
+        assertThat(run("alarm", "snooze", "Ku\u0308hler", "1h")).startsWith("0 ");
         String table = peer.get("/export?format=csv&sensor=Ku%CC%88hler");
         assertTrue(table.startsWith("200 "), table);
     }
@@ -237,23 +239,23 @@ class CareOfTheRecordTest {
         peer.record(List.of("old,2026-03-01T11:01:00Z,9,,", "old,2026-03-01T11:02:00Z,9,,"));
         Await.until("it is quiet", () -> peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 1"));
         run("hide", "old");
-        assertTrue(peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0"));
+        assertThat(peer.get("/metrics")).contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0");
         assertFalse(peer.get("/metrics").contains("celsius{sensor_id=\"old\"}"), "its last value would be drawn for ever");
         run("hide", "old", "--undo");
-        assertTrue(peer.get("/metrics").contains("celsius{sensor_id=\"old\"} 9"));
+        assertThat(peer.get("/metrics")).contains("celsius{sensor_id=\"old\"} 9");
         run("name", "new", "old");
-        assertFalse(peer.get("/metrics").contains("celsius{sensor_id=\"old\"}"));
-        assertTrue(peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0"));
+        assertThat(peer.get("/metrics")).doesNotContain("celsius{sensor_id=\"old\"}");
+        assertThat(peer.get("/metrics")).contains("sensornet_sensor_quiet{sensor_id=\"old\"} 0");
     }
 
     @Test
     void aSensorThatNeverGaveAValueCanBeHiddenToo() throws IOException {
         try (InProcessPeer other = InProcessPeer.ready(Files.createDirectory(dir.resolve("other")), "--sensor", "junk=exec:false")) {
             Await.until("it is silent", () -> other.get("/status").contains("\"silent_sensors\":[{"));
-            assertTrue(runAt(dir.resolve("other"), "hide", "junk").contains("write 'junk*'"));
-            assertTrue(runAt(dir.resolve("other"), "hide", "junk*").startsWith("0 "));
-            assertTrue(other.get("/status").contains("\"silent_sensors\":[]"));
-            assertFalse(other.get("/metrics").contains("sensor_id=\"junk\""));
+            assertThat(runAt(dir.resolve("other"), "hide", "junk")).contains("write 'junk*'");
+            assertThat(runAt(dir.resolve("other"), "hide", "junk*")).startsWith("0 ");
+            assertThat(other.get("/status")).contains("\"silent_sensors\":[]");
+            assertThat(other.get("/metrics")).doesNotContain("sensor_id=\"junk\"");
         }
     }
 }

@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -40,7 +40,7 @@ class CoverageIT {
             PeerProcess lab2 = start("lab2", PeerProcess.Launch.PLAIN, "--notify", "siren=http://" + siren.address() + "/");
             Peers.awaitOneGroup(List.of(lab1, lab2));
             run(lab2, "alarm", "add", "host lab1 missing for 1s");
-            assertFalse(run(lab2, "alarm", "snooze", "Freezer 1", "8h", "--until-recovered").contains("Warning"));
+            assertThat(run(lab2, "alarm", "snooze", "Freezer 1", "8h", "--until-recovered")).doesNotContain("Warning");
             lab1.kill9();
             Await.until("the alarm", () -> siren.requests().stream().anyMatch(request -> request.body().contains("lab1 has been missing")));
             String response = run(lab2, "retire", "lab1");
@@ -56,10 +56,10 @@ class CoverageIT {
         Await.until("it is recorded", () -> HttpIT.get(lab1, "/readings").contains(",lab1,21,"));
         reads("lab1-2", -19);
         Await.until("the later value shows", () -> HttpIT.get(lab1, "/sensors").contains("\"temperature_c\":-19"));
-        assertFalse(HttpIT.get(lab1, "/sensors").contains("\"temperature_c\":21"));
-        assertTrue(HttpIT.get(lab1, "/alarms").contains("\"alarms\":[]"));
+        assertThat(HttpIT.get(lab1, "/sensors")).doesNotContain("\"temperature_c\":21");
+        assertThat(HttpIT.get(lab1, "/alarms")).contains("\"alarms\":[]");
         assertTrue(HttpIT.get(lab1, "/alarms/limits?sensor=lab1").contains("above -15"), "the chart has its limit");
-        assertTrue(run(lab1, "calibrate", "Freezer 1", "--offset", "0.1").contains("(lab1-3)"));
+        assertThat(run(lab1, "calibrate", "Freezer 1", "--offset", "0.1")).contains("(lab1-3)");
 
         PeerProcess old = start("lab0", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
@@ -72,9 +72,9 @@ class CoverageIT {
     void aSnoozeWarnsOfAMemberThatAppliesItToTheHost() throws IOException {
         PeerProcess old = start("lab2", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
-        assertTrue(run(lab1, "alarm", "snooze", "Freezer 1", "2h").contains("Warning: upgrade lab2."));
-        assertTrue(run(lab1, "alarm", "snooze", "Freezer 1", "2h", "--until-recovered").contains("Warning: upgrade lab2."));
-        assertFalse(run(lab1, "alarm", "snooze", "Freezer 2", "2h").contains("Warning"));
+        assertThat(run(lab1, "alarm", "snooze", "Freezer 1", "2h")).contains("Warning: upgrade lab2.");
+        assertThat(run(lab1, "alarm", "snooze", "Freezer 1", "2h", "--until-recovered")).contains("Warning: upgrade lab2.");
+        assertThat(run(lab1, "alarm", "snooze", "Freezer 2", "2h")).doesNotContain("Warning");
         run(old, "alarm", "snooze", "Freezer 1", "0");
     }
 
@@ -99,7 +99,7 @@ class CoverageIT {
             browser.press("dialog", "Snooze");
             browser.awaitText("#done .confirmation", "^Snoozed Freezer 1");
             browser.awaitText("#done .warning", "Warning: the rule for Freezer");
-            assertTrue(HttpIT.get(lab1, "/alarms").contains("\"sensor_only\":true"));
+            assertThat(HttpIT.get(lab1, "/alarms")).contains("\"sensor_only\":true");
             picture("kept-warning");
             browser.press("#done .warning", "×");
             browser.await("the warning is dismissed", "!document.querySelector('#done .warning')");

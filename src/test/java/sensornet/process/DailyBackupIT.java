@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,7 +51,7 @@ class DailyBackupIT {
 
     @Test
     void aRepositoryThatHasGoneIsMadeAgainOnlyAfterAChangeOfTheOptions() throws IOException {
-        assertTrue(run(BACKUP).endsWith("exit 0"));
+        assertThat(run(BACKUP)).endsWith("exit 0");
         FileTime succeeded = Files.getLastModifiedTime(dir.resolve("succeeded"));
 
         assertFails("mv disk unmounted; " + BACKUP, "disk/repository");
@@ -58,14 +59,14 @@ class DailyBackupIT {
         assertEquals(succeeded, Files.getLastModifiedTime(dir.resolve("succeeded")));
 
         Files.setLastModifiedTime(dir.resolve("etc/backup.conf"), FileTime.from(Instant.now()));
-        assertTrue(run(BACKUP).endsWith("exit 0"));
+        assertThat(run(BACKUP)).endsWith("exit 0");
     }
 
     @Test
     void aPathThatDoesNotExistIsNoSuccessButTheOthersAreSaved() {
         assertFails(BACKUP + " archive", "archive does not exist");
         assertFalse(Files.exists(dir.resolve("succeeded")));
-        assertTrue(run("restic ls latest").contains("/etc/backup.conf"));
+        assertThat(run("restic ls latest")).contains("/etc/backup.conf");
     }
 
     /** Restic's check takes the same exclusive lock as the deletion of old backups, and is killed as soon as it has that. */

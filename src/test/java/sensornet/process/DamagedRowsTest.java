@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -95,8 +96,8 @@ class DamagedRowsTest {
             assertRefusedAndThenRight(peer, path, right);
             assertTrue(sound.equals(content()));
             assertEquals(1, told.all().size(), told.all()::toString);
-            assertTrue(told.all().get(0).contains("freezer.csv is damaged"));
-            assertTrue(watch.all().stream().noneMatch(line -> line.contains("another program")));
+            assertThat(told.all().get(0)).contains("freezer.csv is damaged");
+            assertThat(watch.all()).noneMatch(line -> line.contains("another program"));
         }
     }
 
@@ -116,13 +117,13 @@ class DamagedRowsTest {
             sortNewestFirst();
             assertRefusedAndThenRight(peer, EXPORT, right);
             assertTrue(told.all().size() == 1 && told.all().get(0).contains("To sort or edit rows, use a copy"), told.all()::toString);
-            assertFalse(peer.get("/findings").contains("disk_damaged"));
+            assertThat(peer.get("/findings")).doesNotContain("disk_damaged");
         }
         sortNewestFirst();
         String sorted = content();
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--keep-data")) {
             assertEquals(right, peer.get(EXPORT));
-            assertFalse(peer.get("/findings").contains("disk_damaged"));
+            assertThat(peer.get("/findings")).doesNotContain("disk_damaged");
             assertFalse(Files.exists(file().resolveSibling("orphaned-rows-1")));
             assertEquals(sorted, Files.readString(file().resolveSibling("freezer.replaced")));
         }
@@ -135,7 +136,7 @@ class DamagedRowsTest {
             String right = peer.get(EXPORT);
             overwrite(0, content().replace(',', ';').getBytes(StandardCharsets.US_ASCII));
             assertRefusedAndThenRight(peer, EXPORT, right);
-            assertFalse(peer.get("/findings").contains("disk_damaged"));
+            assertThat(peer.get("/findings")).doesNotContain("disk_damaged");
         }
     }
 
@@ -169,8 +170,8 @@ class DamagedRowsTest {
             peer.record(rows("hall", "2025-01-01", 3));
             String path = "/report?month=2025-01&time-zone=UTC&sensor=hall";
             String hash = peer.get(path).replaceFirst("(?s).*(sha256 of 1..3003: .*?[0-9a-f]{64}).*", "$1");
-            assertTrue(hash.startsWith("sha256"));
-            assertTrue(peer.get(EXPORT).startsWith("200")); // builds the index, whose thread could find the damage first
+            assertThat(hash).startsWith("sha256");
+            assertThat(peer.get(EXPORT)).startsWith("200"); // builds the index, whose thread could find the damage first
             flipBit(0.5);
             assertTrue(peer.get(path).equals(REFUSED));
             Await.until("the same hash", () -> peer.get(path).contains(hash));

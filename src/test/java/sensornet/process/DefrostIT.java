@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,7 +65,7 @@ class DefrostIT {
             change(first, DEFROST);
             reads(first, 15);
             all.forEach(peer -> Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
-            assertTrue(ask(first, "alarm", "list").out().contains("and recovers (yearly defrost)"));
+            assertThat(ask(first, "alarm", "list").out()).contains("and recovers (yearly defrost)");
             Jar.Ended status = ask(first, "status");
             assertTrue(status.out().lines().anyMatch(line -> line.matches("! ALARM: freezer is at 15 .* .in maintenance.")), status::out);
             assertEquals(3, status.code());
@@ -83,7 +84,7 @@ class DefrostIT {
 
             reads(again.get(0), -5);
             Await.until("the next thaw rings", () -> !ntfy.titled("Alarm: freezer").isEmpty());
-            assertFalse(siren.requests().stream().anyMatch(request -> request.body().contains("atched again")));
+            assertThat(siren.requests()).noneMatch(request -> request.body().contains("atched again"));
         }
     }
 
@@ -262,13 +263,13 @@ class DefrostIT {
         PeerProcess old = start("a", OldRelease.V0_8_0.launch());
         Peers.awaitOneGroup(List.of(old));
         Await.until("it is a plain snooze there", () -> HttpIT.get(old, "/alarms").contains("\"snoozes\":[{\"sensor\":\"freezer\""));
-        assertTrue(HttpIT.get(old, "/logbook").contains("Move the boxes."));
+        assertThat(HttpIT.get(old, "/logbook")).contains("Move the boxes.");
         Jar.Ended refused = ask(old, DEFROST);
         assertTrue(refused.code() != 0 && refused.err().contains("upgrade"), refused.err());
 
         PeerProcess other = start("b", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(old, other));
-        assertTrue(ask(other, DEFROST).err().contains("before 0.9.0: upgrade a"));
+        assertThat(ask(other, DEFROST).err()).contains("before 0.9.0: upgrade a");
         Await.until("the text has outlasted it", () -> HttpIT.get(other, "/sensors").contains("\"instruction\":\"Move the boxes.\""));
     }
 }

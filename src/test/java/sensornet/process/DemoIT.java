@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,13 +51,13 @@ class DemoIT {
         start();
         awaitWords("The lab runs until Ctrl-C");
         assertTrue(said().indexOf("Open this address") < said().indexOf("peer import"), "the link comes before the lab is filled");
-        assertTrue(said().lines().findFirst().orElseThrow().contains("mock readings"));
-        assertTrue(Pattern.compile("(?s)Peer peer. failed.*Sent COORDINATOR.*became the Group Leader"
-                + ".*Freezer 1 is at -14.2 °C, above -15 °C.*identical up to sequence \\d{5,6}\n").matcher(said()).find());
+        assertThat(said().lines().findFirst().orElseThrow()).contains("mock readings");
+        assertThat(said()).containsPattern("(?s)Peer peer. failed.*Sent COORDINATOR.*became the Group Leader"
+                + ".*Freezer 1 is at -14.2 °C, above -15 °C.*identical up to sequence \\d{5,6}\n");
         assertEquals(1, count("Alarm: ", LauncherIT.text(labs().get(0).resolve("phone"))));
 
         String page = said().replaceAll("(?s).*Open this address: (http://127\\.0\\.0\\.1:\\d+/)#change=.*", "$1");
-        assertTrue(said().contains(": " + page + "#view=hosts\n"));
+        assertThat(said()).contains(": " + page + "#view=hosts\n");
         String sensors = get(page + "sensors");
         assertEquals(1, count("\"state\":\"alarm\"", sensors), sensors);
         assertEquals(11, count("\"state\":\"(ok|silent)\"", sensors), sensors); // a busy machine can make a poll late

@@ -1,8 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -100,9 +99,9 @@ class DialogsIT {
         assertEquals("", valueOf("appliance"));
         assertRuleAfter("appliance", "fridge", "spare outside 2..8 for 30m");
         assertRuleAfter("appliance", "defrosting", "spare above -15 for 90m");
-        assertTrue(visibleText().contains("70 minutes later"));
+        assertThat(visibleText()).contains("70 minutes later");
         assertRuleAfter("appliance", "freezer", "spare above -15 for 20m");
-        assertFalse(visibleText().contains("70 minutes later"));
+        assertThat(visibleText()).doesNotContain("70 minutes later");
         assertRuleAfter("delay", "300", "spare above -15 for 5m");
 
         browser.press("#degrees", "°F");
@@ -121,7 +120,7 @@ class DialogsIT {
         assertRuleAfter("high", "-12", "freezer* above -12");
         choose("[data-sensor=spare]", "Set a limit");
         assertRuleAfter("sensor", "floor", "floor wet above 0 for 10m");
-        assertFalse(visibleText().contains("Appliance"));
+        assertThat(visibleText()).doesNotContain("Appliance");
     }
 
     @Test
@@ -136,7 +135,7 @@ class DialogsIT {
         browser.press(FREEZER, "End maintenance");
         browser.awaitText("dialog[open]", "still out of range, so ending maintenance now raises an alarm");
         checkFit("End maintenance");
-        assertTrue(HttpIT.get(host, "/alarms").contains("\"until_recovered\":true"));
+        assertThat(HttpIT.get(host, "/alarms")).contains("\"until_recovered\":true");
         browser.press("dialog", "End anyway");
         browser.awaitText("#health.bad #head", "^Alarm: freezer1");
     }
@@ -148,13 +147,13 @@ class DialogsIT {
         checkFit("Add a person");
         browser.press("dialog", "Add");
         browser.awaitText("dialog .outcome", "^A test message was sent");
-        assertTrue(ntfy.requests().stream().anyMatch(request -> request.body().contains("This is a test by a dashboard user at 127.")));
+        assertThat(ntfy.requests()).anyMatch(request -> request.body().contains("This is a test by a dashboard user at 127."));
         browser.awaitText("dialog .caution", "Instant delivery.*from home.*The site is dark");
-        assertFalse(visibleText().contains("muted"));
+        assertThat(visibleText()).doesNotContain("muted");
         checkFit("Android");
         browser.press("dialog", "iPhone");
         browser.awaitText("dialog .caution", "muted iPhone.*from home.*upstream-base-url.*The site is dark");
-        assertFalse(visibleText().contains("Instant delivery"));
+        assertThat(visibleText()).doesNotContain("Instant delivery");
         checkFit("iPhone");
         for (String job : List.of("Change the delay", "New code", "Remove")) {
             browser.evaluate("import('./people.js').then(people => people.edit('Anna', 0))");
@@ -180,7 +179,7 @@ class DialogsIT {
         browser.fill("name", "Anna");
         browser.press("dialog", "Add");
         browser.awaitText("dialog .tick", "^Waiting");
-        assertTrue(visibleText().contains("Warning: quota"));
+        assertThat(visibleText()).contains("Warning: quota");
     }
 
     private void startMaintenance() throws IOException {

@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -151,9 +151,9 @@ class DrillIT {
 
     private void theOthersAreAFinding() throws IOException {
         Await.until("both are advice", () -> findings().split("\"phone_unanswered\",\"severity\":\"advice\"").length == 3);
-        assertFalse(findings().contains("may not reach Anna"));
-        assertTrue(ask("summary", "show").contains("may not reach Ben"));
-        assertTrue(ask("drill", "show").matches("(?s).*\nBen +not confirmed yet; no answer to the drill of .*"));
+        assertThat(findings()).doesNotContain("may not reach Anna");
+        assertThat(ask("summary", "show")).contains("may not reach Ben");
+        assertThat(ask("drill", "show")).matches("(?s).*\nBen +not confirmed yet; no answer to the drill of .*");
         openPage();
         browser.awaitText("#channels", "Ben.*no answer to the drill of.*no answer");
         browser.evaluate("document.getElementById('drill').scrollIntoView({block: 'end'})");

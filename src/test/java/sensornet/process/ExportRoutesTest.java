@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +19,8 @@ class ExportRoutesTest {
             Await.until("both readings", () -> peer.get("/export").lines().count() == 3);
             assertEquals(List.of("200 time,hall co2 (ppm),hall power (W)", "2025-01-01T00:00:00.000Z,612,", "2025-01-02T00:00:00.000Z,,5"),
                     peer.get("/export?time-zone=UTC&quantity=co2_ppm&quantity=power_w").lines().toList());
-            assertTrue(peer.get("/report?month=2025-01&time-zone=UTC").contains("sha256 of 1..2: "));
-            assertTrue(peer.get("/report?months=2025-01").startsWith("400 unknown parameter months"));
+            assertThat(peer.get("/report?month=2025-01&time-zone=UTC")).contains("sha256 of 1..2: ");
+            assertThat(peer.get("/report?months=2025-01")).startsWith("400 unknown parameter months");
         }
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,7 +76,7 @@ class FieldChoiceIT {
         assertTrue(response.contains("corrects temperature_c (device field room_temp)"), response);
         assertTrue(response.contains("Warning: the offset does not correct the monitored value, temperature_2_c"), response);
         run("alarm", "add", "box room_temp above 30");
-        assertFalse(run("calibrate", "box", "--offset", "2").contains("Warning"));
+        assertThat(run("calibrate", "box", "--offset", "2")).doesNotContain("Warning");
     }
 
     @Test
@@ -160,7 +161,7 @@ class FieldChoiceIT {
         browser.evaluate("document.querySelector('[data-degrees=f]').click()");
         browser.awaitText("#panels", "^Temperature 2.*°F");
         pictures("charts-f");
-        assertTrue(run("alarm", "list").contains("No alarm is open"));
+        assertThat(run("alarm", "list")).contains("No alarm is open");
         assertEquals(List.of(), browser.errors());
     }
 
@@ -181,7 +182,7 @@ class FieldChoiceIT {
     void theViewAndTheCalibrationNameAMappedField() throws IOException {
         reader.post("/in/tank", "{\"temperature_C\":21,\"temperature_2_C\":4}");
         Peers.awaitSameRows(1, List.of(host));
-        assertTrue(run("calibrate", "tank", "--offset", "1").contains("(device field temperature_2_c)"));
+        assertThat(run("calibrate", "tank", "--offset", "1")).contains("(device field temperature_2_c)");
         run("alarm", "add", "tank above 8");
         openDashboard();
         browser.awaitText("#head", "within its limits");
@@ -215,7 +216,7 @@ class FieldChoiceIT {
         browser.fill("high", "80");
         browser.press("dialog", "Add");
         Await.until("the doubt is settled", () -> !isInDoubt("hall"));
-        assertTrue(run("alarm", "list").contains("hall above 30"));
+        assertThat(run("alarm", "list")).contains("hall above 30");
     }
 
     @Test

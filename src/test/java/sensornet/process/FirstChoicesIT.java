@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,9 +47,9 @@ class FirstChoicesIT {
             String answer = HttpIT.get(present.peer(), asked + "sensor=fz2&quantity=freezer_temp");
             assertTrue(answer.startsWith("200") && answer.contains("-3.5"), asked + ": " + answer);
         }
-        assertTrue(HttpIT.get(present.peer(), "/report?format=csv&sensor=fz2&from=" + LocalDate.now().minusDays(1)).contains("freezer"));
-        assertTrue(HttpIT.get(present.peer(), "/query?format=csv&sensor=fz2&quantity=temperature_c").contains("-3.5"));
-        assertFalse(HttpIT.get(present.peer(), "/query?sensor=fz-room&quantity=freezer_temp").startsWith("200"));
+        assertThat(HttpIT.get(present.peer(), "/report?format=csv&sensor=fz2&from=" + LocalDate.now().minusDays(1))).contains("freezer");
+        assertThat(HttpIT.get(present.peer(), "/query?format=csv&sensor=fz2&quantity=temperature_c")).contains("-3.5");
+        assertThat(HttpIT.get(present.peer(), "/query?sensor=fz-room&quantity=freezer_temp")).doesNotStartWith("200");
     }
 
     @Test
@@ -67,7 +68,7 @@ class FirstChoicesIT {
         keeper.peer().resume();
         answer.join();
         awaitAlarms(keeper, "fz1");
-        assertFalse(HttpIT.get(keeper.peer(), "/readings?sensor=fz1&quantity=temperature_c").contains("-3.5"));
+        assertThat(HttpIT.get(keeper.peer(), "/readings?sensor=fz1&quantity=temperature_c")).doesNotContain("-3.5");
     }
 
     @Test
@@ -116,7 +117,7 @@ class FirstChoicesIT {
 
         DevicePort present = start("a", "data", PeerProcess.Launch.PLAIN);
         send(present, "bed", "{\"temp_bed1F\":41}");
-        assertTrue(HttpIT.get(present.peer(), "/findings").contains("bed:map=temp_bed1f:temperature_f"));
+        assertThat(HttpIT.get(present.peer(), "/findings")).contains("bed:map=temp_bed1f:temperature_f");
         assertEquals(0, Jar.run("status", "--peer", present.peer().httpAddress()).code());
         send(present, "bed", "{\"temp_bed1F\":28}");
         awaitAlarms(present, "bed");
@@ -149,7 +150,7 @@ class FirstChoicesIT {
         send(present, "hall", both);
         String option = "hall:map=current_temperature:temperature";
         Await.until("it asks", () -> HttpIT.get(present.peer(), "/findings").contains(option));
-        assertFalse(HttpIT.get(present.peer(), "/findings").contains("barn:map"));
+        assertThat(HttpIT.get(present.peer(), "/findings")).doesNotContain("barn:map");
         present.peer().terminate();
         assertEquals(0, present.peer().exitCode());
 
@@ -216,7 +217,7 @@ class FirstChoicesIT {
         IntStream.range(0, 5).forEach(i -> send(upgraded, "hall", "{\"door\":1}"));
         List<String> answers = List.of("gw:map=label:name", "stat:map=temp_current:temperature", "hall:map=door:door");
         Await.until("it asks about all three", () -> answers.stream().allMatch(HttpIT.get(upgraded.peer(), "/findings")::contains));
-        assertFalse(HttpIT.get(upgraded.peer(), "/findings").contains("replaced:map"));
+        assertThat(HttpIT.get(upgraded.peer(), "/findings")).doesNotContain("replaced:map");
         upgraded.peer().terminate();
         assertEquals(0, upgraded.peer().exitCode());
 

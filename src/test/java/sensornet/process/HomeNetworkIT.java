@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -135,7 +136,7 @@ class HomeNetworkIT {
         lan.ip(1, "addr flush dev $");
         List<String> modems = List.of("enx0c5b8f279a64", "enp0s20f0u2", "usb0");
         modems.forEach(modem -> addInterface(modem, "192.168.8." + (100 + modems.indexOf(modem))));
-        assertTrue(modems.contains(choiceOfSetup("only-usb")));
+        assertThat(modems).contains(choiceOfSetup("only-usb"));
         addInterface("wlan0", "10.78.0.1");
         assertEquals("wlan0", choiceOfSetup("with-wifi"));
         addInterface("eth0", "10.79.0.1");

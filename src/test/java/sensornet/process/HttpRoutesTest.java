@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,8 +76,8 @@ class HttpRoutesTest {
                 peer.get("/readings").replaceAll("sequence,.*\n", ""));
         assertEquals("200 2,2026-01-02T00:00:00Z,hall,21.0,,,612,7\n", peer.get("/readings?from=2&limit=1")
                 .replaceFirst("sequence,.*,co2_ppm,light_lux\n", ""));
-        assertTrue(peer.get("/readings?format=json&sensor=hall").endsWith(
-                "\"temperature_c\":21.0,\"humidity_pct\":null,\"pressure_hpa\":null,\"co2_ppm\":612,\"light_lux\":7}\n"));
+        assertThat(peer.get("/readings?format=json&sensor=hall"))
+                .endsWith("\"temperature_c\":21.0,\"humidity_pct\":null,\"pressure_hpa\":null,\"co2_ppm\":612,\"light_lux\":7}\n");
         String influx = peer.get("/readings?format=influx&quantity=co2_ppm");
         assertTrue(influx.matches("200 sensornet,sensor_id=hall co2_ppm=612,sequence=2i 1767312000000\\d{6}\n"), influx);
         assertEquals("200 3,2026-01-03T00:00:00Z,attic,20.30,,\n", peer.get("/readings?from=2&sensor=attic&sensor=cellar"));
@@ -113,8 +114,8 @@ class HttpRoutesTest {
                 + "{\"id\":\"hall\",\"lines\":{\"temperature_c\":{\"count\":1,\"at\":[3],\"mean\":[21.0]}},\"wait\":null},"
                 + "{\"id\":\"none\",\"lines\":{},\"wait\":null}]}",
                 peer.get("/history?sensor=attic&sensor=hall&sensor=none&quantity=temperature_c" + to));
-        assertTrue(peer.get("/history?sensor=attic&quantity=temperature_c&from=2026-01-01&to=2026-01-01T00:00:40Z&points=1")
-                .contains("{\"count\":2,\"at\":[0],\"mean\":[20.2],\"min\":[20.1],\"max\":[20.3]}"));
+        assertThat(peer.get("/history?sensor=attic&quantity=temperature_c&from=2026-01-01&to=2026-01-01T00:00:40Z&points=1"))
+                .contains("{\"count\":2,\"at\":[0],\"mean\":[20.2],\"min\":[20.1],\"max\":[20.3]}");
     }
 
     @Test
@@ -138,11 +139,11 @@ class HttpRoutesTest {
 
     @Test
     void onlyGetByAddressIsAnsweredAndRubbishHarmsNobody() throws IOException {
-        assertTrue(raw("GET /status HTTP/1.1\r\nHost: peer.example\r\n\r\n").startsWith("HTTP/1.1 403"));
-        assertTrue(raw("GET /status HTTP/1.1\r\n\r\n").startsWith("HTTP/1.1 403"));
-        assertTrue(raw("POST /status HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\n\r\n").startsWith("HTTP/1.1 405"));
-        assertTrue(raw("GET /history?sensor=../lock HTTP/1.1\r\nHost: localhost\r\n\r\n").startsWith("HTTP/1.1 400"));
-        assertTrue(raw("GET /../../etc/passwd HTTP/1.1\r\nHost: localhost\r\n\r\n").startsWith("HTTP/1.1 404"));
+        assertThat(raw("GET /status HTTP/1.1\r\nHost: peer.example\r\n\r\n")).startsWith("HTTP/1.1 403");
+        assertThat(raw("GET /status HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 403");
+        assertThat(raw("POST /status HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 405");
+        assertThat(raw("GET /history?sensor=../lock HTTP/1.1\r\nHost: localhost\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(raw("GET /../../etc/passwd HTTP/1.1\r\nHost: localhost\r\n\r\n")).startsWith("HTTP/1.1 404");
         raw("rubbish\r\n\r\n");
         String page = raw("GET / HTTP/1.1\r\nHost: [::1]:80\r\n\r\n");
         assertTrue(page.startsWith("HTTP/1.1 200"), page);

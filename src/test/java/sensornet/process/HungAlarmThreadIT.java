@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,7 +59,7 @@ class HungAlarmThreadIT {
 
         debugger.dispose();
         Await.until("the host answers again", () -> status("/alarms").join() == 200);
-        assertTrue(HttpIT.get(host, "/alarms").contains("\"snoozes\":[]"));
+        assertThat(HttpIT.get(host, "/alarms")).contains("\"snoozes\":[]");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,8 +41,8 @@ class ImportIT {
 
         Path file = Files.writeString(peers.dir().resolve("freezer.csv"),
                 "time,temperature\n2025-01-01T00:00:00Z,-19\n" + Instant.now() + ",17.25\n");
-        assertTrue(at(other, "import", file.toString()).out().contains("Recorded 2 rows"));
-        assertTrue(at(leader, "import", file.toString()).out().contains("Recorded 0 rows; skipped 2"));
+        assertThat(at(other, "import", file.toString()).out()).contains("Recorded 2 rows");
+        assertThat(at(leader, "import", file.toString()).out()).contains("Recorded 0 rows; skipped 2");
 
         // A live reading behind the imported ones shows that those have been judged.
         leader.feed(List.of(line("marker", Instant.now(), 5)));

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -108,7 +109,7 @@ class ListenIT {
 
         assertEquals(400, post(ports[0], "{\"key\":\"" + TOKEN + "\","));
         both.get(0).awaitLogged("got 400");
-        assertFalse(String.join("\n", both.get(0).log()).contains(TOKEN.substring(0, 8)));
+        assertThat(String.join("\n", both.get(0).log())).doesNotContain(TOKEN.substring(0, 8));
     }
 
     @Test

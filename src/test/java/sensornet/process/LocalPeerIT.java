@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -131,7 +131,7 @@ class LocalPeerIT {
             new ChangeAccess(real.token(), "127.0.0.1:" + failing.getAddress().getPort(), real.group(), real.broadcastPort(),
                     real.viewToken()).write(dataOf("b").resolve("b"));
             assertEquals(1, run("set", "title", "Lost").code());
-            assertFalse(succeed("logbook").contains("Lost"));
+            assertThat(succeed("logbook")).doesNotContain("Lost");
             assertEquals("a", hostThatReads());
         } finally {
             failing.stop(0);

@@ -1,7 +1,6 @@
 package sensornet.process;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,10 +51,10 @@ class LostRuleIT {
             PeerProcess host = peers.start("a", options);
             Peers.awaitOneGroup(List.of(host, peers.start("new", options)));
             Await.until("the loss is told", () -> got(webhook, "\"raised\""));
-            assertTrue(run(host, "alarm", "list").contains(LOST));
-            assertTrue(run(host, "alarm", "ack", "group").contains("Acknowledged: " + LOST));
+            assertThat(run(host, "alarm", "list")).contains(LOST);
+            assertThat(run(host, "alarm", "ack", "group")).contains("Acknowledged: " + LOST);
             Await.until("it ends", () -> got(webhook, "the loss was acknowledged"));
-            assertFalse(run(host, "alarm", "list").contains(LOST));
+            assertThat(run(host, "alarm", "list")).doesNotContain(LOST);
         }
     }
 
@@ -67,7 +66,7 @@ class LostRuleIT {
         PeerProcess host = peers.start("a", "--keep-data");
         Peers.awaitOneGroup(List.of(host, both.get(1)));
         Await.until("it is back", () -> run(host, "logbook", "--kind", "host.loss").contains("has come back"));
-        assertTrue(run(host, "alarm", "list").contains("above 1000"));
-        assertFalse(run(host, "logbook", "--kind", "alarm.raised").contains(LOST));
+        assertThat(run(host, "alarm", "list")).contains("above 1000");
+        assertThat(run(host, "logbook", "--kind", "alarm.raised")).doesNotContain(LOST);
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -159,7 +160,7 @@ class OneMeaningIT {
     void anImportReplacesThePresentValueNowhere() throws IOException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         post("fridge," + now.minusSeconds(30) + ",4,,");
-        assertTrue(get("/sensors").contains("fridge"));
+        assertThat(get("/sensors")).contains("fridge");
         importRows("fridge", "temperature_c", List.of(now.minusSeconds(60) + ",24", now.minusSeconds(10) + ",25"));
         String published = bridge();
         for (Object present : List.of(at(JsonReader.read(get("/sensors")), "sensors", 0), payload(published, "/state/fridge"),
@@ -167,10 +168,10 @@ class OneMeaningIT {
             assertEquals(4, ((Number) at(present, "temperature_c")).doubleValue(), published);
         }
         assertEquals(3, published.lines().filter(line -> line.contains("/readings/fridge")).count());
-        assertTrue(get("/report?from=" + now.minusSeconds(90) + "&to=" + now.minusSeconds(5)).contains("Import: 2 rows from"));
+        assertThat(get("/report?from=" + now.minusSeconds(90) + "&to=" + now.minusSeconds(5))).contains("Import: 2 rows from");
 
         run("import", "--undo", "last");
-        assertTrue(get("/report?from=1h").contains("Imports that were undone"));
+        assertThat(get("/report?from=1h")).contains("Imports that were undone");
     }
 
     private static String now(Course course, String way) {

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -168,7 +169,7 @@ class PeopleIT {
         ntfy.tap(awaitMessage(ben, "f2 is at"), "Acknowledge");
         awaitMessage(base, "acknowledged by Ben: f2");
         assertEquals(List.of(), messages(topic, "f4"));
-        assertFalse(peers.ask(hosts.get("c"), "person", "list").out().contains(PRIYA));
+        assertThat(peers.ask(hosts.get("c"), "person", "list").out()).doesNotContain(PRIYA);
     }
 
     private void theBaseIsReplaced(String old) throws IOException {
@@ -202,7 +203,7 @@ class PeopleIT {
         assertEquals(2, peers.ask(host(), "person", "remove", "Anna").code());
         ask("alarm", "remove", "1");
         ask("person", "remove", "Anna");
-        assertTrue(ask("person", "list").startsWith("No person"));
+        assertThat(ask("person", "list")).startsWith("No person");
     }
 
     @Test
@@ -236,7 +237,7 @@ class PeopleIT {
         thaw("f1", base);
         start("a");
         awaitFinding("b runs a release before 0.8.0");
-        assertTrue(peers.ask(host(), "person", "remove", "Anna").out().contains("upgrade b"));
+        assertThat(peers.ask(host(), "person", "remove", "Anna").out()).contains("upgrade b");
         thaw("f2", topic);
     }
 

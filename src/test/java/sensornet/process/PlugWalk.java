@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -100,7 +101,7 @@ final class PlugWalk {
     void beDone() throws IOException {
         Await.until("nothing is found", () -> Commands.output(site.peer(lan, 1, "", "doctor --config-dir \"$0\" | cat"))
                 .startsWith("Nothing found"));
-        assertFalse(run(1, "alarm list").contains("second host"));
+        assertThat(run(1, "alarm list")).doesNotContain("second host");
         try (TerminalSession setup = site.terminal(lan, 1, "setup")) {
             setup.answer("want to do", "").await("sensornet-join:").await("Setup is done").awaitExit(0);
         }

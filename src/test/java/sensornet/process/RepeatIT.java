@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,8 +51,8 @@ class RepeatIT {
             ntfy.tap(repeat, "Acknowledge");
             Await.until("the tap counts", () -> !ntfy.titled("Acknowledged").isEmpty());
             assertEquals(1, ntfy.titled("Alarm continues: b").size());
-            assertFalse(ntfy.poll("office", "").toString().contains("Alarm continues"));
-            assertFalse(HttpIT.get(old, "/logbook").contains("reminder"));
+            assertThat(ntfy.poll("office", "").toString()).doesNotContain("Alarm continues");
+            assertThat(HttpIT.get(old, "/logbook")).doesNotContain("reminder");
         }
     }
 

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -121,7 +122,7 @@ class SetupIT {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
             String first = setUpForMaria(ntfy);
             install("b");
-            assertTrue(join("b", first, "").contains("This host reaches channel Maria."));
+            assertThat(join("b", first, "")).contains("This host reaches channel Maria.");
 
             String added;
             try (TerminalSession setup = setup("")) {
@@ -156,12 +157,12 @@ class SetupIT {
             assertFalse(setup.screen().contains(JoinLine.PREFIX), setup.screen());
             assertEquals(1, tests(ntfy, WalkSite.first(TOPIC, setup.screen())));
         }
-        assertTrue(doctor().contains("channel Anna is on a, but not on b"));
+        assertThat(doctor()).contains("channel Anna is on a, but not on b");
         try (TerminalSession setup = setup("")) {
             setup.answer("want to do", "").await(JoinLine.PREFIX).awaitExit(0);
             join("b", setup.screen(), "");
         }
-        assertFalse(doctor().contains("but not on"));
+        assertThat(doctor()).doesNotContain("but not on");
         try (TerminalSession setup = change("a", "")) {
             finish("a", setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("read-only link works"));
         }
@@ -202,10 +203,10 @@ class SetupIT {
             setup.await("Waiting up to a minute").await("b has reported no value", Await.PATIENCE.multipliedBy(2)).await("no probe")
                     .await("has not read them since it rejoined: b-2.").await("no longer has these channels: sms.").awaitExit(0);
         }
-        assertTrue(doctor().contains("channel sms gets no alarms: no running host has channel sms; b restarted without its data"));
+        assertThat(doctor()).contains("channel sms gets no alarms: no running host has channel sms; b restarted without its data");
         Jar.Ended retired = Jar.run("retire", "sms", "--data-dir", etc.resolve("data").toString());
         assertTrue(retired.out().contains("Channel sms is no longer reported as missing"), retired::toString);
-        assertFalse(doctor().contains("has channel sms"));
+        assertThat(doctor()).doesNotContain("has channel sms");
     }
 
     @Test
@@ -217,7 +218,7 @@ class SetupIT {
         }
         install("b");
         String probe = "--sensor 'exec:echo temp=-20'";
-        assertFalse(join("b", first, probe).contains("retire"));
+        assertThat(join("b", first, probe)).doesNotContain("retire");
         onFirstHost("alarm", "add", "b above -15");
         onFirstHost("alarm", "add", "host b missing for 1s");
         running.remove("b").kill9();
@@ -228,7 +229,7 @@ class SetupIT {
         install("b");
         String replacement = join("b", first, probe);
         assertTrue(replacement.contains("No longer retired: b") && replacement.contains("  sudo peer retire b"), replacement);
-        assertFalse(doctor().contains("but retired"));
+        assertThat(doctor()).doesNotContain("but retired");
         running.remove("b").kill9();
         Await.until("the replacement's failure is reported", () -> missingHostAlarms(sent) == 2);
 
@@ -253,7 +254,7 @@ class SetupIT {
         Files.move(etc, etc.resolveSibling("old-card"));
         install("b");
         join("b", first, "--sensor none");
-        assertTrue(onFirstHost("alarm", "list").contains("The group has no rules"));
+        assertThat(onFirstHost("alarm", "list")).contains("The group has no rules");
     }
 
     private String onFirstHost(String... command) {
@@ -373,7 +374,7 @@ class SetupIT {
         try (TerminalSession setup = setup("--join --yes --no-start")) {
             setup.answer("", new JoinLine("a", keys, Map.of()).text()).await("is removed").awaitExit(0);
         }
-        assertTrue(Files.readString(etc.resolve("peer.env")).contains(":1/own"));
-        assertFalse(Files.readString(etc.resolve("peer.env")).contains(":1/lab"));
+        assertThat(Files.readString(etc.resolve("peer.env"))).contains(":1/own");
+        assertThat(Files.readString(etc.resolve("peer.env"))).doesNotContain(":1/lab");
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -107,7 +108,7 @@ class SummaryFiguresTest {
             }
             record.run("alarm", "add", "patient above -15 for 1h");
             assertFalse(heading(record).contains("gaps"), () -> heading(record));
-            assertTrue(lineOf("patient", record.run("summary", "show")).endsWith(", gaps 36 min"));
+            assertThat(lineOf("patient", record.run("summary", "show"))).endsWith(", gaps 36 min");
             record.run("alarm", "add", "strict above -15 for 30m");
             assertTrue(heading(record).contains("1 sensor with gaps"), () -> heading(record));
         }
@@ -153,7 +154,7 @@ class SummaryFiguresTest {
                 record.run("alarm", "add", (isGap ? "Cellar above -15 for " : "Cellar silent for ") + delay + "m");
                 Await.until("the chart", () -> isGap != record.get("/history?sensor=probe&quantity=temperature_c&about=true")
                         .contains("\"gaps\":[]"));
-                assertTrue(record.run("alarm", "list").contains("(alarm after " + delay + " min without a reading): Cellar\n"));
+                assertThat(record.run("alarm", "list")).contains("(alarm after " + delay + " min without a reading): Cellar\n");
                 assertEquals(isGap, lineOf("Cellar", record.run("summary", "show")).contains("gaps"));
             }
         }

@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +53,7 @@ class TwelveSensorsIT {
             peers.ask(hosts.get(1), "alarm", "test");
             browser.open(page(""));
             browser.awaitText("#health.bad #head", "^No host can reach the ntfy server: alarms cannot reach you");
-            assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("peer alarm"));
+            assertThat((String) browser.evaluate("document.getElementById('health').textContent")).doesNotContain("peer alarm");
             look("uplink", "#health.bad", ".");
         }
     }

@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -124,20 +124,20 @@ class TwoProbesIT {
         assertEquals(List.of("lost", "living"), listed("role"));
         String status = peers.ask(hosts.get(1), "status").out();
         assertTrue(status.matches("(?s).*\nFreezer 1 \\(top\\) [^\n]*missing, quiet since.*"), status);
-        assertTrue(HttpIT.get(hosts.get(1), "/metrics").contains("sensor_quiet{sensor_id=\"top\"} 1"));
+        assertThat(HttpIT.get(hosts.get(1), "/metrics")).contains("sensor_quiet{sensor_id=\"top\"} 1");
 
         ask("retire", "lab1");
         Await.until("it is gone", () -> listed("role").equals(List.of("gone", "living")));
         String metrics = HttpIT.get(hosts.get(1), "/metrics");
         assertTrue(metrics.contains("sensor_quiet{sensor_id=\"top\"} 0") && !metrics.contains("celsius{sensor_id=\"top\"}"), metrics);
-        assertFalse(peers.ask(hosts.get(1), "status").out().contains("(top)"));
+        assertThat(peers.ask(hosts.get(1), "status").out()).doesNotContain("(top)");
     }
 
     private void itIsSeparated() {
         ask("name", "top", "--undo");
         browser.awaitText(".tile[data-sensor=bottom]", "Freezer 1");
         assertEquals(null, browser.evaluate("document.querySelector('" + TILE + "')"));
-        assertFalse(HttpIT.get(hosts.get(1), "/findings").contains("top"));
+        assertThat(HttpIT.get(hosts.get(1), "/findings")).doesNotContain("top");
         measure(1, "top", 4);
         browser.awaitText(TILE + " .big b", "^4.0$");
     }
@@ -153,7 +153,7 @@ class TwoProbesIT {
         browser.awaitText("#health", "Freezer 1 .Cellar.: its probe top has been silent since [^.]*."
                 + " Monitoring continues with the other probe.");
         picture("dead");
-        assertFalse(((String) browser.evaluate("document.getElementById('health').textContent")).contains("not monitored"));
+        assertThat((String) browser.evaluate("document.getElementById('health').textContent")).doesNotContain("not monitored");
         assertEquals(List.of("top", "bottom"), listed("id"));
         String status = peers.ask(hosts.get(1), "status").out();
         assertTrue(status.matches("(?s).*\nFreezer 1 \\(top\\) [^\n]*quiet since [^,]*, the other probe still watches.*"), status);

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -112,8 +113,8 @@ class UnattendedHostIT {
                     && phone.resolve("sensors-2.local").equals(Lan.address(2)));
             String link = command(lan, 2, second, "link").lines().findFirst().orElse("");
             assertTrue(link.startsWith("http://sensors-2.local:8080/?token="), link);
-            assertTrue(lan.get(2, "127.0.0.1:8080", "/sensors").startsWith("401 "));
-            assertTrue(lan.get(2, "127.0.0.1:8080", "/sensors" + link.substring(link.indexOf('?'))).startsWith("200 "));
+            assertThat(lan.get(2, "127.0.0.1:8080", "/sensors")).startsWith("401 ");
+            assertThat(lan.get(2, "127.0.0.1:8080", "/sensors" + link.substring(link.indexOf('?')))).startsWith("200 ");
         }
     }
 

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,7 +58,7 @@ class WalkIT extends WalkSite {
                 String topic = first("sensornet-\\w{20}", screen);
                 String link = first("http://sensors-\\w+\\.local:8080/\\?token=\\S+", screen);
                 String name = URI.create(link).getHost();
-                assertTrue(phone(lan, topic).contains("This is a test"));
+                assertThat(phone(lan, topic)).contains("This is a test");
                 hosts.add(join(lan, 2, first("sensornet-join:\\S+", screen)));
                 hosts.add(join(lan, 3, first("sensornet-join:\\S+", screen)));
                 try (TerminalSession doctor = terminal(lan, 3, documented("doctor"))) {
@@ -83,7 +84,7 @@ class WalkIT extends WalkSite {
 
                 replaceTheDeadHost(lan, hosts, doomed + 1);
                 replaceAProbeAfterAChangeThatDoesNotStart(lan, hosts);
-                assertTrue(aColleagueLeaves(lan, hosts, topic).contains("http://" + name + ":8080/?token="));
+                assertThat(aColleagueLeaves(lan, hosts, topic)).contains("http://" + name + ":8080/?token=");
                 Await.until("the new link leads to a host", () -> !avahi.resolve(name).isEmpty());
                 allHostsAreLostAndASuccessorTakesOver(lan, hosts);
             } finally {
@@ -104,7 +105,7 @@ class WalkIT extends WalkSite {
                     .answer("first Monday", "").answer("Ping URL", "http://" + NTFY + "/v1/health").await("Starting sensornet-peer@lab1");
             hosts.add(startHost(lan, 1));
             setup.answer("Press Enter", "").answer("without tapping", "").awaitExit(0);
-            assertTrue(Files.readString(etc(1).resolve("calls")).endsWith("enable sensornet-peer@lab1\nrestart sensornet-peer@lab1\n"));
+            assertThat(Files.readString(etc(1).resolve("calls"))).endsWith("enable sensornet-peer@lab1\nrestart sensornet-peer@lab1\n");
             assertIsTheDialogueOfTheGuide(setup.screen());
             return setup.screen();
         }
@@ -162,13 +163,12 @@ class WalkIT extends WalkSite {
         String status = job(lan, "status --sensors 100");
         assertTrue(status.lines().anyMatch(line -> line.matches("Freezer 2 .* id lab2, host lab2")), status);
 
-        assertTrue(job(lan, "alarm snooze 'Freezer 1' 24h --comment 'yearly defrost' --until-recovered")
-                .startsWith("Snoozed Freezer 1"));
-        assertTrue(job(lan, "retire 'Freezer 3'").contains("Removed the rule"));
+        assertThat(job(lan, "alarm snooze 'Freezer 1' 24h --comment 'yearly defrost' --until-recovered")).startsWith("Snoozed Freezer 1");
+        assertThat(job(lan, "retire 'Freezer 3'")).contains("Removed the rule");
         String list = job(lan, "alarm list");
         assertTrue(list.contains("snoozed: Freezer 1") && !list.contains("Freezer 3") && !list.contains("lab3"), list);
-        assertTrue(job(lan, "retire 'Freezer 3' --undo").contains("Added the rule"));
-        assertTrue(job(lan, "alarm snooze 'Freezer 1' 0").startsWith("Ended the snooze"));
+        assertThat(job(lan, "retire 'Freezer 3' --undo")).contains("Added the rule");
+        assertThat(job(lan, "alarm snooze 'Freezer 1' 0")).startsWith("Ended the snooze");
     }
 
     @Test
@@ -293,7 +293,7 @@ class WalkIT extends WalkSite {
     /** Returns what the first setup has shown. */
     private String aColleagueLeaves(Lan lan, List<PeerProcess> hosts, String topic) throws IOException {
         String waiting = "/" + topic + "/json?poll=1&scheduled=1";
-        assertTrue(lan.get(COMPUTER, NTFY, waiting).contains("The site is dark"));
+        assertThat(lan.get(COMPUTER, NTFY, waiting)).contains("The site is dark");
         String screen;
         try (TerminalSession setup = change(lan, 1, "setup")) {
             setup.await("11  " + recipe("Revoke access")).answer("want to do", "11").answer("Which to remove", "")
@@ -309,7 +309,7 @@ class WalkIT extends WalkSite {
                 setup.awaitExit(0);
             }
         }
-        assertFalse(lan.get(COMPUTER, NTFY, waiting).contains("The site is dark"));
+        assertThat(lan.get(COMPUTER, NTFY, waiting)).doesNotContain("The site is dark");
         Commands.run(peer(lan, 1, "set -a; . ./peer.env;", recipe("alarm test")));
         String rung = phone(lan, first("sensornet-\\w{20}", screen.replace(topic, "")));
         assertEquals(1, rung.lines().filter(message -> message.contains("This is a test")).count(), rung);
@@ -339,7 +339,7 @@ class WalkIT extends WalkSite {
             first("Freezer 1 +lab1-2 +lab1 +exec:", successor.screen());
         }
         assertTrue(Files.readString(etc(1).resolve("data/lab1/lab2.csv")).contains(",-21.5,"), "last month's row is back");
-        assertTrue(Commands.output(peer(lan, 1, "set -a; . ./peer.env;", recipe("alarm list"))).contains("Freezer 1\" above -15"));
+        assertThat(Commands.output(peer(lan, 1, "set -a; . ./peer.env;", recipe("alarm list")))).contains("Freezer 1\" above -15");
     }
 
     private static void browse(Lan lan, String link, PeerProcess doomed) {

@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -35,9 +35,9 @@ class WhoIsToldIT {
             measure("fridge", -20);
             measure("freezer", -20);
             Await.until("the deputy is added", () -> peers.ask(host, "person", "add", "deputy").code() == 0);
-            assertTrue(ask("alarm", "add", "fridge above 50 to siren").contains("nobody is notified immediately"));
-            assertFalse(ask("alarm", "add", "fridge above -15 to deputy").contains("nobody is notified"));
-            assertFalse(ask("alarm", "add", "freezer above -15 to owner,deputy,hook").contains("nobody is notified"));
+            assertThat(ask("alarm", "add", "fridge above 50 to siren")).contains("nobody is notified immediately");
+            assertThat(ask("alarm", "add", "fridge above -15 to deputy")).doesNotContain("nobody is notified");
+            assertThat(ask("alarm", "add", "freezer above -15 to owner,deputy,hook")).doesNotContain("nobody is notified");
 
             measure("freezer", -4);
             browser.size(390, 844, true);
@@ -68,7 +68,7 @@ class WhoIsToldIT {
         String list = ask("alarm", "list");
         assertTrue(list.matches("(?s).*since [^\n]*\n    Sent to owner at " + TIME + ".\n    A message to hook is waiting because[^\n]*\n"
                 + "    deputy will be notified at " + TIME + " unless somebody acknowledges.\n.*"), list);
-        assertFalse(peers.ask(host, "status").out().contains("Sent to"));
+        assertThat(peers.ask(host, "status").out()).doesNotContain("Sent to");
     }
 
     private void anotherTopicUnderTheSameNameIsAdvice(NtfyServer ntfy) {

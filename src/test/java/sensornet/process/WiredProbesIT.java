@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
@@ -120,9 +120,9 @@ class WiredProbesIT {
         List<String> sensors = new ArrayList<>(lab.on("a"));
         sensors.addAll(List.of("env", data, PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "sensors"));
         assertContains("added on the dashboard as Freezer", Commands.output(sensors.toArray(String[]::new)));
-        assertFalse(setup("", "--print-config").contains("(removed)"));
+        assertThat(setup("", "--print-config")).doesNotContain("(removed)");
         assertContains("No new sensor was found", setup("1\n\n"));
-        assertFalse(setup("", "--yes", "--fsync").contains("no longer be measured"));
+        assertThat(setup("", "--yes", "--fsync")).doesNotContain("no longer be measured");
         assertContains("Freezer (hwmon) will no longer be measured", setup("no\n", "--peer-id=b"));
         assertContains("Fridge (hwmon) will no longer be measured", setup("7\n2\nno\n"));
         assertContains("\"offered\":[]", HttpIT.get(a, "/probes"));

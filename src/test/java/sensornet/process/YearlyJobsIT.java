@@ -1,7 +1,7 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -52,7 +52,7 @@ class YearlyJobsIT {
         picture("report-dates");
         browser.fill("last", "2025-03-31");
         browser.press("dialog", "Open");
-        assertTrue(HttpIT.get(host, openedPath()).contains("from 30 Mar 2025 00:00 to 1 Apr 2025 00:00"));
+        assertThat(HttpIT.get(host, openedPath())).contains("from 30 Mar 2025 00:00 to 1 Apr 2025 00:00");
     }
 
     private String openedPath() {
@@ -82,7 +82,7 @@ class YearlyJobsIT {
         browser.press("dialog", "Retire");
         browser.awaitText("#done .confirmation", "^Retired Freezer 1[^]*Removed the rule .Alarm when Freezer 1 is above -15 °C");
         browser.await("its tile is gone", "!document.querySelector('[data-sensor=lab1]')");
-        assertFalse(HttpIT.get(host, "/alarms").contains("above -15"));
+        assertThat(HttpIT.get(host, "/alarms")).doesNotContain("above -15");
         assertTrue(HttpIT.get(host, "/alarms").contains("\"retired\":[]"), "the host is still missed");
     }
 

@@ -1,5 +1,6 @@
 package sensornet.shared;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -142,9 +143,9 @@ class SharedRulesTest {
         assertEquals(List.of(), report(claim("other", State.OK), "a").warnings());
         assertEquals(List.of(new SharedSensor("s", false, List.of("a", "b"), List.of(), false)),
                 report(claim("s", State.OK), "a", "b").sensors());
-        assertTrue(report(claim("s", State.OK), "a").warnings().get(0).contains("only one host is left, a (b is missing)"));
-        assertTrue(report(claim("s", State.DOWN), "a", "b").warnings().get(0).contains("(b gets nothing)"));
-        assertTrue(report(new Claim("s", false, State.OK, "1"), "a", "b").warnings().get(0).contains("differ between a, b"));
+        assertThat(report(claim("s", State.OK), "a").warnings().get(0)).contains("only one host is left, a (b is missing)");
+        assertThat(report(claim("s", State.DOWN), "a", "b").warnings().get(0)).contains("(b gets nothing)");
+        assertThat(report(new Claim("s", false, State.OK, "1"), "a", "b").warnings().get(0)).contains("differ between a, b");
     }
 
     private static SharingReport report(Claim ofB, String... members) {

@@ -1,5 +1,6 @@
 package sensornet.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -175,8 +176,9 @@ class CheckedDiskTest {
             default -> cut(1_501);
         }
         pass(1);
-        assertFalse(read().contains("1011.2"));
-        assertTrue(read().contains("\n1500,") && read().contains("\n" + last + ","));
+        assertThat(read()).doesNotContain("1011.2");
+        assertThat(read()).contains("\n1500,");
+        assertThat(read()).contains("\n" + last + ",");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -151,7 +152,7 @@ class PowerCutTest {
         loseTheEndsOfTheJournalAndOfOneFile();
         change("s0.csv", text -> text.replace(",9.50,", ",9.51,") + "\0\0\0");
         String damaged = f.csv("s0");
-        assertTrue(start().stream().anyMatch(line -> line.contains("s0.csv is damaged")));
+        assertThat(start()).anyMatch(line -> line.contains("s0.csv is damaged"));
         assertEquals(List.of("found a damaged CSV file, and rebuilds it from its journal"), f.told);
         assertEquals(damaged, f.text("s0.replaced"));
         assertFalse(f.disk.exists("s2.replaced"));
@@ -173,7 +174,7 @@ class PowerCutTest {
         loseTheEndsOfTheJournalAndOfOneFile();
         change("s0.csv", text -> text.replace(",9.50,", ",-80.125,"));
         String edited = f.csv("s0");
-        assertTrue(start().stream().anyMatch(line -> line.contains("s0.csv was changed")));
+        assertThat(start()).anyMatch(line -> line.contains("s0.csv was changed"));
         assertEquals(List.of(), f.told);
         assertEquals(edited, f.text("s0.replaced"));
         assertFilesAreTheRecord("rebuilt");

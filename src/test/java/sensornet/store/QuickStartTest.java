@@ -1,5 +1,6 @@
 package sensornet.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -179,7 +180,7 @@ class QuickStartTest {
         assertEquals(List.of(), told);
         change(by);
         letAMinutePass();
-        assertFalse(new String(memory.content(FILE), StandardCharsets.US_ASCII).contains("1011.2"));
+        assertThat(new String(memory.content(FILE), StandardCharsets.US_ASCII)).doesNotContain("1011.2");
         assertEquals(1, told.size());
         readChecked(FILE);
     }
@@ -194,8 +195,8 @@ class QuickStartTest {
         rot(FILE);
         start();
         String rows = new String(memory.content(FILE), StandardCharsets.US_ASCII);
-        assertTrue(rows.contains(",lux\n"));
-        assertFalse(rows.contains("1011.2"));
+        assertThat(rows).contains(",lux\n");
+        assertThat(rows).doesNotContain("1011.2");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package sensornet.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -202,7 +203,7 @@ class ScatteredDamageTest {
             try {
                 read(disk, name);
             } catch (ChangedByOthers e) {
-                assertTrue(disk.damaged().contains(name));
+                assertThat(disk.damaged()).contains(name);
             }
         }
     }

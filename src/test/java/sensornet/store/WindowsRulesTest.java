@@ -1,7 +1,7 @@
 package sensornet.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -91,7 +91,7 @@ class WindowsRulesTest {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.scanFor(900);
         record(fixture, 300);
-        assertFalse(fixture.text("journal").contains(payloads.get(0)));
+        assertThat(fixture.text("journal")).doesNotContain(payloads.get(0));
         fixture.reopen();
         assertEquals(payloads, fixture.payloads(1_000));
     }
@@ -101,11 +101,11 @@ class WindowsRulesTest {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.hold("journal", FOR_DAYS);
         record(fixture, 300);
-        assertTrue(fixture.text("journal").contains(payloads.get(0)));
+        assertThat(fixture.text("journal")).contains(payloads.get(0));
         fixture.disk.hold("journal", 0);
         fixture.nanos += Duration.ofHours(1).toNanos();
         record(fixture, 1);
-        assertFalse(fixture.text("journal").contains(payloads.get(0)));
+        assertThat(fixture.text("journal")).doesNotContain(payloads.get(0));
         fixture.reopen();
         assertEquals(payloads, fixture.payloads(1_000));
     }

@@ -1,5 +1,6 @@
 package sensornet.summary;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,9 +73,9 @@ class SummaryTextTest {
     @Test
     void onlyAnExcursionThatIsOverIsATolerablePeak() {
         Monitored freezer = freezer("F", 0, 60_000);
-        assertTrue(text(List.of(freezer)).text().endsWith(", tolerated peaks 1 min"));
+        assertThat(text(List.of(freezer)).text()).endsWith(", tolerated peaks 1 min");
         freezer.figures().hold(60_000, -4, 0, true);
-        assertTrue(text(List.of(freezer)).text().endsWith(", out of range 2 min"));
+        assertThat(text(List.of(freezer)).text()).endsWith(", out of range 2 min");
         assertTrue(text(List.of(freezer("A", 0, 0), freezer)).text().endsWith("\nA: -21.5 to -18 °C"), "it comes before a healthy one");
     }
 
@@ -83,16 +84,16 @@ class SummaryTextTest {
         Figures figures = new Figures(0);
         figures.reading(0, 1);
         figures.reading(1, 0);
-        assertTrue(text(List.of(new Monitored("Mains power", ColumnMeaning.of("on"), figures))).text().endsWith("Mains power: off and on"));
-        assertTrue(text(List.of(new Monitored("Hall", ColumnMeaning.of("door_open"), figures))).text().endsWith(": door closed and open"));
+        assertThat(text(List.of(new Monitored("Mains power", ColumnMeaning.of("on"), figures))).text()).endsWith("Mains power: off and on");
+        assertThat(text(List.of(new Monitored("Hall", ColumnMeaning.of("door_open"), figures))).text()).endsWith(": door closed and open");
     }
 
     @Test
     void troubleSpoilsTheVerdictAndAdviceDoesNot() {
         List<Monitored> healthy = List.of(freezer("F", 0, 0));
-        assertTrue(text(healthy, Finding.advice("k", "", "alone", "add")).text().startsWith("Day: all is well.\nAdvice: alone\n"));
-        assertTrue(text(healthy, Finding.trouble("k", "", "broken", "mend")).text().startsWith("Day: 1 problem.\nbroken: mend\n"));
-        assertTrue(text(healthy, Finding.trouble("past_limit", "", "open", "")).text().startsWith("Day: no alarm so far.\nopen\n"));
+        assertThat(text(healthy, Finding.advice("k", "", "alone", "add")).text()).startsWith("Day: all is well.\nAdvice: alone\n");
+        assertThat(text(healthy, Finding.trouble("k", "", "broken", "mend")).text()).startsWith("Day: 1 problem.\nbroken: mend\n");
+        assertThat(text(healthy, Finding.trouble("past_limit", "", "open", "")).text()).startsWith("Day: no alarm so far.\nopen\n");
     }
 
     @Test

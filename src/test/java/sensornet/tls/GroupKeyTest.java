@@ -1,9 +1,9 @@
 package sensornet.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
@@ -56,8 +56,8 @@ class GroupKeyTest {
 
     @Test
     void aPassphraseAndEverySlipInCopyingAreRefused() {
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> GroupKey.parse("correct horse battery staple and more words"))
-                .getMessage().contains("a passphrase is not enough"));
+        assertThat(assertThrows(IllegalArgumentException.class, () -> GroupKey.parse("correct horse battery staple and more words"))
+                .getMessage()).contains("a passphrase is not enough");
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             char[] text = KNOWN.toCharArray();

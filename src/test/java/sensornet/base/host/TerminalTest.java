@@ -1,7 +1,7 @@
 package sensornet.base.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +34,7 @@ class TerminalTest {
         assertEquals(right, picture("cp850", "cp850"));
         assertEquals(right, picture("cp65001", "UTF-8"));
         assertEquals(right, picture("ANSI_X3.4-1968", "UTF-8"));
-        assertTrue(picture("cp1252", "cp1252").contains("chcp 65001"));
+        assertThat(picture("cp1252", "cp1252")).contains("chcp 65001");
     }
 
     @Test

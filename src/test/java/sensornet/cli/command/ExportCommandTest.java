@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,8 +99,8 @@ class ExportCommandTest {
                 2026-01-01T00:02:00.000Z,2
                 """;
         assertEquals(List.of(table, table, table), List.of(export(), export("--sensor", "old"), export("--sensor", "=Kühler, \"1\";@x")));
-        assertTrue(export("--hidden").contains(",1,9\n"));
-        assertTrue(export("--sensor", "junk").endsWith("Z,9\n"));
+        assertThat(export("--hidden")).contains(",1,9\n");
+        assertThat(export("--sensor", "junk")).endsWith("Z,9\n");
     }
 
     @Test
@@ -146,7 +147,7 @@ class ExportCommandTest {
 
     @Test
     void aFileNameThatPromisesAnotherFormatIsRefused() {
-        assertTrue(refusal("--output", dir.resolve("old.XLS").toString()).contains("unsupported format: use .csv or .xlsx"));
+        assertThat(refusal("--output", dir.resolve("old.XLS").toString())).contains("unsupported format: use .csv or .xlsx");
     }
 
     @Test
@@ -154,7 +155,7 @@ class ExportCommandTest {
     void tooManyRowsForExcelAreRefusedAndTheOldFileStays() throws IOException {
         record.add("f", "2026-01-01T00:00:00Z", Duration.ofSeconds(9_000), 120, i -> "1");
         Path file = Files.writeString(dir.resolve("out.xlsx"), "before");
-        assertTrue(refusal("--every", "1s", "--output", file.toString()).contains("a longer --every"));
+        assertThat(refusal("--every", "1s", "--output", file.toString())).contains("a longer --every");
         assertEquals("before", Files.readString(file));
         assertEquals(List.of("out.xlsx"), filesBesideTheRecord());
     }
@@ -179,7 +180,7 @@ class ExportCommandTest {
             record.add("sensor-" + i, "2026-01-01T00:00:00Z", "1");
             arguments.addAll(List.of("--sensor", "sensor-" + i));
         }
-        assertTrue(export(arguments.toArray(String[]::new)).endsWith("Z" + ",1".repeat(200) + "\n"));
+        assertThat(export(arguments.toArray(String[]::new))).endsWith("Z" + ",1".repeat(200) + "\n");
     }
 
     @Test
@@ -207,6 +208,6 @@ class ExportCommandTest {
         record.add("f", "2026-01-01T00:00:00Z", Duration.ofHours(1), 2, i -> i == 0 ? "0.56,,,230" : "4.1");
         assertEquals("time,f temperature (°F),f voltage phase c\n2026-01-01T00:00:00.000Z,33,230\n2026-01-01T01:00:00.000Z,39.38,\n",
                 export("--unit", "F"));
-        assertTrue(export("--unit", "F", "--every", "1d", "--stat", "mean,time-mean").endsWith("Z,36.19,36.19,230,230\n"));
+        assertThat(export("--unit", "F", "--every", "1d", "--stat", "mean,time-mean")).endsWith("Z,36.19,36.19,230,230\n");
     }
 }

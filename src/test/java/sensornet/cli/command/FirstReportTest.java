@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,7 +106,7 @@ class FirstReportTest {
     void aFrostThatOutlastsTheMonthIsNamedInARedBox() throws IOException, UsageException {
         fridge(i -> i < 18 * DAY ? "5" : "-3");
         assertEquals(List.of("30 Jun from 12:00, for 12 h; -3 °C.", SINCE), verdict());
-        assertTrue(report("").contains("class=\"verdict out\""));
+        assertThat(report("")).contains("class=\"verdict out\"");
     }
 
     @Test
@@ -139,9 +140,9 @@ class FirstReportTest {
         fridge(i -> i == 0 ? "5" : "5,40");
         assertEquals(List.of("The readings of Fridge stayed within their limits. " + SINCE), verdict());
         String page = report("");
-        assertFalse(page.contains("<b class=\"bad\">") || page.contains("Wed 11 Jun"));
-        assertTrue(page.contains("Thu 12 Jun (12 h)"));
-        assertTrue(report("--format csv").contains("2025-06-11,Fridge,temperature_c,,,,0,1440,0,1440,"));
+        assertThat(page).doesNotContain("<b class=\"bad\">").doesNotContain("Wed 11 Jun");
+        assertThat(page).contains("Thu 12 Jun (12 h)");
+        assertThat(report("--format csv")).contains("2025-06-11,Fridge,temperature_c,,,,0,1440,0,1440,");
     }
 
     @Test
@@ -155,14 +156,14 @@ class FirstReportTest {
     void aGapAfterTheInstallationCounts() throws IOException, UsageException {
         fridge(i -> i / 12 == 3 ? null : "5");
         assertEquals(List.of("Fridge had no data on Thu 12 Jun from 15:00, for 1 h.", SINCE), verdict());
-        assertTrue(report("").contains("<b class=\"bad\">60</b>"));
+        assertThat(report("")).contains("<b class=\"bad\">60</b>");
     }
 
     @Test
     void oneReadingLongAgoMakesItAGap() throws IOException, UsageException {
         record.add("p1", BEFORE, "5");
         fridge(i -> "5");
-        assertFalse(report("").contains("recorded since"));
+        assertThat(report("")).doesNotContain("recorded since");
     }
 
     @ParameterizedTest
@@ -173,8 +174,8 @@ class FirstReportTest {
         rule(BEFORE, "Fridge above 8");
         fridge(i -> "5");
         record.expired = hasExpired ? 1 : 0;
-        assertFalse(report("").contains("recorded since"));
-        assertTrue(report("").contains("<b class=\"bad\">16560</b>"));
+        assertThat(report("")).doesNotContain("recorded since");
+        assertThat(report("")).contains("<b class=\"bad\">16560</b>");
     }
 
     @Test
@@ -183,7 +184,7 @@ class FirstReportTest {
         record.add("p2", "2025-06-13T12:00:00Z", STEP, 6, i -> "22");
         record.change(INSTALLED, "anna", Edit.put("name", "p2", Map.of("name", "Cool box")));
         name("2025-06-13T13:01:00Z", "p2");
-        assertTrue(report("").contains("<bdi>Cool box</bdi>"));
+        assertThat(report("")).contains("<bdi>Cool box</bdi>");
     }
 
     @ParameterizedTest
@@ -201,23 +202,23 @@ class FirstReportTest {
     void anEmptyReportOfLastMonthNamesTheOptionForThisOne(String format) throws IOException, UsageException {
         String hint = "add --month " + YearMonth.now(ZoneOffset.UTC);
         record.add("p1", Instant.now().toString(), "5");
-        assertTrue(record.run(new ReportCommand(), "--format", format).contains(hint));
+        assertThat(record.run(new ReportCommand(), "--format", format)).contains(hint);
         assertFalse(report("--format " + format).contains(hint), "she has chosen that month");
         record.add("p2", INSTALLED, "5");
-        assertFalse(record.run(new ReportCommand(), "--format", format).contains(hint));
+        assertThat(record.run(new ReportCommand(), "--format", format)).doesNotContain(hint);
     }
 
     @Test
     void aReportGivesTheSerialNumbersOfItsOwnTime() throws IOException, UsageException {
         fridge(i -> "5");
-        assertFalse(report("").contains("Serial number"));
+        assertThat(report("")).doesNotContain("Serial number");
         probe("28-00000000000a", 0, BEFORE, 0);
         probe("28-00000000000b", 1, "2025-05-01T00:00:00Z", 0);
         probe("28-00000000000f", 1, "2025-06-14T00:00:00Z", 0);
         probe("28-00000000000f", 1, "2025-06-14T00:00:00Z", 1); // its host had not met the group
         probe("28-00000000000c", 2, "2025-06-20T08:00:00Z", 0);
         probe("28-00000000000b", 3, "2025-08-01T00:00:00Z", 0);
-        assertTrue(report("").contains("<p>Serial number of p1: 28-00000000000b, then 28-00000000000c (from 20 Jun 08:00).</p>"));
+        assertThat(report("")).contains("<p>Serial number of p1: 28-00000000000b, then 28-00000000000c (from 20 Jun 08:00).</p>");
     }
 
     private void probe(String serial, int generation, String since, int mistakenUntil) {
@@ -228,12 +229,12 @@ class FirstReportTest {
     @ParameterizedTest
     @CsvSource({"2025-07-01, April 2025 to June 2025", "2025-05-01, April 2025", "2025-06-30, 1 Apr 2025 00:00 to 30 Jun 2025 00:00"})
     void wholeMonthsAreNamedInTheTitle(String to, String title) throws IOException, UsageException {
-        assertTrue(record.run(new ReportCommand(), "--from", "2025-04-01", "--to", to).contains("<h1>Sensor report, " + title + "</h1>"));
+        assertThat(record.run(new ReportCommand(), "--from", "2025-04-01", "--to", to)).contains("<h1>Sensor report, " + title + "</h1>");
     }
 
     @Test
     void aPeriodThatBeginsWithinAMonthIsNotNamedAfterIt() throws IOException, UsageException {
-        assertTrue(record.run(new ReportCommand(), "--from", "2025-04-15", "--to", "2025-07-01").contains("<h1>Sensor report, 15 Apr"));
+        assertThat(record.run(new ReportCommand(), "--from", "2025-04-15", "--to", "2025-07-01")).contains("<h1>Sensor report, 15 Apr");
     }
 
     @ParameterizedTest
@@ -248,6 +249,7 @@ class FirstReportTest {
         String csv = report("--format csv");
         assertEquals(isShown, csv.contains(",p2,temperature_c,"));
         assertTrue(csv.contains("2025-06-13,Fridge,temperature_c,5,5,"), csv);
-        assertTrue(report("--sensor p2").contains("<bdi>p2</bdi>") && report("--hidden").contains("<bdi>p2</bdi>"));
+        assertThat(report("--sensor p2")).contains("<bdi>p2</bdi>");
+        assertThat(report("--hidden")).contains("<bdi>p2</bdi>");
     }
 }

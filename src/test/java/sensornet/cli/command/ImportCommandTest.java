@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -173,7 +174,7 @@ class ImportCommandTest {
         assertHas(run(minutes("s.csv", 1, 21)), "Recorded 0 rows; skipped 20");
         assertEquals(List.of(ImportDesk.CHECK, ImportDesk.CHECK), requests);
         assertEquals(20, record.rows().size());
-        assertTrue(record.rows().stream().allMatch(row -> spans.contains("s", row.millis())));
+        assertThat(record.rows()).allMatch(row -> spans.contains("s", row.millis()));
         assertFalse(spans.contains("s", NOW.toEpochMilli()));
     }
 

@@ -1,7 +1,7 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -97,7 +97,7 @@ class JudgedReportTest {
         assertTrue(page.contains(">360<"), "the figures count every one");
         assertEquals(breaksRule, page.contains("on Thu 5 Jun from 16:00, for 20 min; the peak was -5 °C. It had 360 excursions."));
         assertEquals(!breaksRule, page.contains("but never for long enough to break a rule"));
-        assertFalse(page.contains("stayed within"));
+        assertThat(page).doesNotContain("stayed within");
     }
 
     @Test
@@ -106,7 +106,7 @@ class JudgedReportTest {
         rule(BEFORE, "freezer above -15 for 20m");
         record.change("2025-05-25T00:00:00Z", "anna", Edit.remove("rule", "freezer above -15 for 20m"));
         rule("2025-05-25T00:00:00Z", "freezer above -15 for 1h");
-        assertTrue(record.run(new ReportCommand(), "--from", "2025-05-21", "--to", "2025-06-05").contains("never for long enough"));
+        assertThat(record.run(new ReportCommand(), "--from", "2025-05-21", "--to", "2025-06-05")).contains("never for long enough");
     }
 
     @Test

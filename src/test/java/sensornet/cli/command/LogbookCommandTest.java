@@ -1,10 +1,9 @@
 package sensornet.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -100,7 +99,7 @@ class LogbookCommandTest {
         assertEquals(2, ((List<?>) JsonReader.read(get("?last=2"))).size());
         assertEquals(List.of(Map.of("id", "1-3", "time", "2026-01-01T03:00:00Z", "host", "attic", "author", "anna@lab", "action", "remove",
                 "kind", "name", "key", "s1", "fields", Map.of())), JsonReader.read(get("?kind=name&last=1")));
-        assertTrue(assertThrows(IOException.class, () -> get("?last=501")).getMessage().contains("at most 500"));
+        assertThat(assertThrows(IOException.class, () -> get("?last=501")).getMessage()).contains("at most 500");
     }
 
     @Test
@@ -108,7 +107,7 @@ class LogbookCommandTest {
         String odd = "a\n]\n\u001b[2J\u009b\u202e\r%s";
         logbook.append(odd, Edit.put("note", odd, Map.of("text", odd)));
         assertEquals(1, print(get(""), false).lines().count());
-        assertFalse((print(get(""), false) + print(get(""), true)).matches("(?s).*[\u001b\u009b\u202e\r].*"));
+        assertThat(print(get(""), false) + print(get(""), true)).doesNotMatch("(?s).*[\u001b\u009b\u202e\r].*");
         assertEquals(odd, ((Map<?, ?>) ((List<?>) JsonReader.read(print(get(""), true))).get(0)).get("key"));
     }
 
@@ -116,8 +115,8 @@ class LogbookCommandTest {
     void anAnswerThatIsCutOrNoLogbookIsAnError() throws IOException {
         threeEvents();
         String cut = get("").replace("]\n", "");
-        assertTrue(assertThrows(IOException.class, () -> print(cut, true)).getMessage().contains("incomplete"));
-        assertTrue(assertThrows(IOException.class, () -> print("<html>\n", false)).getMessage().contains("not a logbook"));
+        assertThat(assertThrows(IOException.class, () -> print(cut, true)).getMessage()).contains("incomplete");
+        assertThat(assertThrows(IOException.class, () -> print("<html>\n", false)).getMessage()).contains("not a logbook");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package sensornet.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class ProbeInPeerTest {
         try (InProcessPeer peer = start(staying, spare)) {
             awaitRow(peer, "a-2", "6.500");
             awaitRow(peer, "a-28-00000000000c", "-22.000");
-            assertFalse(peer.get("/readings?sensor=a").matches("(?s).*,a,[0-9].*"));
+            assertThat(peer.get("/readings?sensor=a")).doesNotMatch("(?s).*,a,[0-9].*");
             Await.until("the replacement is named", () -> peer.get("/findings").contains("probe_unwatched"));
             run(peer, new NameCommand(), "a-28-00000000000c", "Freezer");
             Await.until("it is watched", () -> !peer.get("/findings").contains("probe_unwatched"));

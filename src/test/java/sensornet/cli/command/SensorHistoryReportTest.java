@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -146,7 +147,7 @@ class SensorHistoryReportTest {
         name("2025-07-10T00:21:00Z", "b", "Freezer");
 
         assertEquals("{Freezer=360, b=0, c=0}", sums("06", OUT));
-        assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("Recorded as c"));
+        assertThat(record.run(new ReportCommand(), "--month", "2025-07")).doesNotContain("Recorded as c");
     }
 
     @Test
@@ -176,7 +177,7 @@ class SensorHistoryReportTest {
 
         assertEquals("{Freezer=360, b=0}", sums("06", OUT));
         assertEquals("{Freezer=2880, b=2880}", sums("06", "readings"));
-        assertFalse(page().contains("K-9"));
+        assertThat(page()).doesNotContain("K-9");
     }
 
     @Test
@@ -211,7 +212,7 @@ class SensorHistoryReportTest {
         Map<String, String> day = Map.of("length", Long.toString(Duration.ofDays(1).toMillis()));
         record.change("2025-05-20T00:00:00Z", "carl", Edit.put("alarm.snooze", "*", day));
         record.change("2025-06-07T20:00:00Z", "dora", Edit.put("alarm.snooze", "Fridge*", day));
-        assertFalse(record.run(new ReportCommand(), "--month", "2025-06").contains("nooze"));
+        assertThat(record.run(new ReportCommand(), "--month", "2025-06")).doesNotContain("nooze");
 
         record.change("2025-06-07T21:00:00Z", "bert", Edit.put("alarm.snooze", "Free*", day));
         String report = record.run(new ReportCommand(), "--month", "2025-06");
@@ -272,13 +273,13 @@ class SensorHistoryReportTest {
         record.add("f", "2025-06-10T00:00:00Z", STEP, 30 * DAY, i -> ",,,4");
         record.change(MAY, "anna", Edit.put("calibration", "f", Map.of("offset", "1")));
         record.command(JULY, desk -> desk.note("f", "door", ms("2025-06-11T00:00:00Z"), ms("2025-06-12T00:00:00Z"), true, 0));
-        assertFalse(page().contains("expired"));
+        assertThat(page()).doesNotContain("expired");
         record.expired = 1;
 
         assertTrue(page().matches("(?s).*Readings before 10 June? 2025[^\n]* have expired.*Reviewed by.*"), page());
         assertTrue(page().contains("00:00|f|Excluded 11 Jun 00:00 to 12 Jun 00:00: door|anna|"), page());
         assertTrue(page().contains("corrected no readings"), page());
-        assertFalse(record.run(new ReportCommand(), "--month", "2025-07").contains("expired"));
+        assertThat(record.run(new ReportCommand(), "--month", "2025-07")).doesNotContain("expired");
     }
 
     @Test

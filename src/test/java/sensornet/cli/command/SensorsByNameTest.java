@@ -1,8 +1,8 @@
 package sensornet.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -71,7 +71,7 @@ class SensorsByNameTest {
         assertEquals(List.of("p4", "f2"), tailed("--sensor", "f2", "--sensor", "Freezer 4"));
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
         has("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
-        assertFalse(run(new TailCommand(), "--sensor", "f1").contains("no sensor"));
+        assertThat(run(new TailCommand(), "--sensor", "f1")).doesNotContain("no sensor");
         has("'peer status' lists the sensors", refusal(new TailCommand(), "--sensor", "Cold room"));
     }
 
@@ -81,7 +81,7 @@ class SensorsByNameTest {
         peer.record(IntStream.range(0, 80).mapToObj(i -> "DATA|a-p4-room-" + i + "|" + Instant.now() + "|4||").toList());
         run(new NameCommand(), "p5", "room");
         assertEquals(List.of("p5"), tailed("--sensor", "room"));
-        assertFalse(run(new TailCommand(), "--sensor", "p4").contains("no sensor"));
+        assertThat(run(new TailCommand(), "--sensor", "p4")).doesNotContain("no sensor");
     }
 
     private List<String> tailed(String... words) throws UsageException, IOException {
@@ -176,6 +176,6 @@ class SensorsByNameTest {
 
         run(new NameCommand(), "p5", "Freezer 4");
         has("p4 or p5", refusal(new ImportCommand(), file, "--sensor", "Freezer 4"));
-        assertFalse(peer.get("/readings?since=2025-03-01").matches("(?s).*-18\\.25.*-18\\.25.*"));
+        assertThat(peer.get("/readings?since=2025-03-01")).doesNotMatch("(?s).*-18\\.25.*-18\\.25.*");
     }
 }

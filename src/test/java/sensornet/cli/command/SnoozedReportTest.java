@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,7 +82,7 @@ class SnoozedReportTest {
         assertEquals("Its alarms were snoozed by bert and carl (“service”) for 3 h of that time. There was no alarm in the"
                 + " remaining 3 h, which"
                 + " the snooze did not cover.", verdictAfter(WARM));
-        assertTrue(report().contains("none (partly snoozed)"));
+        assertThat(report()).contains("none (partly snoozed)");
     }
 
     @Test
@@ -111,7 +112,7 @@ class SnoozedReportTest {
     @Test
     void aServiceExplainsAGapToo() throws IOException, UsageException {
         snooze("03T09:00", "bert", "a", 4, "new cable");
-        assertTrue(verdictAfter("had no data").endsWith(". Its alarms were snoozed by bert (“new cable”) for all of that time."));
+        assertThat(verdictAfter("had no data")).endsWith(". Its alarms were snoozed by bert (“new cable”) for all of that time.");
     }
 
     @Test

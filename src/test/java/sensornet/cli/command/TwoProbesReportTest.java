@@ -1,7 +1,7 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -150,14 +150,14 @@ class TwoProbesReportTest {
         probe("a", 0, 60, second -> second > TEN_O_CLOCK ? null : second == TEN_O_CLOCK ? "-4" : "-21");
         probe("b", 30, 60, second -> second < TEN_O_CLOCK ? null : "-21");
         assertEquals("0.5", figures("minutes_out_of_range"));
-        assertFalse(page().contains("measured at the same time"));
+        assertThat(page()).doesNotContain("measured at the same time");
     }
 
     @Test
     void probesThatAreSwappedBackAndForthAreNoPair() throws IOException, UsageException {
         probe("a", 0, 60, second -> second / TEN_O_CLOCK % 2 == 0 && second < SECONDS - 3_600 ? "-21" : null);
         probe("b", 30, 60, second -> second / TEN_O_CLOCK % 2 == 1 || second >= SECONDS - 3_600 ? "-21" : null);
-        assertFalse(page().contains("measured at the same time"));
+        assertThat(page()).doesNotContain("measured at the same time");
     }
 
     @Test
@@ -166,7 +166,7 @@ class TwoProbesReportTest {
         probe("b", 30, 60, second -> "-21");
         record.note("a", "2025-06-03T10:00:00Z", "2025-06-03T10:01:00Z", "on the bench", true);
         assertEquals("0 -21", figures("minutes_out_of_range", "mean"));
-        assertTrue(page().contains("An exclusion applies to all probes"));
+        assertThat(page()).contains("An exclusion applies to all probes");
         assertEquals("-21", timeMean());
         assertEquals(1, heightsOfTheLines().stream().distinct().count(), "both lines are flat");
     }
@@ -187,7 +187,8 @@ class TwoProbesReportTest {
                 .map(found -> found.group(1)).toList();
         assertEquals(2, heights.size());
         assertTrue(Double.parseDouble(heights.get(0)) + 100 < Double.parseDouble(heights.get(1)), "a is far above b: " + heights);
-        assertTrue(page().contains(">a</text>") && page().contains(">b</text>"));
+        assertThat(page()).contains(">a</text>");
+        assertThat(page()).contains(">b</text>");
     }
 
     @Test
@@ -195,6 +196,6 @@ class TwoProbesReportTest {
         record.fourth = "rain_mm";
         probe("a", 0, 60, second -> ",,,100");
         probe("b", 30, 60, second -> ",,,7");
-        assertFalse(page().contains("measured at the same time"));
+        assertThat(page()).doesNotContain("measured at the same time");
     }
 }

@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +80,7 @@ class VerdictTest {
         assertEquals(List.of(
                 "f2 had no data on Tue 3 Jun from 10:00, for 3 days. The alarm was acknowledged by Ben on 3 Jun 10:35.",
                 "f1 stayed within limits."), verdict());
-        assertTrue(page().contains("<div class=\"verdict out\">"));
+        assertThat(page()).contains("<div class=\"verdict out\">");
     }
 
     @Test
@@ -266,8 +267,8 @@ class VerdictTest {
     void aThawFromBeforeTheFirstRuleSaysWhyItHadNoAlarm() throws IOException, UsageException {
         probe("attic", "lab1", i -> i == TUESDAY ? "35" : "20");
         record.change("2025-06-20T00:00:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
-        assertTrue(verdict().get(0).endsWith("the peak was 35 °C. No rule existed yet, so there was no alarm."));
-        assertTrue(page().contains(">none (before the first rule)<"));
+        assertThat(verdict().get(0)).endsWith("the peak was 35 °C. No rule existed yet, so there was no alarm.");
+        assertThat(page()).contains(">none (before the first rule)<");
     }
 
     @Test
@@ -289,8 +290,8 @@ class VerdictTest {
         probe("mains", "lab1", i -> i == TUESDAY ? ",,,0" : ",,,1");
         record.change(BEFORE, "anna", Edit.put("rule", "mains on below 1", Map.of()));
         assertEquals(List.of("mains was off on Tue 3 Jun from 10:00, for 5 min. There was no alarm."), verdict());
-        assertTrue(page().contains("<bdi>mains</bdi>: state</h2>"));
-        assertTrue(page().matches("(?s).*>on for \\d+ days[^,]*, off for 5 min<.*"));
+        assertThat(page()).contains("<bdi>mains</bdi>: state</h2>");
+        assertThat(page()).matches("(?s).*>on for \\d+ days[^,]*, off for 5 min<.*");
     }
 
     @Test
@@ -298,9 +299,9 @@ class VerdictTest {
         probe("attic", "lab1", i -> "20");
         record.change("2025-06-01T00:05:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
         String page = page();
-        assertFalse(page.contains("Limit changes"));
+        assertThat(page).doesNotContain("Limit changes");
         assertTrue(page.indexOf("none; the first rule applies retroactively") > page.lastIndexOf("</section>"));
-        assertTrue(page.contains("with Sensornet " + ThisRelease.version() + ".</p></header>"));
+        assertThat(page).contains("with Sensornet " + ThisRelease.version() + ".</p></header>");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.ByteArrayOutputStream;
@@ -79,7 +79,8 @@ class DoctorCommandTest {
         assertFindings(found, "did you mean PEER_NOTIFY?", "twice, in lines 2 and 3", "the nearest is freezer", "remove the word export",
                 "did you mean PEER_FSYNC?", "PEER_PORT=4711 #", "PEER_QUORUM=two", "'eht0'", "chmod o-rwx", "undervoltage",
                 "no peer is running", "no channel", "all hosts are down");
-        assertFalse(found.toString().contains("secret") || Files.exists(dir.resolve("data")));
+        assertThat(found.toString()).doesNotContain("secret");
+        assertFalse(Files.exists(dir.resolve("data")));
     }
 
     private static int exitCodeWithMailOn(String... hosts) {
@@ -133,11 +134,11 @@ class DoctorCommandTest {
     void aClockBeforeTheBuildAKeyOfRootAndAFileInTheWayAreFound() throws IOException {
         Needs.unix("the owners of files");
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
-        assertTrue(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line().contains("1970"));
+        assertThat(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line()).contains("1970");
         assertEquals(Optional.empty(), MachineFindings.clock("a", built.plusSeconds(1), built));
         GroupKey.random().write(dir.resolve("key"));
-        assertTrue(HostFindings.readableByService(dir.resolve("key")).orElseThrow().contains("chgrp sensornet"));
-        assertTrue(HostFindings.disk(dir.resolve("key/a")).orElseThrow().contains("is a file"));
+        assertThat(HostFindings.readableByService(dir.resolve("key")).orElseThrow()).contains("chgrp sensornet");
+        assertThat(HostFindings.disk(dir.resolve("key/a")).orElseThrow()).contains("is a file");
     }
 
     @Test

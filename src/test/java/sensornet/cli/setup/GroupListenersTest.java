@@ -1,7 +1,7 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -81,7 +81,7 @@ class GroupListenersTest {
         assertEquals(List.of("mock", "a-2=listen:8086"), all("b", Opt.SENSOR));
         assertEquals(List.of("a-2:dedup=5s", "plug:map=value:temperature_c", "a-2:shared=true", guarded("a-2", "b")),
                 all("b", Opt.SENSOR_OPTION));
-        assertTrue(setup("b", line, "--join").contains("No files were changed"));
+        assertThat(setup("b", line, "--join")).contains("No files were changed");
 
         setup("card", line, "--join", "--peer-id=a", "--sensor=mock", "--sensor=mock");
         assertEquals(List.of("mock", "mock", "listen:8086"), all("card", Opt.SENSOR), "a probe has taken the listener's id");
@@ -96,7 +96,7 @@ class GroupListenersTest {
         assertTrue(ofA.contains("No files were changed") && ofA.contains("?token=token-of-a\n"), ofA);
         String ofB = setup("b", ofA, "--join");
         assertTrue(ofB.contains("that a lacks"), ofB);
-        assertFalse(setup("a", ofB, "--join").contains("lacks"));
+        assertThat(setup("a", ofB, "--join")).doesNotContain("lacks");
         setup("c", ofB, "--join");
         for (String host : List.of("a", "b", "c")) {
             assertEquals(List.of("token-of-a", "token-of-b"), tokens(host));
@@ -108,7 +108,7 @@ class GroupListenersTest {
     void aLineOfAnEarlierReleaseTakesNothingAway() throws Exception {
         earlier("b");
         String line = new JoinLine("a", List.of(key), Map.of()).text();
-        assertTrue(setup("b", line, "--join").contains("that a lacks"));
+        assertThat(setup("b", line, "--join")).contains("that a lacks");
         assertEquals(List.of("token-of-b"), tokens("b"));
         setup("c", line, "--join", "--sensor=listen:8086");
         assertEquals(1, tokens("c").size());

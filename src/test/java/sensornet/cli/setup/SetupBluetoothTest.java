@@ -1,5 +1,6 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +80,7 @@ class SetupBluetoothTest {
     @Test
     void aJoinTakesTheSourceOnlyWhereItCanRun() throws IOException {
         assertEquals(List.of("mock"), sensorsAfterJoin(LISTED, "true"));
-        assertTrue(said.toString(StandardCharsets.UTF_8).contains("join again:\n  there is no Bluetooth adapter"));
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("join again:\n  there is no Bluetooth adapter");
         Path rfkill = Files.createDirectories(dir.resolve("sys/class/bluetooth/hci0/rfkill0"));
         Files.writeString(rfkill.resolve("state"), "0");
         assertEquals(List.of("mock"), sensorsAfterJoin(LISTED, "true"));

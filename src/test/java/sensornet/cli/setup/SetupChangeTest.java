@@ -1,5 +1,6 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -56,7 +57,7 @@ class SetupChangeTest {
         append("a", "https_proxy=http://127.0.0.1:2");
         String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         append("b", "HTTPS_PROXY=http://127.0.0.1:3");
-        assertTrue(setup("b", line, "--yes", "--join").contains("keeps its own proxy"));
+        assertThat(setup("b", line, "--yes", "--join")).contains("keeps its own proxy");
         assertFalse(options("b").variables().containsKey("https_proxy"));
         setup("b", line + "\nno\n", "--join");
         assertEquals("http://127.0.0.1:2", options("b").variables().get("https_proxy"));
@@ -69,7 +70,7 @@ class SetupChangeTest {
         setup("a", "", "--yes", "--notify", NTFY + "anna");
         String out = setup("a", "", "--notify", NTFY + "ben");
         assertTrue(out.contains("topic\n  ben\n") && !out.contains("topic\n  anna\n") && out.contains("alarm test"), out);
-        assertFalse(setup("a", "", "--fsync").contains("alarm test"));
+        assertThat(setup("a", "", "--fsync")).doesNotContain("alarm test");
     }
 
     @Test
@@ -80,15 +81,15 @@ class SetupChangeTest {
         assertEquals(List.of("http://127.0.0.1:1/check"), options("a").all(Opt.PING));
         assertTrue(out.contains("period to 1 min and its grace time to 3 min. It then notifies you 4 min after"), out);
         assertTrue(out.contains("'Max priority'") && out.contains("heartbeat interval to 240 s"), out);
-        assertFalse(setup("a", "\n").contains("--ping"));
-        assertTrue(setup("a", "", "--ping-interval", "10m").contains("notifies you 13 min after"));
+        assertThat(setup("a", "\n")).doesNotContain("--ping");
+        assertThat(setup("a", "", "--ping-interval", "10m")).contains("notifies you 13 min after");
         setup("a", "12\n\n");
         assertTrue(options("a").has(Opt.PING));
         setup("a", "12\nnone\n");
         assertFalse(options("a").has(Opt.PING));
 
-        assertTrue(setup("b", answers, "--notify", NTFY + "lab").contains("setup --ping URL"));
-        assertTrue(setup("b", "12\nhttp://127.0.0.1:1/check\n").contains("period to 1 min"));
+        assertThat(setup("b", answers, "--notify", NTFY + "lab")).contains("setup --ping URL");
+        assertThat(setup("b", "12\nhttp://127.0.0.1:1/check\n")).contains("period to 1 min");
     }
 
     @Test
@@ -101,9 +102,9 @@ class SetupChangeTest {
                 channel.replaceFirst("sensornet-\\w{20}", "TOPIC"));
         assertTrue(out.contains("get summaries") && out.contains("peer link\n") && !out.contains("topic\n  lab\n"), out);
 
-        assertTrue(setup("a", "14\n1\n").contains("read-only link works until there is a new key"));
+        assertThat(setup("a", "14\n1\n")).contains("read-only link works until there is a new key");
         assertEquals(1, options("a").all(Opt.NOTIFY).size());
-        assertTrue(setup("a", "14\n").contains("No channel of this host has a person's name"));
+        assertThat(setup("a", "14\n")).contains("No channel of this host has a person's name");
     }
 
     @Test
@@ -111,9 +112,9 @@ class SetupChangeTest {
     void theFirstPersonChoosesTheServerAndTheSecondAtOnceOnThePublicOneIsWarnedOf() throws Exception {
         setup("a", "", "--yes");
         assertFalse(setup("a", "13\nAnna\n\n\n\n").contains("will not get"), "Enter agrees to no outside service");
-        assertTrue(setup("a", "13\nBen\n30m\nyes\n").contains("nobody is notified immediately"));
-        assertFalse(setup("a", "13\nAnna\n\n").contains("quota"));
-        assertTrue(setup("a", "13\nCarla\nnow\n").contains("2 topics on ntfy.sh are notified at once"));
+        assertThat(setup("a", "13\nBen\n30m\nyes\n")).contains("nobody is notified immediately");
+        assertThat(setup("a", "13\nAnna\n\n")).doesNotContain("quota");
+        assertThat(setup("a", "13\nCarla\nnow\n")).contains("2 topics on ntfy.sh are notified at once");
         String out = setup("a", "13\nanna\nDora\n2h\n");
         assertTrue(out.contains("add the surname") && !out.contains("quota"), out);
         assertTrue(options("a").all(Opt.NOTIFY).get(3).startsWith("Dora=ntfys://ntfy.sh/"), "her topic is reached by TLS too");
@@ -122,8 +123,8 @@ class SetupChangeTest {
     @Test
     void aFurtherHostRingsNoChannelOfItsJoinLine() throws Exception {
         String first = setup("a", "", "--yes", "--notify", NTFY + "lab");
-        assertFalse(setup("b", first, "--yes", "--join").contains("alarm test"));
-        assertTrue(setup("c", first, "--yes", "--join", "--notify", "sms=text:cat").contains("alarm test"));
+        assertThat(setup("b", first, "--yes", "--join")).doesNotContain("alarm test");
+        assertThat(setup("c", first, "--yes", "--join", "--notify", "sms=text:cat")).contains("alarm test");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -97,7 +98,7 @@ class SetupCommandTest {
         assertEquals(List.of("hwmon:28-0000075d1a2b"), options("a").all(Opt.SENSOR));
         assertTrue(options("a").get(Opt.NOTIFY, "").matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?priority=5&reply=yes&dark=45m"), out);
         assertFalse(setup("a", "4\nno\nhttp://127.0.0.1:1\n\n\n").contains("45 minutes"), "dark= is offered on one topic only");
-        assertTrue(options("a").all(Opt.NOTIFY).get(1).endsWith("?priority=5&reply=yes"));
+        assertThat(options("a").all(Opt.NOTIFY).get(1)).endsWith("?priority=5&reply=yes");
         assertFalse(SecretFiles.isOpenToOthers(dir.resolve("a/group.key")) || SecretFiles.isOpenToOthers(dir.resolve("a/peer.env")));
     }
 
@@ -196,7 +197,7 @@ class SetupCommandTest {
         assertTrue(menu.contains("attic is set up, in the group sensors.|  1  Add a sensor|  2  Names and limits|  3  Add a phone"), menu);
         assertEquals(env, read("a/peer.env"));
         write("a/peer.env", env + "PEER_KEY_FILE=" + dir.resolve("a/group.key"));
-        assertTrue(assertThrows(IOException.class, () -> setup("a", "", "--yes")).getMessage().contains("is missing"));
+        assertThat(assertThrows(IOException.class, () -> setup("a", "", "--yes")).getMessage()).contains("is missing");
         assertFalse(Files.exists(dir.resolve("a/group.key")));
     }
 
@@ -237,7 +238,7 @@ class SetupCommandTest {
             assertThrows(UsageException.class, () -> setup("a", answers));
         }
         String line = setup("b", "", "--yes", "--key-file", dir.resolve("a/group.key").toString(), "--keep-for", "30d");
-        assertTrue(assertThrows(UsageException.class, () -> setup("a", line, "--yes", "--join")).getMessage().contains("--keep-for"));
+        assertThat(assertThrows(UsageException.class, () -> setup("a", line, "--yes", "--join")).getMessage()).contains("--keep-for");
         assertEquals(before, read("a/peer.env"));
 
         setup("a", "", "--yes", "--keep-for", "2000d", "--sensor", "mock", "--fsync");
@@ -264,25 +265,25 @@ class SetupCommandTest {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
         write("data/a/journal", "");
         logbook(Edit.put("rule", "* above -15", Map.of()));
-        assertTrue(setup("a", "", "--force", "--keep-for=12m").contains("(a year is 365d)"));
-        assertTrue(setup("a", "", "--force", "--sensor-option=drop=temperature_c").contains("No rule can monitor"));
-        assertFalse(setup("a", "", "--yes", "--sensor-option=gw:drop=label").contains("No rule can monitor"));
-        assertTrue(setup("a", "8\n1\nyes\n").contains("no channel left"));
+        assertThat(setup("a", "", "--force", "--keep-for=12m")).contains("(a year is 365d)");
+        assertThat(setup("a", "", "--force", "--sensor-option=drop=temperature_c")).contains("No rule can monitor");
+        assertThat(setup("a", "", "--yes", "--sensor-option=gw:drop=label")).doesNotContain("No rule can monitor");
+        assertThat(setup("a", "8\n1\nyes\n")).contains("no channel left");
     }
 
     @Test
     void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
-        assertTrue(setup("a", "", "--force", "--group=other").contains("this host and b will record separately"));
-        assertTrue(setup("a", "", "--force", "--keep-for=400d")
-                .contains("a different --keep-for, this host cannot start in a group with b."));
+        assertThat(setup("a", "", "--force", "--group=other")).contains("this host and b will record separately");
+        assertThat(setup("a", "", "--force", "--keep-for=400d"))
+                .contains("a different --keep-for, this host cannot start in a group with b.");
     }
 
     @Test
     void aHostThatKeepsOnlyEscalationsIsTold() throws Exception {
         runningLab();
-        assertFalse(setup("a", "", "--notify", "anna=" + NTFY + "?after=30m").contains("Warning"));
-        assertTrue(setup("a", "8\n1\nyes\n").contains("notifies nobody immediately"));
+        assertThat(setup("a", "", "--notify", "anna=" + NTFY + "?after=30m")).doesNotContain("Warning");
+        assertThat(setup("a", "8\n1\nyes\n")).contains("notifies nobody immediately");
     }
 
     @Test
@@ -296,7 +297,7 @@ class SetupCommandTest {
     @Test
     void importedReadingsThatWouldExpireAreToldThoughTheyStandLast() throws Exception {
         runningLab(Edit.put("import", "x", Map.of("spans", "a,0,1000")));
-        assertTrue(assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=2000d")).getMessage().contains("imported"));
+        assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=2000d")).getMessage()).contains("imported");
     }
 
     @Test
@@ -304,7 +305,7 @@ class SetupCommandTest {
         setup("a", "", "--yes");
         write("token", "a-token-of-the-owner\n");
         setup("a", "", "--http-token-file", dir.resolve("token").toString());
-        assertTrue(setup("a", "11\n").contains(dir.resolve("token") + " still opens the dashboard"));
+        assertThat(setup("a", "11\n")).contains(dir.resolve("token") + " still opens the dashboard");
     }
 
     @Test
@@ -312,14 +313,14 @@ class SetupCommandTest {
         attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
         String out = setup("a", "a\n127.0.0.1\n\n\nabove 15\n\n\nabove -15\n\nno\n\n");
         assertTrue(out.contains("is unlikely to raise an alarm") && out.contains("peer alarm add 'a above -15 for 20m'"), out);
-        assertTrue(setup("b", "b\n127.0.0.1\n\n\nabove 15\n\nyes\nno\n\n").contains("peer alarm add 'b above 15 for 20m'"));
+        assertThat(setup("b", "b\n127.0.0.1\n\n\nabove 15\n\nyes\nno\n\n")).contains("peer alarm add 'b above 15 for 20m'");
     }
 
     @Test
     void aListenerGetsATokenThatTheServiceFinds() throws Exception {
         write("sys/class/net/lab0/carrier", "1");
         setup("a", "", "--yes", "--peer-id", "a", "--bind", "lab0");
-        assertTrue(setup("a", "1\nlisten:x\nlisten:8086\n").contains(dir.resolve("a/device-token") + ":"));
+        assertThat(setup("a", "1\nlisten:x\nlisten:8086\n")).contains(dir.resolve("a/device-token") + ":");
         assertEquals(List.of("a:token-file=" + dir.resolve("a/device-token"), "a:shared=true"), options("a").all(Opt.SENSOR_OPTION));
         assertFalse(SecretFiles.isOpenToOthers(dir.resolve("a/device-token")));
         write("mine", "a-token-of-the-owner\n");
@@ -340,10 +341,10 @@ class SetupCommandTest {
         write("a/a.env", "PEER_SENSOR=stdin\nhttps_proxy=http://127.0.0.1:2\n");
         String line = setup("a", "", "--sensor", "exec:true");
         assertEquals(shared, read("a/peer.env"));
-        assertTrue(read("a/a.env").startsWith("PEER_SENSOR=stdin,a-2=exec:true\n"));
-        assertTrue(run(dir, "a", "", "--print-config").matches("(?s).*exec:true +\\S+a\\.env\n.*"));
+        assertThat(read("a/a.env")).startsWith("PEER_SENSOR=stdin,a-2=exec:true\n");
+        assertThat(run(dir, "a", "", "--print-config")).matches("(?s).*exec:true +\\S+a\\.env\n.*");
         setup("b", line, "--yes", "--join");
-        assertTrue(read("b/peer.env").contains("https_proxy=http://127.0.0.1:2\n"));
+        assertThat(read("b/peer.env")).contains("https_proxy=http://127.0.0.1:2\n");
         setup("a", "", "--peer-id", "c");
         assertEquals(read("a/a.env").replace("a-2=", "c-2="), read("a/c.env"));
     }
@@ -352,7 +353,7 @@ class SetupCommandTest {
     void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
         runningLab();
         attach(1, "w1_slave_temp", "28-00000000000b", -19_000);
-        assertTrue(run(dir, "a", "", "--print-config").matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n"));
+        assertThat(run(dir, "a", "", "--print-config")).matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n");
         String out = setup("a", "10\n1\n\n");
         assertTrue(out.contains("peer name a-2 'Freezer 1'") && !out.contains("Warning") && !out.contains("remove"), out);
         assertEquals(List.of("a-2=hwmon:28-00000000000b"), options("a").all(Opt.SENSOR));
@@ -368,14 +369,14 @@ class SetupCommandTest {
         setup("b", line, "--yes", "--join");
         assertNotEquals(key, read("b/group.key"));
         assertEquals(read("a/group.key"), read("b/group.key"));
-        assertTrue(String.join(" ", options("b").all(Opt.NOTIFY)).matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?reply=yes&priority=5"));
+        assertThat(String.join(" ", options("b").all(Opt.NOTIFY))).matches("ntfy://127.0.0.1:1/sensornet-\\w{20}\\?reply=yes&priority=5");
     }
 
     @Test
     void aWrongOptionOrAnEndedInputWritesNothing() {
         for (String option : List.of("--port=x", "--sensor=hwmno", "--bind=eht0", "--group=a\nPEER_PORT=1", "--notify=mailto://u:secret@",
                 "--peer-id=../x", "--sensor-option=x")) {
-            assertFalse(assertThrows(UsageException.class, () -> setup("a", "", "--yes", option)).getMessage().contains("secret"));
+            assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes", option)).getMessage()).doesNotContain("secret");
         }
         assertThrows(IOException.class, () -> setup("a", "lab1\n"));
         assertFalse(Files.exists(dir.resolve("a")));

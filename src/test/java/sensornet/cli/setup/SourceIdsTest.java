@@ -1,7 +1,7 @@
 package sensornet.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -57,15 +57,16 @@ class SourceIdsTest {
         said = setup("c", line + "lab2\nexec:right\nRight\nlab2-2" + "\n".repeat(5), "--join");
         assertTrue(said.contains("type an id such as lab2-2"), said);
         assertEquals(List.of("lab2-2=exec:right"), sensors("c"));
-        assertTrue(setup("d", line, "--yes --join --peer-id lab2" + TWO)
-                .contains("exec:left gets the id lab2-2 from the order of the --sensor options."));
+        assertThat(setup("d", line, "--yes --join --peer-id lab2" + TWO))
+                .contains("exec:left gets the id lab2-2 from the order of the --sensor options.");
     }
 
     @Test
     void noOtherHostGetsAQuestion() throws Exception {
         String input = joinLine() + "\n".repeat(10);
-        assertFalse(setup("b", input, "--join --peer-id lab3" + TWO).contains("The id of"));
-        assertFalse(setup("c", input, "--join --peer-id lab4" + TWO).contains("The id of"));
-        assertFalse(setup("d", input, "--join --peer-id lab2 --sensor lab2-2=exec:right --sensor lab2=exec:left").contains("The id of"));
+        assertThat(setup("b", input, "--join --peer-id lab3" + TWO)).doesNotContain("The id of");
+        assertThat(setup("c", input, "--join --peer-id lab4" + TWO)).doesNotContain("The id of");
+        assertThat(setup("d", input, "--join --peer-id lab2 --sensor lab2-2=exec:right --sensor lab2=exec:left"))
+                .doesNotContain("The id of");
     }
 }

@@ -1,7 +1,7 @@
 package sensornet.notify.channel;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.notify.Notices.cleared;
 import static sensornet.notify.Notices.late;
@@ -62,7 +62,7 @@ class InstructionTest {
             assertEquals(plain.text(room), text.replaceAll("\nWhat to do for [^:]*: (Move the boxes|Call Bert)\\.", ""));
             assertTrue(text.startsWith(whole) || !text.contains("What to do"), text);
         }
-        assertTrue(message(notices).text(700).endsWith("Call Bert."));
+        assertThat(message(notices).text(700)).endsWith("Call Bert.");
     }
 
     @Test
@@ -72,7 +72,7 @@ class InstructionTest {
             ((ReadableSender) sender("discord://1/t?server=http://" + server.address())).post(
                     new ReadableMessage(notices, notice -> new SensorLabel(notice.sensor(), "", "*".repeat(200)), Map::of), "");
             assertTrue(server.last().body().contains("15xxx"), server.last().body());
-            assertFalse(server.last().body().contains("What to do"));
+            assertThat(server.last().body()).doesNotContain("What to do");
         }
     }
 }

@@ -1,6 +1,7 @@
 package sensornet.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
@@ -18,7 +19,7 @@ public final class ServiceAnswerFuzz {
         try {
             HttpResponseStream response = new HttpResponseStream(new ByteArrayInputStream(input));
             assertTrue(response.status() >= 200 && ResponseTimes.retryAfterMs(response) >= 0);
-            new NtfyReplies(ResponseTimes.dateMs(response), tap -> assertTrue(String.join("", tap.ids()).matches("[0-9a-f-]*")))
+            new NtfyReplies(ResponseTimes.dateMs(response), tap -> assertThat(String.join("", tap.ids())).matches("[0-9a-f-]*"))
                     .read(response);
         } catch (IOException e) {
             // Refused.

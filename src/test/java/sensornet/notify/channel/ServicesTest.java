@@ -1,6 +1,7 @@
 package sensornet.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -121,7 +122,8 @@ class ServicesTest {
                     .excerpt(maxBytes);
             assertTrue(shown.text().getBytes(UTF_8).length <= maxBytes, shown.text());
             assertEquals(notices.stream().map(Notice::alarm).filter(shown.text()::contains).toList(), shown.alarms());
-            assertTrue(shown.alarms().size() == count || shown.text().contains("and " + (count - shown.alarms().size()) + " more"));
+            assertTrue(shown.alarms().size() == count || shown.text().contains("and " + (count - shown.alarms().size()) + " more"),
+                    shown.text());
         }
     }
 
@@ -155,7 +157,7 @@ class ServicesTest {
         server.answer(200, "{\"id\":\"x\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=30s");
         for (int i = 0; i < 2; i++) {
-            assertTrue(ntfy.perform(new Errand.Renew(null, 30_000), context).problem().contains("update ntfy"));
+            assertThat(ntfy.perform(new Errand.Renew(null, 30_000), context).problem()).contains("update ntfy");
         }
         assertEquals(List.of("/lab-probe"), server.requests().stream().map(StandIn.Got::target).toList());
     }
@@ -178,9 +180,9 @@ class ServicesTest {
             assertEquals(SendResult.SENT, sender("run:" + command.formatted(rang)).perform(prove, context), command);
         }
         assertFalse(Files.exists(rang));
-        assertTrue(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem().contains("not found"));
-        assertTrue(sender("run:no-such-siren on").perform(prove, context).problem().contains("not found"));
-        assertTrue(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem().contains("not executable"));
+        assertThat(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem()).contains("not found");
+        assertThat(sender("run:no-such-siren on").perform(prove, context).problem()).contains("not found");
+        assertThat(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem()).contains("not executable");
     }
 
     @ParameterizedTest
@@ -251,7 +253,7 @@ class ServicesTest {
     @Test
     void telegramNamesTheNewChat() {
         server.answer(400, "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}");
-        assertTrue(relayed("tgram://1:tok/2").send(ONE, "").problem().contains("chat id -1001234567890"));
+        assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem()).contains("chat id -1001234567890");
     }
 
     @Test
@@ -314,7 +316,7 @@ class ServicesTest {
 
     @Test
     void ntfyAsAWebhookGetsAdvice() {
-        assertTrue(sender("https://ntfy.sh/secret").advice().endsWith("write ntfy://TOPIC"));
+        assertThat(sender("https://ntfy.sh/secret").advice()).endsWith("write ntfy://TOPIC");
     }
 
     @Test

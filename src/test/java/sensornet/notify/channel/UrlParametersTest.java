@@ -1,5 +1,6 @@
 package sensornet.notify.channel;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,8 +53,8 @@ class UrlParametersTest {
     @CsvSource({"low, -2, -2", "moderate, -1, -1", "normal, 0, 0", "high, 1, 0", "'', 1, 0", "-1, -1, -1"})
     void anAllClearOnPushoverIsNeverLouderThanItsAlarm(String priority, String ofAlarm, String ofAllClear) {
         PushoverSender pushover = (PushoverSender) sender("pover://u@t?priority=" + priority);
-        assertTrue(pushover.request(ALARM, "").body.endsWith("&priority=" + ofAlarm));
-        assertTrue(pushover.request(ALL_CLEAR, "").body.endsWith("&priority=" + ofAllClear));
+        assertThat(pushover.request(ALARM, "").body).endsWith("&priority=" + ofAlarm);
+        assertThat(pushover.request(ALL_CLEAR, "").body).endsWith("&priority=" + ofAllClear);
     }
 
     @Test

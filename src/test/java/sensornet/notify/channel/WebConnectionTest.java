@@ -1,8 +1,8 @@
 package sensornet.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -88,7 +88,7 @@ class WebConnectionTest {
             assertEquals("through the proxy, HTTP 407: check the login in https_proxy; directly, the server cannot be reached",
                     post(closed, "u:wrong" + at).problem());
             assertEquals(SendResult.SENT, post("127.0.0.1:" + port, "u:wrong" + at));
-            assertTrue(post("localhost:" + port, "u:p@" + at).problem().contains("not trusted"));
+            assertThat(post("localhost:" + port, "u:p@" + at).problem()).contains("not trusted");
         } finally {
             SSLContext.setDefault(usual);
             server.stop(0);

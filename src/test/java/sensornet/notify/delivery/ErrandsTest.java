@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -210,7 +211,7 @@ class ErrandsTest {
         }
         group.run(2 * HOUR);
         assertEquals(List.of(0L, 1L, 1L, 2L, 62L), group.errands(Errand.Renew.class).stream().map(t -> t.at() / MINUTE).toList());
-        assertTrue(findings("a").get(0).contains("dark= delay is longer"));
+        assertThat(findings("a").get(0)).contains("dark= delay is longer");
     }
 
     /** The webhook takes every connection, but answers the messages of those hosts so. Returns the findings of host c a while later. */

@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,7 +64,7 @@ class FaultsTest {
         assertFalse(pingsAfter(2 * MINUTE));
         assertTrue(mail().broken());
         assertEquals(List.of("channel_failing mail: alarms cannot reach you, since nothing gets through to channel mail"), troubles());
-        assertTrue(group.troubles("a").get(0).remedy().startsWith("channel mail is broken: on a, SMTP 535; "));
+        assertThat(group.troubles("a").get(0).remedy()).startsWith("channel mail is broken: on a, SMTP 535; ");
         assertTrue(pingsAfter(2 * HOUR));
         assertEquals(List.of(List.of(), List.of()), List.of(troubles(), group.any().logbook.all(SendFault.KIND)));
     }
@@ -112,7 +113,7 @@ class FaultsTest {
         group.hand(Notice.test("t", 0, "test"));
         group.run(10 * HOUR);
         assertEquals(List.of("channel_failing phone: no host can reach the ntfy server: alarms cannot reach you"), troubles());
-        assertTrue(group.troubles("a").get(0).remedy().contains("channel phone: on a, the server cannot be reached"));
+        assertThat(group.troubles("a").get(0).remedy()).contains("channel phone: on a, the server cannot be reached");
         group.service = (host, send) -> SendResult.SENT;
         group.run(MINUTE + 1_000);
         assertEquals(List.of(), troubles());
@@ -128,7 +129,7 @@ class FaultsTest {
         group.service = (host, send) -> send.channel().equals(SMS) ? SendResult.SENT : NO_WAY;
         group.run(2 * MINUTE);
         assertEquals(List.of("channel_failing phone: no host can reach the ntfy server"), troubles());
-        assertTrue(group.troubles("a").get(0).remedy().contains("; channel ping: "));
+        assertThat(group.troubles("a").get(0).remedy()).contains("; channel ping: ");
         group.hand(raised("f"), raised("g"));
         group.run(5_000);
         assertEquals(List.of("f raised + g raised"), group.received("sms"));
@@ -156,7 +157,7 @@ class FaultsTest {
         group.hand(Notice.test("t", 0, "test"));
         group.run(HOUR);
         assertEquals(List.of("channel_failing mail: channel mail gets no alarms"), troubles());
-        assertTrue(group.troubles("a").get(0).remedy().startsWith("channel mail is broken: on old, SMTP 535; "));
+        assertThat(group.troubles("a").get(0).remedy()).startsWith("channel mail is broken: on old, SMTP 535; ");
         group.any().logbook.append("", Edit.put(SendFault.KIND, "odd", Map.of("channel", "phone", "offer", "of a later release")));
         group.hand(raised("f"));
         group.run(MINUTE);

@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.notify.Notices.addressed;
@@ -97,7 +98,7 @@ class MessageArrivesTest {
         group.run(6_000);
         assertEquals("new raised", group.received("phone").get(used));
         group.run(5 * HOUR);
-        assertTrue(group.received("phone").toString().contains("s4/71 cleared"));
+        assertThat(group.received("phone").toString()).contains("s4/71 cleared");
     }
 
     /** The turn knows only what c was told, so a and b each take the other for free. */

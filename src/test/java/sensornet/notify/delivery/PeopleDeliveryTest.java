@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -83,7 +84,7 @@ class PeopleDeliveryTest {
     void aTestForAGroupWithOnlyAPingIsNotTakenForThatOfARemovedPerson() {
         List.of("a", "b", "c").forEach(host -> group.start(host, ChannelSpec.of("ping", ChannelSpec.Kind.PING, MINUTE)));
         tell(Notices.notice("t", Notice.State.TEST, 0));
-        assertTrue(group.received("ping").contains("t test"));
+        assertThat(group.received("ping")).contains("t test");
     }
 
     @Test

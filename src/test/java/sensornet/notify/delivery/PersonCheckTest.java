@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -125,7 +126,7 @@ class PersonCheckTest {
         group.service = (host, send) -> send.channel().id().equals("ping") ? SendResult.SENT : NO_WAY;
         group.hand(Notices.addressed(Notices.raised("f"), "Anna"), Notices.addressed(Notices.cleared("f"), "Anna"));
         group.run(5 * MINUTE);
-        assertTrue(checks().stream().allMatch(check -> check.endsWith("owner") || check.endsWith("ping")));
+        assertThat(checks()).allMatch(check -> check.endsWith("owner") || check.endsWith("ping"));
         group.run(5 * MINUTE);
         assertEquals(List.of(), group.received("ping"));
         group.service = (host, send) -> SendResult.SENT;

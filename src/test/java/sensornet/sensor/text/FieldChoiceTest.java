@@ -1,7 +1,7 @@
 package sensornet.sensor.text;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -198,7 +198,7 @@ class FieldChoiceTest {
                 assertEquals("-", host.temperature("{`temp`:14}"));
             }
             assertEquals(List.of("temp"), host.doubts().get(0).candidates());
-            assertTrue(host.doubts().get(0).remedy().contains(" own:map=temp:temperature "));
+            assertThat(host.doubts().get(0).remedy()).contains(" own:map=temp:temperature ");
         }
         host.restart("own:map=temp:temperature");
         assertEquals("14", host.temperature("{`temp`:14}"));

@@ -1,7 +1,7 @@
 package sensornet.sensor.text;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ class ListLabelsTest {
             assertEquals("gw=4", post(host, "{`readings`:[{`ts`:1767226000,`" + key + "`:`Chest`,`temp`:4}]}"));
             List<String> remedies = host.remedies();
             assertEquals(List.of("gw:map=" + inOption + ":name", "gw:drop=" + inOption), remedies);
-            assertTrue(host.doubts().get(0).remedy().contains("new ids, and need their own rules"));
+            assertThat(host.doubts().get(0).remedy()).contains("new ids, and need their own rules");
             host.restart(remedies.get(choice));
             assertEquals(choice == 0 ? SPLIT : WHOLE, post(host, batch));
             assertEquals(List.of(), host.doubts());

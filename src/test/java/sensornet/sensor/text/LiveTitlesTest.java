@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -178,8 +179,8 @@ class LiveTitlesTest {
     @Test
     void aValueWithoutANameIsATemperatureOnlyByMap() {
         String line = published("shed/status/bthomesensor:201", "{`id`:201,`value`:6.25}");
-        assertTrue(Fed.follow(line).readings().get(0).endsWith("|now||||value=6.25"));
-        assertTrue(Fed.follow(line, "map=value:temperature_c").readings().get(0).endsWith("|now|6.25||"));
+        assertThat(Fed.follow(line).readings().get(0)).endsWith("|now||||value=6.25");
+        assertThat(Fed.follow(line, "map=value:temperature_c").readings().get(0)).endsWith("|now|6.25||");
     }
 
     /** A line of {@code mosquitto_sub -F %j}. */

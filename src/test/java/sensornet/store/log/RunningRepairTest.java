@@ -1,5 +1,6 @@
 package sensornet.store.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -111,7 +112,7 @@ class RunningRepairTest extends DamagedRecord {
             f.finish();
             assertEquals(List.of("could not repair its damaged journal: make sure that its disk has room, and restart it"), f.told);
         }
-        assertFalse(f.disk.list().contains("journal.tmp"));
+        assertThat(f.disk.list()).doesNotContain("journal.tmp");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package sensornet.store.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -41,7 +41,7 @@ class TailRepairTest extends DamagedRecord {
                 assertEquals(rows, f.actualCsv());
                 assertTrue(f.recovered.further());
             }
-            assertFalse(f.disk.list().contains("orphaned-rows-1"));
+            assertThat(f.disk.list()).doesNotContain("orphaned-rows-1");
         }
     }
 

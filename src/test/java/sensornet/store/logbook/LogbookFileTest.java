@@ -1,6 +1,7 @@
 package sensornet.store.logbook;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -121,7 +122,7 @@ class LogbookFileTest {
         LogbookFile file = open();
         assertEquals(churnTexts(1, 2, 200), found);
         assertEquals(churnTexts(1, 151, 200), file.read(149));
-        assertTrue(new String(disk.content(LogbookFile.DAMAGED), US_ASCII).contains("|freezer-7||"));
+        assertThat(new String(disk.content(LogbookFile.DAMAGED), US_ASCII)).contains("|freezer-7||");
         assertEquals(new LogbookScan(199, 0, -1), LogbookScan.of(disk.open(NAME), event -> true));
     }
 
@@ -172,7 +173,7 @@ class LogbookFileTest {
                 served.addAll(file.read(served.size()));
             }
             assertEquals(texts.size(), served.size());
-            assertTrue(texts.containsAll(served));
+            assertThat(texts).containsAll(served);
             left.forEach(text -> assertTrue(served.lastIndexOf(text) >= texts.indexOf(text)));
             assertTrue(left.size() >= texts.size() - 100, "seed " + seed);
             left.addAll(churnTexts(2, 1, 1));
@@ -200,7 +201,9 @@ class LogbookFileTest {
         withEvents(200);
         disk.failSector(NAME, 5_000);
         open();
-        assertTrue(found.size() >= 150 && found.size() < 200 && found.containsAll(churnTexts(1, 150, 200)));
+        assertTrue(found.size() >= 150);
+        assertTrue(found.size() < 200);
+        assertThat(found).containsAll(churnTexts(1, 150, 200));
         assertEquals(0, LogbookScan.of(disk.open(NAME), event -> true).damagedLines());
     }
 
@@ -208,7 +211,7 @@ class LogbookFileTest {
     void aFileOfALaterVersionIsRefusedAndNotChanged() {
         byte[] later = LogbookLines.line("logbook 2");
         disk.put(NAME, later);
-        assertTrue(assertThrows(IOException.class, this::open).getMessage().contains("later version"));
+        assertThat(assertThrows(IOException.class, this::open).getMessage()).contains("later version");
         assertArrayEquals(later, disk.content(NAME));
     }
 

@@ -1,8 +1,8 @@
 package sensornet.store.logbook;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -73,7 +73,7 @@ class LogbookThreadTest {
             thread.write(Events.churnTexts(1, 1, 1).get(0));
             thread.announce(() -> thread.announce(() -> heard.add(thread.trouble()))); // after the first try
             thread.start(count -> heard.add("stored " + count), Consumer::accept);
-            assertTrue(next().startsWith("the logbook cannot be written"));
+            assertThat(next()).startsWith("the logbook cannot be written");
             assertNull(heard.peek());
             thread.announce(() -> disk.fillUp(Long.MAX_VALUE));
             assertEquals("stored 1", next());

@@ -1,5 +1,6 @@
 package sensornet.store.retention;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -69,7 +70,7 @@ class TrustedClockTest {
         for (int boots = 0; boots < 5; boots++) {
             assertEquals(0, boot(START + YEAR + boots * HOUR));
             assertEquals(0, pass(HOUR));
-            assertTrue(f.store.trimTrouble().contains("set the clock if it is wrong"));
+            assertThat(f.store.trimTrouble()).contains("set the clock if it is wrong");
         }
         assertEquals(0, boot(START + 10 * HOUR));
         assertNull(f.store.trimTrouble());
@@ -179,7 +180,7 @@ class TrustedClockTest {
         tooOld(false);
         assertNull(f.store.trimTrouble());
         tooOld(true);
-        assertTrue(f.store.trimTrouble().startsWith("this peer lacks readings up to sequence 3 "));
+        assertThat(f.store.trimTrouble()).startsWith("this peer lacks readings up to sequence 3 ");
         pass(29 * DAY);
         tooOld(true);
         assertNull(f.store.trimTrouble(), "they are old by now");
