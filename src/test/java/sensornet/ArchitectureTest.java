@@ -97,7 +97,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theLayersNameEachPackageOnce() throws IOException {
+    void documentedLayersListEachPackageExactlyOnce() throws IOException {
         assertEquals(main.stream().map(ArchitectureTest::topLevel).distinct().sorted().toList(),
                 layers().values().stream().flatMap(Set::stream).sorted().toList());
     }
@@ -119,7 +119,7 @@ class ArchitectureTest {
 
     /** They share one package, since released classes stand both at its top and at its bottom. */
     @Test
-    void aPartOfTheAlarmsUsesOnlyThoseBelowIt() throws IOException {
+    void eachPartOfTheAlarmEngineUsesOnlyThePartsBelowIt() throws IOException {
         Map<String, Set<String>> parts = table("Alarm engine");
         JavaClasses alarms = main.that(resideInAPackage("sensornet.alarm").and(describe("", type -> !outer(type).equals("package-info"))));
         assertEquals(alarms.stream().map(ArchitectureTest::outer).distinct().sorted().toList(),
@@ -133,12 +133,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void noClassOfTheAlarmsLetsOthersAssignItsFields() {
+    void mutableFieldsInTheAlarmPackageArePrivate() {
         fields().that().areDeclaredInClassesThat().resideInAPackage("sensornet.alarm").and().areNotFinal().should().bePrivate().check(main);
     }
 
     @Test
-    void eachTopLevelPackageSaysWhichClassToReadFirst() throws IOException {
+    void eachTopLevelPackageInfoNamesTheClassToReadFirst() throws IOException {
         Set<String> silent = new TreeSet<>();
         for (String name : layers().values().stream().flatMap(Set::stream).toList()) {
             Path info = Path.of("src/main/java", ROOT, name.equals(ROOT) ? "" : name.replace('.', '/'), "package-info.java");
@@ -150,7 +150,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void purePackagesKnowNoSocketsFilesThreadsClocksOrUnseededRandomness() {
+    void purePackagesUseNoSocketsFilesThreadsClocksOrUnseededRandomness() {
         noClasses().that(PURE).should().dependOnClassesThat(outside(HARMLESS)).check(main);
         noClasses().that(GENERAL).should().dependOnClassesThat(outside(HARMLESS_IN_GENERAL)).check(main);
         noClasses().that(PURE.or(GENERAL)).should()
@@ -163,7 +163,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyDeprecatedMembersUseTheAdapters() {
+    void onlyDeprecatedMembersUseTheCompatibilityAdapters() {
         assertEquals(List.of(), main.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> isCompat(use.getTargetClass()) && !isOfDeprecatedMember(use)).map(Dependency::getDescription).toList());
     }

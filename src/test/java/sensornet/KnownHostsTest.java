@@ -30,7 +30,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void theNewestSixteenOfTheGroupComeBackInTheirOrder() {
+    void parsingReturnsTheGroupsNewestSixteenHostsInOrder() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             Map<String, Seed> own = hosts(random, random.nextInt(40));
@@ -40,7 +40,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aFileThatAPowerCutHasEndedGivesOnlyItsWholeLines() {
+    void truncatedFileYieldsOnlyTheHostsOnCompleteLines() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             Map<String, Seed> own = hosts(random, 1 + random.nextInt(16));

@@ -43,7 +43,7 @@ class ManualTest {
     }
 
     @Test
-    void theOptionsOfAPeerAndTheirDefaults() throws IOException {
+    void documentedPeerOptionsAndDefaultsMatchTheCode() throws IOException {
         Set<String> documented = new TreeSet<>();
         for (List<String> row : rows(section("reference/configuration.md", "## Options"))) {
             // A default is a value in code type, a number or "off". Other words describe that there is none.
@@ -56,7 +56,7 @@ class ManualTest {
     }
 
     @Test
-    void theCommands() throws IOException {
+    void documentedCommandsMatchTheCode() throws IOException {
         Set<String> documented = new TreeSet<>();
         rows(section("reference/configuration.md", "## Commands")).forEach(row -> documented.addAll(commandsIn(row.get(0))));
         assertAgree(commands().keySet(), documented);
@@ -64,7 +64,7 @@ class ManualTest {
 
     /** An option stands in its command's row, in the table of those that commands share, or in the section that the row refers to. */
     @Test
-    void theOptionsOfEachCommand() throws IOException {
+    void documentedOptionsOfEachCommandMatchTheCode() throws IOException {
         List<List<String>> rows = rows(section("reference/configuration.md", "## Commands"));
         Map<String, String> elsewhere = Map.of("setup", section("reference/configuration.md", "### Setup options"),
                 "import", section("reference/import.md", "# Importing data"),
@@ -98,7 +98,7 @@ class ManualTest {
     }
 
     @Test
-    void theRoutes() throws IOException {
+    void documentedHttpRoutesMatchTheCode() throws IOException {
         Set<String> inCode = inSources("serve", "\\bserve(?:Change)?\\(\"(/[^\"]*)\"");
         inCode.addAll(inSources("= \"/", "public static final String \\w+ = \"(/[^\"]*)\""));
         inCode.addAll(inSources("class DeviceRoutes", "\"(/[\\w./]*\\w)/?\""));
@@ -110,7 +110,7 @@ class ManualTest {
     }
 
     @Test
-    void theMetrics() throws IOException {
+    void documentedMetricsMatchTheCode() throws IOException {
         Set<String> documented = new TreeSet<>(); // without the endings that Prometheus' library adds
         rows(section("reference/configuration.md", "## Metrics"))
                 .forEach(row -> documented.addAll(find("`([a-z_]+?)(?:_total|_info)?[`{]", row.get(0))));
@@ -118,7 +118,7 @@ class ManualTest {
     }
 
     @Test
-    void theKindsOfFindings() throws IOException {
+    void documentedKindsOfFindingsMatchTheCode() throws IOException {
         String made = "(?:(?:Finding\\.|[ (])(?:trouble|advice)|new Finding)\\(\\s*";
         Set<String> inCode = inSources("Finding", made + "\"([a-z_]*[a-z])\",");
         inCode.addAll(inSources("record DegradedHosts", "[?:] \"([a-z]+_[a-z]+)\""));
@@ -133,7 +133,7 @@ class ManualTest {
     }
 
     @Test
-    void theTracesInTheTour() throws IOException {
+    void tracesInTheTourMatchTheGoldenFiles() throws IOException {
         String withoutDiagrams = Files.readString(Path.of("docs", "tour.md")).replaceAll("(?s)```mermaid\n.*?```\n", "");
         String[] proseAndBlocks = withoutDiagrams.split("```\n");
         assertEquals(Files.readString(Path.of("src/test/resources/golden/textbook-election.txt")), proseAndBlocks[1]);
@@ -141,7 +141,7 @@ class ManualTest {
     }
 
     @Test
-    void theOptionsInExamples() throws IOException {
+    void exampleCommandsUseOnlyOptionsThatExist() throws IOException {
         Set<String> known = new TreeSet<>(Set.of("--version"));
         Stream.of(Opt.values()).forEach(opt -> known.add(opt.flag));
         commands().values().forEach(spec -> spec.options().forEach(option -> known.addAll(List.of(option.names()))));
@@ -153,14 +153,14 @@ class ManualTest {
     }
 
     @Test
-    void theRulesInExamples() throws IOException {
+    void exampleAlarmRulesParseWithoutErrors() throws IOException {
         Set<String> rules = inPages("peer alarm (?:add|try|edit \\d+|edit '[^']*') '([^']*)'");
         assertTrue(rules.size() > 20, rules::toString);
         rules.forEach(rule -> assertDoesNotThrow(() -> RuleParser.parse(rule), rule));
     }
 
     @Test
-    void theModulesInTheMapOfThePageExist() throws IOException {
+    void dashboardModulesNamedInTheArchitectureDocExist() throws IOException {
         List<String> named = Pattern.compile("`(\\w+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
                 .map(name -> name.group(1)).toList();
         assertTrue(named.contains("app.js"), named::toString);

@@ -16,7 +16,7 @@ import sensornet.PeerStop.Stage;
 
 class PeerStopTest {
     @Test
-    void stagesEndInTheirOrderAndWithinOneTheLastPartFirst() {
+    void stagesStopInOrderAndPartsWithinAStageInReverseOrder() {
         List<String> stopped = new ArrayList<>();
         PeerStop stop = new PeerStop();
         stop.add(Stage.FILES, () -> stopped.add("lock"));
@@ -31,7 +31,7 @@ class PeerStopTest {
     /** The end of a process would hide it, but a program that embeds a peer goes on. */
     @Test
     @Tag("long")
-    void aStartThatFailsHalfWayAndAStopBothFreeTheDirectoryAndThePorts(@TempDir Path dir) throws IOException {
+    void failedStartupAndShutdownBothReleaseTheDataDirectoryAndPorts(@TempDir Path dir) throws IOException {
         int devices = FreePorts.next();
         String port = "" + FreePorts.next();
         String page = "" + FreePorts.next();

@@ -27,7 +27,7 @@ class SomeChannelsTest {
     }
 
     @Test
-    void aMisspeltNameRingsNobody() throws Exception {
+    void testMessageWithAMisspeltChannelNameIsRefusedAndNotSent() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "anna=run:touch '" + dir.resolve("anna") + "'",
                 "--notify", "ben=run:touch '" + dir.resolve("ben") + "'")) {
             Await.until("it knows its channels", () -> peer.get("/alarms").contains("\"ben\""));

@@ -26,101 +26,105 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     @BeforeEach
     void ring() throws RuleException {
         watch(RULE);
-        goesTo(-14, "raised");
+        assertReadingSends(-14, "raised");
     }
 
-    private void goesTo(double value, String... states) {
+    private void assertReadingSends(double value, String... states) {
         g.run(10 * SECOND);
         g.reports("freezer", value);
-        heard(states);
+        assertSentStates(states);
     }
 
-    private void ringsAnewAt(double value) {
-        goesTo(value, "cleared", "raised");
+    private void assertReadingSendsNothing(double value) {
+        assertReadingSends(value);
+    }
+
+    private void assertRaisedAgainAt(double value) {
+        assertReadingSends(value, "cleared", "raised");
         assertTrue(g.received.get(g.received.size() - 2).unresolved());
         assertNull(g.board("b").alarms().get(0).acknowledgement());
     }
 
     @Test
-    void itRingsAnewFiveDegreesWorseThenTenAndAtTheOtherLimit() throws RuleException {
+    void acknowledgedAlarmIsRaisedAgainFiveThenTenDegreesWorseAndAtTheOtherLimit() throws RuleException {
         acknowledge();
-        goesTo(-9.5);
-        ringsAnewAt(-9);
+        assertReadingSendsNothing(-9.5);
+        assertRaisedAgainAt(-9);
         acknowledge();
         restartAll();
-        goesTo(0);
-        ringsAnewAt(1);
+        assertReadingSendsNothing(0);
+        assertRaisedAgainAt(1);
         acknowledge();
-        ringsAnewAt(-31);
+        assertRaisedAgainAt(-31);
     }
 
-    private void lastSays(String text) {
+    private void assertLastMessageContains(String text) {
         assertTrue(last().text().contains(text), last().text());
     }
 
     @Test
-    void aWorseAlarmBeginsWithItGotWorseAndAFirstOneDoesNot() throws RuleException {
+    void onlyAWorsenedAlarmHasTheItGotWorsePrefix() throws RuleException {
         assertFalse(last().text().startsWith("It got worse"), last().text());
         acknowledge();
-        ringsAnewAt(-9);
+        assertRaisedAgainAt(-9);
         assertTrue(last().text().startsWith("It got worse: "), last().text());
     }
 
     @Test
-    void theCommandCoversTheNewestMessageAndAnswersWithThePresentValue() throws RuleException {
+    void acknowledgementCoversTheLastNotifiedValueAndWarnsIfTheCurrentOneIsWorse() throws RuleException {
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
-        goesTo(6);
+        assertReadingSendsNothing(6);
         assertEquals("Acknowledged: freezer is at 6 °C, above -15 °C since 03:00\nWarning: you last saw the sensor at -14 °C."
                 + " The value is worse now, so a new alarm will be raised.",
                 g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
         g.ask((desk, now) -> desk.snooze("freezer", "0", now));
-        heard("cleared", "raised");
-        lastSays("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");
-        goesTo(15);
-        after(HOUR - 10 * SECOND, "reminder");
+        assertSentStates("cleared", "raised");
+        assertLastMessageContains("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");
+        assertReadingSendsNothing(15);
+        assertSentOnlyAfter(HOUR - 10 * SECOND, "reminder");
         acknowledge();
-        after(HOUR);
+        assertNothingSentFor(HOUR);
     }
 
     @Test
-    void aPageOrAButtonCoversTheValueThatItShowed() throws RuleException {
-        goesTo(-10);
+    void acknowledgementOfADisplayedValueMeasuresWorseningFromThatValue() throws RuleException {
+        assertReadingSendsNothing(-10);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", -10.5, now));
         g.ask((desk, now) -> desk.acknowledge("freezer", "a comment keeps that", now));
-        goesTo(-6);
-        after(2 * HOUR);
-        ringsAnewAt(-5.5);
-        goesTo(-31);
+        assertReadingSendsNothing(-6);
+        assertNothingSentFor(2 * HOUR);
+        assertRaisedAgainAt(-5.5);
+        assertReadingSendsNothing(-31);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", -5.5, now));
-        heard("cleared", "raised");
-        lastSays("below -30 °C");
+        assertSentStates("cleared", "raised");
+        assertLastMessageContains("below -30 °C");
     }
 
     @Test
-    void theAnswerHasThePresentValueWhileTheAllClearWaits() throws RuleException {
+    void acknowledgeResponseShowsTheCurrentValueInsideTheHysteresisBand() throws RuleException {
         g.add("freezer above -15 until -18");
-        heard("raised");
-        goesTo(-16, "cleared");
+        assertSentStates("raised");
+        assertReadingSends(-16, "cleared");
         assertEquals("Acknowledged: freezer was at -14 °C, above -15 °C since 03:00; now it is at -16 °C",
                 g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
-        goesTo(-9, "raised", "cleared", "raised");
+        assertReadingSends(-9, "raised", "cleared", "raised");
     }
 
     @Test
-    void worseCountsFromTheBestValueSinceAlsoAfterATakeoverAndARestart() throws RuleException {
+    void worseningCountsFromTheBestValueSinceAcknowledgementEvenAfterRestarts() throws RuleException {
         g.ask((desk, now) -> desk.acknowledge("freezer", "", 4, now));
-        goesTo(-14.5);
-        goesTo(-11);
+        assertReadingSendsNothing(-14.5);
+        assertReadingSendsNothing(-11);
         g.kill("a");
-        goesTo(-10);
+        assertReadingSendsNothing(-10);
         restartAll();
-        heard();
-        ringsAnewAt(-9);
-        lastSays("it was acknowledged at 4 °C, and had been back at -14.5 °C");
+        assertNothingSent();
+        assertRaisedAgainAt(-9);
+        assertLastMessageContains("it was acknowledged at 4 °C, and had been back at -14.5 °C");
     }
 
     @Test
-    void defrostPeaksRingTwiceAtMostAndAThawAfterThemStillRings() throws RuleException {
+    void acknowledgedDefrostPeaksRaiseOnlyTwoNewAlarmsButALastingThawRaisesAnother() throws RuleException {
         acknowledge();
         for (int peak = 0; peak < 5; peak++) {
             g.run(10 * MINUTE);
@@ -130,73 +134,74 @@ class AcknowledgedAlarmTest extends FreezerScenario {
             g.run(HOUR);
             g.reports("freezer", -14);
         }
-        heard("cleared", "raised", "cleared", "raised");
-        goesTo(-2);
-        after(4 * HOUR, "cleared", "raised");
+        assertSentStates("cleared", "raised", "cleared", "raised");
+        assertReadingSendsNothing(-2);
+        assertSentOnlyAfter(4 * HOUR, "cleared", "raised");
     }
 
     @Test
-    void aPeakThatIsShorterThanForIsNoNewsUnlessItPassesWhatWasSeen() throws RuleException {
+    void riseBelowTheAcknowledgedValueRaisesANewAlarmOnlyAfterTheRuleDelay() throws RuleException {
         g.reports("vat", 4);
         g.add("vat above -15 for 20m");
-        after(20 * MINUTE, "raised");
+        assertSentOnlyAfter(20 * MINUTE, "raised");
         g.ask((desk, now) -> desk.acknowledge("*", "", now));
         for (double value : List.of(-14.0, 3.0, -14.0)) {
             g.reports("vat", value);
-            after(15 * MINUTE);
+            assertNothingSentFor(15 * MINUTE);
         }
         g.reports("vat", 3);
-        after(20 * MINUTE, "cleared", "raised");
+        assertSentOnlyAfter(20 * MINUTE, "cleared", "raised");
     }
 
     @ParameterizedTest
     @CsvSource({"temperature_c, outside 2..8, 1.8, 0.5, -3", "temperature_c, below 2, 1.8, 0.5, -3", "level_cm, above 20, 22, 24, 40",
         "level_pct, above 90, 91, 93, 100", "level_cm, above 0, 2, 2.2, 5", "co2_ppm, above 1400, 1450, 1600, 2000",
         "battery_v, below 11.8, 11.7, 11.4, 10.5", "pressure_hpa, below 980, 979, 975, 960", "ph, outside 6.5..7.5, 7.6, 7.8, 8.2"})
-    void aStepFitsTheRule(String quantity, String condition, double seen, double near, double worse) throws RuleException {
+    void acknowledgedAlarmIgnoresSmallButNotLargeWorseningForEachQuantity(String quantity, String condition, double seen, double near,
+            double worse) throws RuleException {
         g.reports("c", "vat", quantity, seen);
         g.add("vat " + quantity + " " + condition);
         g.ask((desk, now) -> desk.acknowledge("vat", "", now));
         g.run(10 * SECOND);
         g.reports("c", "vat", quantity, near);
-        heard("raised");
+        assertSentStates("raised");
         g.run(10 * SECOND);
         g.reports("c", "vat", quantity, worse);
-        heard("cleared", "raised");
+        assertSentStates("cleared", "raised");
     }
 
     @Test
-    void aThawIsNotBornAcknowledgedWhileFlappingHoldsTheAllClearBack() throws RuleException {
+    void newThawOfAFlappingSensorDoesNotInheritTheAcknowledgement() throws RuleException {
         g.run(7 * MINUTE);
-        goesTo(-20, "cleared");
+        assertReadingSends(-20, "cleared");
         g.run(3 * MINUTE);
-        goesTo(-14, "raised");
+        assertReadingSends(-14, "raised");
         acknowledge();
-        goesTo(-20);
-        ringsAnewAt(-14);
+        assertReadingSendsNothing(-20);
+        assertRaisedAgainAt(-14);
     }
 
     @Test
-    void aSnoozeAfterAnAcknowledgementEndsWithAMessage() throws RuleException {
+    void acknowledgedAlarmIsRaisedAgainWhenALaterSnoozeExpires() throws RuleException {
         acknowledge();
         g.ask((desk, now) -> desk.snooze("freezer", "20m", now));
-        after(20 * MINUTE, "cleared", "raised");
+        assertSentOnlyAfter(20 * MINUTE, "cleared", "raised");
         assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.SNOOZE));
     }
 
     @Test
-    void theSnoozeOfOneAlarmLeavesTheOthers() throws RuleException {
+    void snoozingOneAlarmDoesNotSuppressOtherAlarmsOfTheSensor() throws RuleException {
         g.ask((desk, now) -> desk.snooze(last().alarm(), "1d", now));
-        after(2 * HOUR);
+        assertNothingSentFor(2 * HOUR);
         g.add("freezer above -10");
-        goesTo(-9, "raised");
+        assertReadingSends(-9, "raised");
     }
 
     @Test
-    void allIsClearOnlyWhenNothingIsWrong() throws RuleException {
+    void alarmEndsAsUnresolvedWhileTheSensorIsStillOutOfRange() throws RuleException {
         g.stops("freezer");
-        after(MINUTE, "raised");
-        goesTo(-10, "cleared");
+        assertSentOnlyAfter(MINUTE, "raised");
+        assertReadingSends(-10, "cleared");
         assertTrue(last().unresolved() && last().text().endsWith("is at -10 °C; but freezer is above -15 °C"), last().text());
         g.ask((desk, now) -> desk.remove(RULE, now));
         assertTrue(last().unresolved());
@@ -207,38 +212,38 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void anEditedRuleKeepsItsPlaceAndTheAlarmThatStillBreaksIt() throws RuleException {
+    void editingARuleKeepsItsAlarmOnlyIfTheValueBreaksTheNewLimit() throws RuleException {
         g.add("freezer silent for 1h");
         acknowledge();
         g.ask("c", (desk, now) -> desk.put("1", "freezer above -16 for 20m", null, now));
-        after(2 * HOUR);
+        assertNothingSentFor(2 * HOUR);
         assertNotNull(g.board("b").alarms().get(0).acknowledgement());
         assertEquals("freezer above -16 for 20m", g.board("b").alarms().get(0).alarm().source().rule());
         g.ask((desk, now) -> desk.put("1", "freezer above -10", null, now));
-        hears("cleared: The alarm for freezer has ended after 2 h without an all-clear: its rule was changed");
+        assertSent("cleared: The alarm for freezer has ended after 2 h without an all-clear: its rule was changed");
     }
 
     @Test
-    void anAlarmThatEndedByItselfTakesAComment() throws RuleException {
-        goesTo(-20, "cleared");
+    void clearedAlarmCanBeAcknowledgedOnlyWithAComment() throws RuleException {
+        assertReadingSends(-20, "cleared");
         g.run(HOUR);
         assertThrows(RuleException.class, this::acknowledge);
         g.ask((desk, now) -> desk.acknowledge("freezer", "stock \u202echecked", now));
         assertEquals("stock checked",
                 AlarmRecords.history(g.member("b").logbook, alarm -> true, 9).get(0).acknowledgements().get(0).comment());
-        goesTo(-14, "raised");
+        assertReadingSends(-14, "raised");
         assertNull(g.board("b").alarms().get(0).acknowledgement());
     }
 
     @Test
-    void aTankWithTwoLimitsRingsAnewBeforeItIsFull() throws RuleException {
+    void acknowledgedTankLevelRaisesANewAlarmBeforeTheTankIsFull() throws RuleException {
         g.reports("c", "tank", "level_pct", 81);
         g.add("tank level_pct outside 10..80");
         g.run(MINUTE);
-        heard("raised");
+        assertSentStates("raised");
         g.ask((desk, now) -> desk.acknowledge("tank", "", now));
         g.reports("c", "tank", "level_pct", 90);
         g.run(MINUTE);
-        heard("cleared", "raised");
+        assertSentStates("cleared", "raised");
     }
 }

@@ -26,7 +26,7 @@ import sensornet.notify.delivery.ChannelSpec;
 class AlarmDeskTest {
     private final AlarmGroup g = new AlarmGroup().start("c", "pi1");
 
-    private void refused(String line, AlarmService.Request request) {
+    private void assertRefused(String line, AlarmService.Request request) {
         assertEquals(line, assertThrows(RuleException.class, () -> g.ask(request)).getMessage());
     }
 
@@ -65,23 +65,23 @@ class AlarmDeskTest {
     }
 
     @Test
-    void whatMatchesNothingIsRefusedWithTheNearestName() throws RuleException {
+    void unknownNameInACommandIsRefusedAndTheClosestMatchSuggested() throws RuleException {
         g.reports("freezer", 0);
         g.reports("c", "tank", "level_pct", 50);
-        refused("no sensor matches frezer*: did you mean freezer?", (desk, now) -> desk.add("frezer* above 5", now));
-        refused("tank has no level: did you mean level_pct?", (desk, now) -> desk.add("tank level below 5", now));
-        refused("tank has no temperature_c: did you mean level_pct?", (desk, now) -> desk.add("tank below 5", now));
-        refused("no host matches pi: did you mean pi1?", (desk, now) -> desk.add("host pi missing", now));
-        refused("no host has a channel named opps: did you mean ops? Otherwise start a peer with --notify opps=URL",
+        assertRefused("no sensor matches frezer*: did you mean freezer?", (desk, now) -> desk.add("frezer* above 5", now));
+        assertRefused("tank has no level: did you mean level_pct?", (desk, now) -> desk.add("tank level below 5", now));
+        assertRefused("tank has no temperature_c: did you mean level_pct?", (desk, now) -> desk.add("tank below 5", now));
+        assertRefused("no host matches pi: did you mean pi1?", (desk, now) -> desk.add("host pi missing", now));
+        assertRefused("no host has a channel named opps: did you mean ops? Otherwise start a peer with --notify opps=URL",
                 (desk, now) -> desk.add("freezer above 5 to opps", now));
-        refused("no host matches pi2: did you mean pi1?", (desk, now) -> desk.retire("pi2", false, now));
-        refused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", now));
-        refused("no alarm is open for freezer: the group has no open alarms", (desk, now) -> desk.acknowledge("freezer", "", now));
+        assertRefused("no host matches pi2: did you mean pi1?", (desk, now) -> desk.retire("pi2", false, now));
+        assertRefused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", now));
+        assertRefused("no alarm is open for freezer: the group has no open alarms", (desk, now) -> desk.acknowledge("freezer", "", now));
         g.add("freezer above -15");
-        refused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", now));
-        refused("the group has no rule 'freezer above -16': did you mean 'freezer above -15'?",
+        assertRefused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", now));
+        assertRefused("the group has no rule 'freezer above -16': did you mean 'freezer above -15'?",
                 (desk, now) -> desk.remove("freezer above -16", now));
-        refused("there is no rule 2 (the group has 1): see peer alarm list", (desk, now) -> desk.remove("2", now));
+        assertRefused("there is no rule 2 (the group has 1): see peer alarm list", (desk, now) -> desk.remove("2", now));
     }
 
     @Test
@@ -96,7 +96,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void aNewRuleShowsTheValuesThatItJudgesAndTheTemperaturesThatItDoesNot() throws RuleException {
+    void addingARuleListsTheMonitoredValuesAndTheUnmonitoredTemperatures() throws RuleException {
         g.record("c", "fz", BEGIN - 2 * HOUR, "probe_f", -4);
         g.reports("c", "fz", "dew_point_c", 3);
         g.reports("c", "fz", "door", 1);
@@ -112,7 +112,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void theValueThatANewRuleShowsIsTheNewest() throws RuleException {
+    void addingARuleShowsTheNewestValueOfTheSensor() throws RuleException {
         g.record("c", "fz", BEGIN - 2 * HOUR, "temperature_c", -19);
         g.reports("fz", -3);
         assertEquals(List.of("Monitoring the temperature of fz (now -3 °C)."), judging("fz above 0"));
@@ -128,7 +128,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void aTrialSaysWhenItWouldHaveRung() throws RuleException {
+    void ruleTrialListsWhenPastReadingsWouldHaveRaisedAlarms() throws RuleException {
         long day = BEGIN - 24 * HOUR;
         g.reports("s", 9);
         for (int minute = 0; minute < 120; minute++) { // older than the row before them, as after an import
@@ -151,7 +151,7 @@ class AlarmDeskTest {
         freezer above -15 for 3h during 08:00-10:00 UTC | never raise an alarm
         freezer above -15 during Mon-Fri UTC | nobody is notified about freezer from Sat 00:00 to Mon 00:00.
         """)
-    void aRuleThatCanHardlyRingIsAddedWithAWarning(String rule, String warning) throws RuleException {
+    void ruleWithAFarLimitOrRestrictedHoursIsAddedWithAWarning(String rule, String warning) throws RuleException {
         g.reports("freezer", -20);
         String answer = g.add(rule);
         assertTrue(answer.contains(warning), answer);
@@ -168,7 +168,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void aRuleThatAPowerCutErasesSaysSoAndANameNeedsNoQuotes() throws RuleException {
+    void addingARuleWithoutKeepDataWarnsThatAPowerFailureErasesIt() throws RuleException {
         AlarmGroup other = new AlarmGroup();
         GivenNames names = new GivenNames();
         names.give("p1", "Cold room");
@@ -180,10 +180,10 @@ class AlarmDeskTest {
     }
 
     @Test
-    void aGroupInFahrenheitWantsUnitsAndSpeaksThem() throws RuleException {
+    void fahrenheitGroupRequiresUnitsInRulesAndSendsAlarmsInFahrenheit() throws RuleException {
         g.member("c").logbook.append("anna", GroupSetting.UNIT.edit("F"));
         g.reports("fridge", 7.78);
-        refused("the group shows °F, so a temperature needs its unit: write 'fridge above 46F' or 'fridge above 46C'",
+        assertRefused("the group shows °F, so a temperature needs its unit: write 'fridge above 46F' or 'fridge above 46C'",
                 (desk, now) -> desk.add("fridge above 46", now));
         g.ask((desk, now) -> desk.put(null, "fridge outside 36..46 for 20m", TemperatureScale.F, now));
         for (int minute = -30; minute <= 21; minute++) {
@@ -194,7 +194,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void eachSensorWithEnoughHistoryGetsASuggestion() throws RuleException {
+    void ruleIsSuggestedOnlyForSensorsWithEnoughHistory() throws RuleException {
         for (int minute = -3 * 24 * 60; minute < 0; minute += 5) { // it defrosts for a quarter of an hour
             g.record("c", "freezer", BEGIN + minute * MINUTE, Rule.TEMPERATURE, Math.floorMod(minute, 480) < 15 ? -8 : -19.4);
             g.record("c", "fridge", BEGIN + minute * MINUTE, Rule.TEMPERATURE, 4.5 + Math.sin(minute / 100.0));

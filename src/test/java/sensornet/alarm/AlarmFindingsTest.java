@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AlarmFindingsTest extends FreezerScenario {
-    private void allFind(String expected) {
+    private void assertFindingsOnEveryHost(String expected) {
         g.run(45 * SECOND);
         for (String host : List.of("a", "b", "c")) {
             assertEquals(expected, g.member(host).watcher.groupFindings(id -> true, g.member(host).now()).stream()
@@ -23,23 +23,23 @@ class AlarmFindingsTest extends FreezerScenario {
     @CsvSource({"-20,freezer above -15,''", "-20,freezer above 15,trouble limit_far", "-12,freezer above 15,trouble limit_far",
         "-2,freezer above 35,advice limit_far", "28,freezer below 3,advice limit_far", "18,freezer silent for 1h,trouble no_limit",
         "-20,host * missing for 1h,advice no_rule"})
-    void aRuleIsJudgedByWhatItProtects(double celsius, String rule, String expected) throws RuleException {
+    void farOrMissingLimitCausesAFindingOnEveryHost(double celsius, String rule, String expected) throws RuleException {
         g.reports("freezer", celsius);
         g.add(rule);
-        allFind(expected);
+        assertFindingsOnEveryHost(expected);
     }
 
     @Test
-    void aQuietSensorIsListedOnceAndUntilItIsBack() throws RuleException {
+    void silentSensorHasExactlyOneFindingUntilItReportsAgain() throws RuleException {
         watch("freezer above -15");
         g.run(10 * MINUTE);
-        allFind("");
+        assertFindingsOnEveryHost("");
         g.stops("freezer");
-        allFind("trouble sensor_quiet");
+        assertFindingsOnEveryHost("trouble sensor_quiet");
         g.run(60 * MINUTE);
         acknowledge();
-        allFind("alarm alarm_quiet");
+        assertFindingsOnEveryHost("alarm alarm_quiet");
         g.reports("freezer", -20);
-        allFind("");
+        assertFindingsOnEveryHost("");
     }
 }

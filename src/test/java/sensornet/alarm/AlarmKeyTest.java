@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AlarmKeyTest {
     /** Its {@code equals} is written out, so a component that it forgets would let one alarm hide another. */
     @Test
-    void everyComponentTellsTwoKeysApart() {
+    void keysThatDifferInAnyComponentAreNotEqual() {
         AlarmKey key = new AlarmKey(Alarm.Kind.LIMIT, "r", "s", "h");
         List<AlarmKey> others = List.of(new AlarmKey(Alarm.Kind.QUIET, "r", "s", "h"), new AlarmKey(Alarm.Kind.LIMIT, "x", "s", "h"),
                 new AlarmKey(Alarm.Kind.LIMIT, "r", "x", "h"), new AlarmKey(Alarm.Kind.LIMIT, "r", "s", "x"));

@@ -43,7 +43,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void burstBehindAShortStepIsAnsweredInFull() throws Exception {
+    void allWaitingQueriesSucceedIfTheLockIsHeldOnlyBriefly() throws Exception {
         List<FutureTask<String>> burst = startQueries();
         awaitPolls();
         endStep();
@@ -53,7 +53,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void slowStepRefusesExcessQueriesAndOnlyDelaysAChange() throws Exception {
+    void longHeldLockRefusesExcessQueriesButOnlyDelaysAChange() throws Exception {
         List<FutureTask<String>> burst = startQueries();
         now.set(AlarmLock.SLOW_MS);
         Await.until("the excess is refused", () -> burst.stream().filter(one -> !one.isDone()).count() == AlarmLock.MAX_WAITING_QUERIES);
@@ -76,7 +76,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void stallRefusesAWaitingChangeButKeepsATap() throws Exception {
+    void stallRefusesAWaitingChangeButNotAWaitingHoldCall() throws Exception {
         FutureTask<String> change = start(() -> lock.change(() -> "done"));
         FutureTask<String> tap = start(() -> lock.hold(() -> "done"));
         isHung.set(true);
@@ -86,7 +86,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void earlierSlowStepsDoNotCountAgainstALaterChange() throws Exception {
+    void changesThatWaitedEarlierDoNotCountTowardsTheLimitOnWaitingChanges() throws Exception {
         endStep();
         for (int i = 0; i <= AlarmLock.MAX_WAITING_CHANGES; i++) {
             FutureTask<String> change = lock.hold(() -> {

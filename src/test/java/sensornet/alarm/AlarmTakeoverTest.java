@@ -22,16 +22,16 @@ import sensornet.logbook.Roster;
 /** An alarm while hosts die, restart and are cut off. */
 class AlarmTakeoverTest extends FreezerScenario {
     @Test
-    void anExcursionWhileTheWatcherHangsIsToldByTheNext() throws RuleException {
+    void excursionWhileTheWatcherIsDownIsReportedByItsSuccessor() throws RuleException {
         watch("freezer above -15");
         g.freeze("a");
         g.reports("freezer", -1);
         g.run(10 * SECOND);
         g.reports("freezer", -20);
         g.run(10 * SECOND);
-        heard();
+        assertNothingSent();
         g.view("b", "c");
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
     }
 
     @Test
@@ -43,14 +43,14 @@ class AlarmTakeoverTest extends FreezerScenario {
         g.run(30 * SECOND);
         g.member("b").wake(); // The standby's routine step then no longer coincides with the deadline.
         g.run(29 * SECOND);
-        heard();
+        assertNothingSent();
         g.run(2 * SECOND);
-        heard("raised");
+        assertSentStates("raised");
         assertEquals(DegradedHosts.Standing.RELIEVED, new DegradedHosts(g.member("b").logbook).standing("a", 0));
     }
 
     @Test
-    void aWatcherWithoutReadingsStepsBackOnlyForAReleaseThatStandsIn() {
+    void watcherWithAStalledFeedStepsDownOnlyIfAnotherHostSupportsTakeover() {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
         logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
         StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(logbook));
@@ -61,14 +61,14 @@ class AlarmTakeoverTest extends FreezerScenario {
 
     @Test
     @Tag("long")
-    void timersAndTheWorstValueSurviveARestartOfAll() throws RuleException {
+    void alarmDelayAndWorstValueSurviveARestartOfAllHosts() throws RuleException {
         watch("freezer above -15 for 20m");
         g.reports("freezer", -10);
         g.run(10 * MINUTE);
         g.kill("a", "b", "c");
         g.pause(5 * MINUTE);
         g.start("a", "b", "c");
-        after(5 * MINUTE, "raised"); // the outage was within the silence limit
+        assertSentOnlyAfter(5 * MINUTE, "raised"); // the outage was within the silence limit
         g.reports("freezer", -6);
         g.reports("freezer", -10);
         g.run(10 * MINUTE);
@@ -76,36 +76,36 @@ class AlarmTakeoverTest extends FreezerScenario {
         g.start("a", "b", "c");
         g.reports("freezer", -20);
         g.run(5 * MINUTE);
-        hears("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was -6 °C");
+        assertSent("cleared: freezer is back at -20 °C after 30 min above -15 °C; the worst was -6 °C");
     }
 
     @Test
-    void aHostThatMissedTheAcknowledgementAndStartsFirstWaitsForTheOthers() throws RuleException {
+    void hostThatMissedAnAcknowledgementAndRestartsFirstSendsNoDuplicateAlarm() throws RuleException {
         watch("freezer above -15 for 20s");
         g.reports("freezer", -10);
         g.kill("a");
-        after(20 * SECOND, "raised");
+        assertSentOnlyAfter(20 * SECOND, "raised");
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
         g.freeze("b", "c");
         g.start("a");
         g.run(8 * SECOND);
         g.start("b", "c");
         g.run(MINUTE);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void aHostThatStaysAloneAfterItsStartRingsAllTheSame() throws RuleException {
+    void hostThatStaysAloneAfterARestartRaisesTheAlarmAfterTenSeconds() throws RuleException {
         watch("freezer above -15 for 1s");
         g.reports("freezer", -10);
         g.freeze("a", "b", "c");
         g.start("a");
-        after(10 * SECOND, "raised");
+        assertSentOnlyAfter(10 * SECOND, "raised");
     }
 
     @Test
     @Tag("long")
-    void aWatcherWithAnotherWallClockKeepsTheTimers() throws RuleException {
+    void failoverToAHostWithAWrongClockKeepsReminderAndSnoozeTiming() throws RuleException {
         for (long error : List.of(-5 * HOUR, 5 * HOUR)) {
             AlarmGroup other = new AlarmGroup();
             other.clockErrors.put("b", error);
@@ -130,24 +130,24 @@ class AlarmTakeoverTest extends FreezerScenario {
 
     @Test
     @Tag("long")
-    void bothSidesOfACutRaiseTheSameAlarmAndTheMergeClearsItOnce() throws RuleException {
+    void bothSidesOfAPartitionRaiseTheSameAlarmAndOnlyOneAllClearIsSent() throws RuleException {
         watch("freezer above -15 for 20s");
         g.reports("freezer", -10);
         g.cut(List.of("a"), List.of("b", "c"));
         g.run(20 * SECOND);
-        heard("raised", "raised");
+        assertSentStates("raised", "raised");
         assertEquals(g.received.get(0).key(), g.received.get(1).key());
         g.reports("freezer", -20);
         g.run(30 * SECOND);
-        heard("cleared");
+        assertSentStates("cleared");
         g.view("a", "b", "c");
         assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
         g.run(20 * MINUTE);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void nobodyStandsInForAWatcherWhoseReleaseReachesOtherFindings() {
+    void standbyIsInactiveIfTheWatcherRunsAnIncompatibleRelease() {
         StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(g.member("b").logbook));
         List<String> all = List.of("a", "b", "c");
         assertFalse(standby.takesPart(new Roster("b", all, all, true, true, List.of("a"))));

@@ -20,7 +20,7 @@ import sensornet.process.Await;
 class AlarmThreadTest {
     @Test
     @Tag("long")
-    void aThreadAtRestMakesProgressAndOneThatHangsDoesNot() {
+    void idleThreadReportsProgressButAHungThreadDoesNot() {
         AlarmWatcher watcher = watcher(Set::of);
         Semaphore obstacle = new Semaphore(1);
         try (AlarmThread thread = new AlarmThread(watcher, () -> {
@@ -42,7 +42,7 @@ class AlarmThreadTest {
     }
 
     @Test
-    void aStepThatFailsIsNoProgress() {
+    void stepThatThrowsDoesNotCountAsProgress() {
         AlarmWatcher watcher = watcher(() -> {
             throw new IllegalStateException("broken");
         });
@@ -79,7 +79,7 @@ class AlarmThreadTest {
     }
 
     @Test
-    void readingsDoNotWaitOneByOneForARequestThatHoldsTheWatcher() {
+    void incomingReadingDoesNotBlockWhileARequestHoldsTheAlarmLock() {
         AlarmWatcher watcher = watcher(Set::of);
         AlarmThread thread = new AlarmThread(watcher, () -> { });
         MemoryReadings record = new MemoryReadings();

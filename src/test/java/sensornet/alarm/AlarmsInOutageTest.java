@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AlarmsInOutageTest extends OutageScenario {
     @ParameterizedTest
     @CsvSource({"a, 0, abc", "b, 0, abc", "c, 0, abc", "a, 0, cba", "b, 5, cab", "a, 30, abc"})
-    void aWifiSensorThatHadNoReadingsIsReported(String host, int seconds, String order) throws RuleException {
+    void sensorThatWasSilentDuringARouterOutageIsReportedOnce(String host, int seconds, String order) throws RuleException {
         g.add("freezer* silent for 10m");
         g.stops("freezer-" + host);
         switchRouterOff();
@@ -45,7 +45,7 @@ class AlarmsInOutageTest extends OutageScenario {
         g.ask((desk, now) -> desk.acknowledge("c", "", now));
     }
 
-    private void getsOneAlarmAndItsEnd(String channel) {
+    private void assertOneAlarmAndItsEndSentTo(String channel) {
         List<Notice> notices = phones.read(channel).stream().flatMap(message -> message.notices().stream())
                 .filter(notice -> notice.sensor().equals("freezer-c")).toList();
         assertEquals(List.of(Notice.State.RAISED, Notice.State.CLEARED), notices.stream().map(Notice::state).toList(), channel);
@@ -64,24 +64,24 @@ class AlarmsInOutageTest extends OutageScenario {
         heal(0, order);
         reads("c", -20);
         g.run(30 * MINUTE);
-        getsOneAlarmAndItsEnd(OWNER);
-        getsOneAlarmAndItsEnd(Phones.WEBHOOK);
-        reads(DEPUTY);
+        assertOneAlarmAndItsEndSentTo(OWNER);
+        assertOneAlarmAndItsEndSentTo(Phones.WEBHOOK);
+        assertNothingSentTo(DEPUTY);
         assertEquals(0, g.member("a").logbook.all(Notice.KIND).size());
     }
 
     @Test
-    void anUnansweredSilenceIsEscalatedOnceWhenItsHostReturns() throws RuleException {
+    void unacknowledgedSilenceAlarmIsEscalatedOnceAfterItsHostReconnects() throws RuleException {
         silenceHostAndSensor();
         heal(0, "abc");
         g.run(30 * MINUTE);
         reads("c", -20);
         g.run(30 * MINUTE);
-        List.of(OWNER, DEPUTY, Phones.WEBHOOK).forEach(this::getsOneAlarmAndItsEnd);
+        List.of(OWNER, DEPUTY, Phones.WEBHOOK).forEach(this::assertOneAlarmAndItsEndSentTo);
     }
 
     @Test
-    void aSirenThatGotTheSilenceFromTheLoneHostDoesNotSoundAgain() throws RuleException {
+    void webhookNotifiedByAnIsolatedHostGetsNoDuplicateAfterReconnection() throws RuleException {
         g.unreachable.add(Phones.WEBHOOK);
         silenceHostAndSensor();
         g.unreachable.clear();
@@ -92,11 +92,11 @@ class AlarmsInOutageTest extends OutageScenario {
         heal(0, "abc");
         reads("c", -20);
         g.run(30 * MINUTE);
-        getsOneAlarmAndItsEnd(Phones.WEBHOOK);
+        assertOneAlarmAndItsEndSentTo(Phones.WEBHOOK);
     }
 
     @Test
-    void aReturningHostDoesNotWakeTheDeputyForAThawThatIsOver() throws RuleException {
+    void reconnectingHostDoesNotEscalateAnAlarmThatHasEnded() throws RuleException {
         reads("a", -5);
         g.run(3 * MINUTE);
         dropWifiOfC();
@@ -104,11 +104,11 @@ class AlarmsInOutageTest extends OutageScenario {
         reads("a", -20);
         g.run(28 * MINUTE + 20 * SECOND);
         heal(19 * SECOND, "abc");
-        reads(DEPUTY);
+        assertNothingSentTo(DEPUTY);
     }
 
     @Test
-    void anEscalationDoesNotWaitIfOnlyASirenKnowsOfTheThaw() {
+    void isolatedHostEscalatesWithoutWaitingIfOnlyTheWebhookWasNotified() {
         g.unreachable.add(OWNER);
         reads("c", -5);
         g.run(3 * MINUTE);
@@ -122,7 +122,7 @@ class AlarmsInOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @CsvSource({"0, abc", "19, abc", "19, bca"})
-    void aSensorThatStaysSilentRingsOnceAndOneTapAnswersIt(int seconds, String order) throws RuleException {
+    void sensorStillSilentAfterAnOutageNotifiesOnceAndNeedsOneAcknowledgement(int seconds, String order) throws RuleException {
         g.add("freezer* silent for 1m");
         g.stops("freezer-b");
         switchRouterOff();
@@ -133,7 +133,7 @@ class AlarmsInOutageTest extends OutageScenario {
         String id = loud.get(0).notices().stream().filter(notice -> notice.sensor().equals("freezer-b")).findFirst().orElseThrow().alarm();
         g.ask((desk, now) -> desk.acknowledge(id, "", now));
         g.run(40 * MINUTE);
-        reads(DEPUTY);
+        assertNothingSentTo(DEPUTY);
         reads("b", -20);
         g.run(15 * MINUTE);
         String read = String.join("\n", words(OWNER));

@@ -42,18 +42,18 @@ class CommandSequenceTest {
     }
 
     @Test
-    void aFewSeeds() {
-        IntStream.range(0, 3).forEach(CommandSequenceTest::check);
+    void randomCommandsNeverEndMonitoringUnannouncedForThreeSeeds() {
+        IntStream.range(0, 3).forEach(CommandSequenceTest::assertNoUnannouncedLoss);
     }
 
     @Test
     @Tag("long")
-    void manySeeds() {
+    void randomCommandsNeverEndMonitoringUnannouncedForManySeeds() {
         int first = Integer.getInteger("commands.first", 3);
-        IntStream.range(first, first + Integer.getInteger("commands.seeds", 60)).forEach(CommandSequenceTest::check);
+        IntStream.range(first, first + Integer.getInteger("commands.seeds", 60)).forEach(CommandSequenceTest::assertNoUnannouncedLoss);
     }
 
-    private static void check(int seed) {
+    private static void assertNoUnannouncedLoss(int seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         String victim = pick(random, HOSTS);
         List<Command> commands = new ArrayList<>();

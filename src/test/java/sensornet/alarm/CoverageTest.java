@@ -30,13 +30,13 @@ class CoverageTest {
     }
 
     @Test
-    void narrowingAPatternNamesTheOtherSensorsAndTheLostDirection() {
+    void narrowingAPatternRuleWarnsOfDroppedSensorsAndTheLostLowerLimit() {
         assertWarns(lab.edit("1", "Freezer 1 above -15"), "no longer monitored: Freezer 2 and Freezer 3.",
                 "now without a lower limit (temperature): Freezer 1.");
     }
 
     @Test
-    void removingAPatternLeavesOutWhatAnotherRuleCovers() {
+    void removingAPatternRuleWarnsOnlyOfSensorsThatNoOtherRuleFullyCovers() {
         lab.add("Freezer 1 outside -31..-14");
         lab.add("Freezer 2 outside -31..-14 during 22:00-06:00 UTC");
         String response = lab.remove("1");
@@ -45,14 +45,14 @@ class CoverageTest {
     }
 
     @Test
-    void aLimitOnAnotherQuantityIsNoSubstitute() {
+    void removingAHumidityLimitWarnsAlthoughATemperatureLimitRemains() {
         lab.group.record("lab1", "lab1-2", lab.group.wall("lab1"), "humidity_pct", 40);
         lab.add("Vaccines humidity above 80");
         assertWarns(lab.remove("3"), "now without an upper limit (humidity): Vaccines.");
     }
 
     @Test
-    void aLimitThatMovesToAnotherTemperatureGetsOneLine() {
+    void movingALimitToAnotherTemperatureFieldGivesOneWarning() {
         sendProbe("lab1-2");
         assertWarns(lab.edit("2", "Vaccines probe_c outside -30..-15"),
                 "the limit of Vaccines moved to 'probe', and no longer monitors 'temperature'.");
@@ -61,7 +61,7 @@ class CoverageTest {
     }
 
     @Test
-    void aLimitThatMovesForOneSensorOfAPatternGetsTheSameLine() {
+    void movingALimitToAnotherFieldForOneSensorOfAPatternWarnsOfTheMove() {
         sendProbe("lab1");
         String response = lab.editForOne("1", "Freezer* probe_c outside -30..-15", "lab1");
         assertTrue(response.endsWith("will not get this limit.\n"
@@ -69,7 +69,7 @@ class CoverageTest {
     }
 
     @Test
-    void aMovedLimitStillNamesALostDirectionAndLostHours() {
+    void movingALimitToAnotherFieldAlsoWarnsOfALostLowerLimitAndLostHours() {
         sendProbe("lab1-2");
         String response = lab.edit("2", "Vaccines probe_c above -15 during 08:00-09:00 UTC");
         assertWarns(response.substring(response.indexOf("Warning: the limit")),
@@ -79,7 +79,7 @@ class CoverageTest {
     }
 
     @Test
-    void neitherARemovalNorALimitOnTheHumidityIsAMove() {
+    void temperatureLimitRemovedOrChangedToHumidityIsReportedAsLostNotMoved() {
         sendProbe("lab1-3");
         lab.group.record("lab1", "lab1-3", lab.group.wall("lab1"), "humidity_pct", 40);
         lab.add("lab1-3 above -15");
@@ -89,14 +89,14 @@ class CoverageTest {
     }
 
     @Test
-    void aLimitThatLeavesTheHumidityForATemperatureIsNoMove() {
+    void humidityLimitChangedToTemperatureIsReportedAsLostNotMoved() {
         lab.group.record("lab1", "lab1-3", lab.group.wall("lab1"), "humidity_pct", 40);
         lab.add("lab1-3 humidity above 80");
         assertWarns(lab.edit("3", "lab1-3 above -15"), "now without an upper limit (humidity): lab1-3.");
     }
 
     @Test
-    void aMoveNeedsNoWarningIfAnotherRuleStillMonitorsTheOldTemperature() {
+    void movingALimitGivesNoWarningIfAnotherRuleMonitorsTheOldField() {
         sendProbe("lab1-2");
         lab.add("Vaccines outside -35..-10");
         assertWarns(lab.edit("2", "Vaccines probe_c outside -30..-15"));
@@ -107,7 +107,7 @@ class CoverageTest {
     }
 
     @Test
-    void widerHoursAndALongerSnoozeLoseNothing() {
+    void wideningRuleHoursOrExtendingASnoozeAddsNoCoverageWarning() {
         lab.add("lab1-3 above -15 during 08:00-09:00 UTC");
         assertThat(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC")).doesNotContain("now without");
         assertThat(lab.edit("3", "lab1-3 above -15 during Mon-Sat 07:00-19:00 UTC")).contains("now without");
@@ -117,7 +117,7 @@ class CoverageTest {
     }
 
     @Test
-    void rulesWithoutALimitCountToo() {
+    void removingAnUnchangedValueRuleOrASilenceRuleGivesAWarning() {
         lab.add("lab1-3 silent");
         lab.add("lab1-3 unchanged");
         assertWarns(lab.remove("4"), "now without an alarm for an unchanged value (temperature): lab1-3.");
@@ -125,19 +125,19 @@ class CoverageTest {
     }
 
     @Test
-    void aSensorThatLeavesAPatternIsNamedAlthoughAnotherRuleRemains() {
+    void renamingASensorOutOfAPatternWarnsAlthoughAnotherRuleRemains() {
         lab.add("* outside -90..40");
         assertWarns(lab.name("Freezer 2", "Seeds"), "the rule 'Freezer* outside -30..-15' no longer monitors Seeds.");
     }
 
     @Test
-    void aHostIsNamedAlthoughItsUnnamedSensorWasAskedFor() {
+    void snoozingAnUnnamedSensorThatSharesItsHostsIdWarnsAboutTheHost() {
         lab.care(desk -> desk.removeName("lab1"));
         assertThat(lab.snooze("lab1", "2h")).contains("host lab1. If the host fails, Vaccines may stop reporting");
     }
 
     @Test
-    void theSnoozeOfOneAlarmOutlastsThatOfItsSensor() {
+    void endingASensorSnoozeWarnsThatTheSnoozeOfItsAlarmStillApplies() {
         lab.reads("lab1-2", 0);
         lab.raised();
         assertWarns(lab.snooze(lab.group.board("lab2").alarms().get(0).alarm().id(), "2h"));
@@ -146,14 +146,14 @@ class CoverageTest {
     }
 
     @Test
-    void aLongListEndsWithACount() {
+    void longSensorListInAWarningIsTruncatedWithACount() {
         IntStream.rangeClosed(1, 30).forEach(n -> lab.group.record("lab1", "box" + n, lab.group.wall("lab1"), Rule.TEMPERATURE, -20));
         lab.add("box* above -15");
         assertThat(lab.remove("3")).endsWith("box18, box19 and 11 more.");
     }
 
     @Test
-    void harmlessChangesAndTheSensorThatWasAskedForGetNoWarning() {
+    void changesWithoutSideEffectsOnMonitoringGiveNoWarning() {
         assertWarns(lab.edit("1", "Freezer* outside -32..-12 for 5m"));
         assertWarns(lab.add("Vaccines silent for 1h"));
         assertWarns(lab.remove("3"));
@@ -167,13 +167,13 @@ class CoverageTest {
     }
 
     @Test
-    void aSnoozedPatternNamesSensorsAndHosts() {
+    void snoozingAPatternWarnsOfTheMatchingSensorsAndHosts() {
         assertWarns(lab.snooze("lab1*", "2h"), "snoozed and unmonitored until 05:00: Freezer 1 and Vaccines.",
                 "snoozed and unmonitored until 05:00: " + ON_LAB1);
     }
 
     @Test
-    void aRetiredHostListsItsSensors() {
+    void retiringAHostGivesAWarningThatListsItsSensors() {
         assertWarns(lab.retire("lab1"), "no longer monitored: " + ON_LAB1);
         assertWarns(lab.undoRetire("lab1"));
         lab.group.kill("lab1");
@@ -182,7 +182,7 @@ class CoverageTest {
     }
 
     @Test
-    void takingTheLastLiveProbeFromAPairNamesTheFreezer() {
+    void renamingTheLastWorkingProbeOfAPairWarnsThatTheSensorIsUnmonitored() {
         lab.name("lab2-2", "Freezer 1");
         lab.raised();
         lab.group.kill("lab1");
@@ -192,13 +192,13 @@ class CoverageTest {
     }
 
     @Test
-    void aSnoozedProbeTakesItsSnoozeToItsNewName() {
+    void addingASnoozedProbeToASensorWarnsThatTheSensorIsNowSnoozed() {
         lab.snooze("lab1-3", "2h");
         assertWarns(lab.name("lab1-3", "Freezer 2"), "snoozed and unmonitored until 05:00: Freezer 2.");
     }
 
     @Test
-    void endingASnoozeNamesAnotherThatStillApplies() {
+    void endingASnoozeWarnsIfAnotherSnoozeStillApplies() {
         lab.snooze("Freezer*", "2h");
         lab.snooze("Freezer 3", "1h");
         assertWarns(lab.snooze("Freezer 3", "0"), "another snooze (for Freezer*, until 05:00) still applies to Freezer 3.");
@@ -208,7 +208,7 @@ class CoverageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"defrost", "name", "menu"})
-    void aSensorsSnoozeDoesNotCoverTheHostWithItsId(String how) {
+    void snoozingASensorDoesNotSnoozeTheHostWithTheSameId(String how) {
         assertWarns(switch (how) {
             case "defrost" -> lab.defrost("lab1");
             case "name" -> lab.snooze("Freezer 1", "2h");
@@ -221,7 +221,7 @@ class CoverageTest {
     }
 
     @Test
-    void aBareIdCoversTheHostTooUntilAnotherSnoozeReplacesIt() {
+    void snoozeByIdAlsoCoversTheHostUntilASensorSnoozeReplacesIt() {
         assertWarns(lab.snooze("lab1", "2h"), "snoozed and unmonitored until 05:00: " + ON_LAB1);
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
@@ -231,14 +231,14 @@ class CoverageTest {
     }
 
     @Test
-    void aRenameNamesTheInstructionThatItDrops() {
+    void renamingASensorWarnsIfItsInstructionTextNoLongerApplies() {
         lab.care(desk -> desk.instruct("Vacc*", "Call the pharmacy."));
         assertWarns(lab.name("Vaccines", "Vaccines A"));
         assertWarns(lab.name("Vaccines A", "Sera"), "the \"What to do\" text 'Call the pharmacy.' no longer applies to Sera.");
     }
 
     @Test
-    void hidingSaysWhichRulesRemain() {
+    void hidingASensorWarnsThatItsRuleStillMonitorsIt() {
         assertWarns(lab.care(desk -> desk.hide("Vaccines", false)),
                 "the rule 'Vaccines outside -30..-15' still monitors Vaccines: remove the rule if you no longer need it.");
     }
@@ -251,7 +251,7 @@ class CoverageTest {
     }
 
     @Test
-    void theCountOfOmittedWarningsIsAWarningToo() {
+    void truncatedWarningListEndsWithAWarningThatCountsTheRest() {
         IntStream.range(0, 22).forEach(i -> lab.add("Vaccines above " + (10 + i)));
         String response = lab.care(desk -> desk.hide("Vaccines", true));
         assertTrue(response.lines().skip(1).allMatch(line -> line.startsWith("Warning: ")), response);
@@ -259,7 +259,7 @@ class CoverageTest {
     }
 
     @Test
-    void withoutASnapshotTheChangeIsMadeAndSaysSo() throws ChangeRefused {
+    void changeWithoutACoverageSnapshotIsAppliedWithANotCheckedWarning() throws ChangeRefused {
         AlarmDesk.Accepted rename = new AlarmDesk.Accepted(List.of(Edit.put("name", "lab1", Map.of("name", "Seeds"))), "Done");
         CheckedChange change = CheckedChange.apply(lab.group.member("lab2").logbook, lab.catalog(), Optional::empty, "anna", rename);
         assertEquals("Seeds", lab.catalog().name("lab1"));

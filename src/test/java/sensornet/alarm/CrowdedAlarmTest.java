@@ -21,7 +21,7 @@ class CrowdedAlarmTest {
     }
 
     @Test
-    void noKindThatPilesUpTakesTheRoomOfAnAlarm() throws RuleException {
+    void alarmIsRaisedAndClearedAlthoughOtherEventsHaveFilledTheLogbook() throws RuleException {
         for (String kind : List.of("import", "note", "name", "later.kind")) {
             assertThrows(LogbookFullException.class, () -> IntStream.range(0, 50_000)
                     .forEach(i -> g.member("c").logbook.append("", Edit.put(kind, "k" + i, Map.of()))));
@@ -37,7 +37,7 @@ class CrowdedAlarmTest {
     }
 
     @Test
-    void allAlarmsThatCanBeOpenHaveRoomForTheirAllClears() throws RuleException {
+    void everyAlarmGetsItsAllClearWhenTheMaximumNumberOfAlarmsIsOpen() throws RuleException {
         g.channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.NTFY, 0));
         g.start("c");
         allReport(-20, 1);

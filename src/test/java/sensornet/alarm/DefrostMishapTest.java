@@ -57,7 +57,7 @@ class DefrostMishapTest extends DefrostScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "takeover", "prolonged"})
-    void eachOpenDoorStartsTheTwoHoursAgain(String fault) throws RuleException {
+    void defrostEndsTwoHoursAfterTheLastBriefExcursionDespiteRestarts(String fault) throws RuleException {
         defrost("freezer", "24h");
         reads(15, 10 * SECOND);
         reads(-20, HOUR);
@@ -65,24 +65,24 @@ class DefrostMishapTest extends DefrostScenario {
         reads(-20, HOUR);
         assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.HELD));
         disturb(fault);
-        endsAfter(HOUR, RECOVERED);
+        assertSnoozeEndsAfter(HOUR, RECOVERED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "takeover", "prolonged"})
-    void eachSilenceStartsTheTwoHoursAgain(String fault) throws RuleException {
+    void defrostEndsTwoHoursAfterTheLastSilenceDespiteRestarts(String fault) throws RuleException {
         defrost("freezer", "24h");
         pauses(11 * MINUTE);
         reads(-20, HOUR);
         pauses(3 * HOUR);
         reads(-20, HOUR);
         disturb(fault);
-        endsAfter(HOUR, RECOVERED.replace("15", "-20"));
+        assertSnoozeEndsAfter(HOUR, RECOVERED.replace("15", "-20"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-180, -5, 180})
-    void aRestartKeepsTheExcursionOfASensorWithAWrongClock(int errorMinutes) throws RuleException {
+    void defrostEndsOnTimeAfterARestartAlthoughTheSensorClockIsWrong(int errorMinutes) throws RuleException {
         g.clockErrors.put("c", errorMinutes * MINUTE);
         g.run(4 * HOUR);
         defrost("freezer", "24h");
@@ -90,29 +90,29 @@ class DefrostMishapTest extends DefrostScenario {
         reads(-20, HOUR);
         disturb("restart");
         reads(-20, 0);
-        endsAfter(HOUR, RECOVERED);
+        assertSnoozeEndsAfter(HOUR, RECOVERED);
     }
 
     @Test
-    void neitherAnEarlierExcursionNorAShortPauseCounts() throws RuleException {
+    void earlierExcursionOrShortSilenceDoesNotEndADefrostEarly() throws RuleException {
         reads(15, MINUTE);
         reads(-20, MINUTE);
         defrost("freezer", "4h");
         pauses(9 * MINUTE);
         reads(-20, 0);
-        endsAfter(231 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -20 °C.");
+        assertSnoozeEndsAfter(231 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -20 °C.");
     }
 
     @Test
-    void aLateRowStartsTheTwoHoursToo() throws RuleException {
+    void defrostEndsTwoHoursAfterTheTimestampOfALateWarmReading() throws RuleException {
         defrost("freezer", "24h");
         g.run(HOUR);
         g.record("c", "freezer", g.wall("c") - 30 * MINUTE - SECOND, Rule.TEMPERATURE, 15);
-        endsAfter(90 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(90 * MINUTE, RECOVERED);
     }
 
     @Test
-    void anUploadThatAlreadyHasTheNextThawEndsIt() throws RuleException {
+    void uploadWithBothTheRecoveryAndANewThawRaisesAnAlarmDespiteTheDefrost() throws RuleException {
         defrost("freezer", "24h");
         pauses(4 * HOUR);
         for (int minute = 239; minute >= 0; minute--) {
@@ -125,17 +125,17 @@ class DefrostMishapTest extends DefrostScenario {
     @ParameterizedTest
     @ValueSource(strings = {"freezer below -30 during 22:00-02:00 UTC;freezer above -15 during 22:00-02:00 UTC",
         "freezer above -15 for 10m;freezer above -25 during 22:00-02:00 UTC"})
-    void nightRulesCountByDayOnlyIfNoOtherApplies(String rules) throws RuleException {
+    void daytimeDefrostUsesNightRulesForRecoveryOnlyIfNoOtherRuleApplies(String rules) throws RuleException {
         useRules(-20, rules.split(";"));
         defrost("freezer", "24h");
         reads(15, MINUTE);
         reads(-20, 0);
-        endsAfter(2 * HOUR, RECOVERED);
+        assertSnoozeEndsAfter(2 * HOUR, RECOVERED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"freezer outside 2..8 for 10m", "freezer above 8 for 10m;freezer below 2 for 10m"})
-    void theOppositeLimitEndsItAtOnce(String rules) throws RuleException {
+    void crossingTheLowerLimitAfterTheWarmPhaseEndsADefrostAtOnce(String rules) throws RuleException {
         useRules(5, rules.split(";"));
         defrost("freezer", "24h");
         reads(15, MINUTE);
@@ -143,16 +143,17 @@ class DefrostMishapTest extends DefrostScenario {
         disturb("restart");
         g.run(MINUTE);
         reads(-4, 0);
-        snoozed();
-        hears("phone: freezer is watched again: its snooze has ended; but freezer is below 2 °C. At worst it was at 15 °C.");
+        assertNothingSnoozed();
+        assertSent("phone: freezer is watched again: its snooze has ended; but freezer is below 2 °C. At worst it was at 15 °C.");
         g.run(9 * MINUTE);
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
     }
 
     @ParameterizedTest
     @CsvSource({"2..8, 5, 20, -4, true", "2..8, 5, 0, -4, false", "2..8, 5, 20, 15, false", "36..38, 37, 20, 5, false",
         "10..14, 12, 20, 5, false"})
-    void afterASilenceOnlyAFrostEndsIt(String range, double usual, int silentMinutes, double next, boolean ends) throws RuleException {
+    void onlyAFreezingValueAfterASilenceEndsADefrostAtOnce(String range, double usual, int silentMinutes, double next, boolean ends)
+            throws RuleException {
         useRules(usual, "freezer outside " + range + " for 10m");
         defrost("freezer", "24h");
         pauses(silentMinutes * MINUTE);
@@ -161,7 +162,7 @@ class DefrostMishapTest extends DefrostScenario {
     }
 
     @Test
-    void aFrostInFahrenheitEndsItAfterASilence() throws RuleException {
+    void freezingFahrenheitValueAfterASilenceEndsADefrost() throws RuleException {
         g.reports("c", "fridge", "temperature_f", 41);
         g.add("fridge temperature_f outside 36..46 for 10m");
         g.run(HOUR);
@@ -169,20 +170,20 @@ class DefrostMishapTest extends DefrostScenario {
         g.stops("fridge");
         g.run(HOUR);
         g.reports("c", "fridge", "temperature_f", 25);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void aLimitThatIsAddedMeanwhileCounts() throws RuleException {
+    void crossingALowerLimitAddedDuringADefrostEndsTheDefrost() throws RuleException {
         defrost("freezer", "24h");
         reads(15, MINUTE);
         g.add("freezer below -30");
         reads(-35, MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void aLongSilenceLimitDoesNotProlongTheWaitForAFailedProbe() throws RuleException {
+    void failedProbeWithALongSilenceLimitDoesNotProlongADefrost() throws RuleException {
         pair();
         g.add("freezer silent for 12h");
         defrost("freezer", "24h");
@@ -190,11 +191,11 @@ class DefrostMishapTest extends DefrostScenario {
         reads(15, HOUR);
         g.stops("second");
         reads(-20, 6 * MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void itWaitsForTheDelayedAllClearOfAFlappingSensor() throws RuleException {
+    void defrostOfAFlappingSensorEndsOnlyAfterTheAllClearDelay() throws RuleException {
         useRules(-20, "freezer above -15");
         reads(-10, MINUTE);
         reads(-20, MINUTE);
@@ -202,13 +203,13 @@ class DefrostMishapTest extends DefrostScenario {
         defrost("freezer", "24h");
         g.run(10 * SECOND);
         reads(-20, 10 * SECOND);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         g.run(10 * MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void humidityNeitherEndsItEarlyNorKeepsItGoing() throws RuleException {
+    void highHumidityNeitherShortensNorProlongsADefrost() throws RuleException {
         humidity(50, 5);
         g.add("freezer humidity above 80");
         defrost("freezer", "24h");
@@ -217,26 +218,26 @@ class DefrostMishapTest extends DefrostScenario {
         humidity(95, 60);
         reads(-20, 0);
         humidity(95, 4);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         humidity(95, 1);
-        hears("phone: freezer is watched again: its snooze has ended; but freezer (humidity) is above 80 %. At worst it was at 15 °C.",
+        assertSent("phone: freezer is watched again: its snooze has ended; but freezer (humidity) is above 80 %. At worst it was at 15 °C.",
                 "phone: raised", "siren: raised");
     }
 
     @Test
-    void withoutATemperatureRuleTheOtherQuantitiesDecide() throws RuleException {
+    void humidityRecoveryEndsADefrostIfTheSensorHasNoTemperatureRule() throws RuleException {
         useRules(-20);
         humidity(50, 5);
         g.add("freezer humidity above 80 for 10m");
         defrost("freezer", "24h");
         humidity(95, 1);
         humidity(50, 119);
-        endsAfter(MINUTE, RECOVERED.replace("15 °C", "95 %"));
+        assertSnoozeEndsAfter(MINUTE, RECOVERED.replace("15 °C", "95 %"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aProbeThatFailsWhileWarmDoesNotKeepItGoing(boolean watcherHangs) throws RuleException {
+    void probeThatFailsWhileWarmDoesNotProlongADefrost(boolean watcherHangs) throws RuleException {
         pair();
         defrost("freezer", "24h");
         g.ask((desk, now) -> desk.snooze("free*", "3h", now)); // Without any message, the end itself has to be taken over.
@@ -245,16 +246,16 @@ class DefrostMishapTest extends DefrostScenario {
         g.stops("second");
         g.run(HOUR);
         reads(-20, 4 * MINUTE);
-        snoozed("freezer", "free*");
+        assertSnoozed("freezer", "free*");
         if (watcherHangs) {
             g.member("a").hung.add(Part.ALARM);
         }
         g.run(watcherHangs ? 3 * MINUTE : MINUTE);
-        snoozed("free*");
+        assertSnoozed("free*");
     }
 
     @Test
-    void aProbeThatFailedWhileWarmBeforeDoesNotEndIt() throws RuleException {
+    void probeThatFailedWarmBeforeADefrostDoesNotEndItEarly() throws RuleException {
         pair();
         second(15);
         g.run(HOUR);
@@ -262,12 +263,12 @@ class DefrostMishapTest extends DefrostScenario {
         g.run(HOUR);
         defrost("freezer", "24h");
         g.run(3 * HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 20})
-    void aWarmProbeGetsTimeToRestart(int outageMinutes) throws RuleException {
+    void defrostContinuesIfTheWarmProbeResumesShortlyAfterTheColdOne(int outageMinutes) throws RuleException {
         pair();
         defrost("freezer", "24h");
         second(15);
@@ -277,22 +278,22 @@ class DefrostMishapTest extends DefrostScenario {
         reads(-20, 2 * MINUTE);
         second(15);
         g.run(HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
     }
 
     @Test
-    void aLooseCableStartsTheTwoHoursOnlyOnce() throws RuleException {
+    void repeatedDropoutsOfOneProbeDoNotPostponeTheEndOfADefrost() throws RuleException {
         pair();
         defrost("freezer", "24h");
         for (int i = 0; i < 2; i++) {
             pauses(20 * MINUTE);
             reads(-20, 20 * MINUTE);
         }
-        endsAfter(HOUR, RECOVERED.replace("15", "-20"));
+        assertSnoozeEndsAfter(HOUR, RECOVERED.replace("15", "-20"));
     }
 
     @Test
-    void aPairWithASlowProbeSendsNoPastAlarm() throws RuleException {
+    void defrostOfTwoProbesWithSkewedClocksCausesNoLateAlarm() throws RuleException {
         useRules(-20, "freezer above -15");
         g.clockErrors.put("b", -20 * SECOND);
         g.clockErrors.put("c", 20 * SECOND);
@@ -301,12 +302,12 @@ class DefrostMishapTest extends DefrostScenario {
         g.run(MINUTE);
         reads(15, HOUR);
         reads(-20, HOUR);
-        hears(RECOVERED);
+        assertSent(RECOVERED);
     }
 
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
-    void anAcknowledgementDoesNotAnswerTheAlarmAfterTheSnooze(boolean isDefrost, boolean isEndedByHand) throws RuleException {
+    void alarmAcknowledgedDuringASnoozeIsStillSentAndEscalatedAfterIt(boolean isDefrost, boolean isEndedByHand) throws RuleException {
         g.ask((desk, now) -> isDefrost ? desk.defrost("freezer", "2h", "", now) : desk.snooze("freezer", "2h", now));
         reads(15, HOUR);
         assertThat(g.ask((desk, now) -> desk.acknowledge("freezer", "", now)))
@@ -316,14 +317,14 @@ class DefrostMishapTest extends DefrostScenario {
         } else {
             g.run(HOUR);
         }
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
         g.run(20 * MINUTE);
-        hears("deputy: raised");
+        assertSent("deputy: raised");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anAcknowledgementOfAFlappingSensorHoldsUnlessItWasSnoozed(boolean isSnoozed) throws RuleException {
+    void acknowledgedAlarmOfAFlappingSensorEscalatesOnlyIfItWasSnoozed(boolean isSnoozed) throws RuleException {
         useRules(-20, "freezer above -15");
         reads(-10, MINUTE);
         reads(-20, 2 * MINUTE);
@@ -340,14 +341,14 @@ class DefrostMishapTest extends DefrostScenario {
     }
 
     @Test
-    void anAcknowledgementOfAnAlarmThatWasSentHolds() throws RuleException {
+    void alarmSentBeforeADefrostStaysAcknowledgedAfterIt() throws RuleException {
         reads(15, 11 * MINUTE);
         defrost("freezer", "2h");
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
         g.run(MINUTE);
         told.clear();
         g.run(4 * HOUR);
-        hears();
+        assertNothingSent();
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import sensornet.FullTier;
 class DefrostPhasesTest extends DefrostScenario {
     @ParameterizedTest
     @ValueSource(strings = {"freezer outside 2..8 for 10m", "freezer above 8 for 10m;freezer below 2 for 10m"})
-    void aCompressorDipBeforeTheWarmPhaseDoesNotEndIt(String rules) throws RuleException {
+    void briefColdDipBeforeTheWarmPhaseDoesNotEndADefrost(String rules) throws RuleException {
         useRules(5, rules.split(";"));
         defrost("freezer", "24h");
         for (int cycle = 0; cycle < 2; cycle++) {
@@ -28,13 +28,13 @@ class DefrostPhasesTest extends DefrostScenario {
         g.start("a", "b", "c");
         reads(15, HOUR);
         reads(5, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
     }
 
     @ParameterizedTest
     @CsvSource({"freezer outside 2..8 for 10m, 5", "freezer outside 2..8 for 10m, 15",
         "freezer above 8 for 10m;freezer below 2 for 10m, 5", "freezer above 8 for 10m;freezer below 2 for 10m, 15"})
-    void anIcedFridgeMayWarmUp(String rules, int icedMinutes) throws RuleException {
+    void fridgeThatStartsADefrostTooColdCanWarmUpWithoutAnAlarm(String rules, int icedMinutes) throws RuleException {
         useRules(5, rules.split(";"));
         reads(-1, icedMinutes * MINUTE);
         defrost("freezer", "24h");
@@ -42,24 +42,24 @@ class DefrostPhasesTest extends DefrostScenario {
         told.clear();
         reads(5, 3 * MINUTE);
         reads(15, 2 * HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         assertEquals(List.of(), told.stream().filter(message -> !message.endsWith("cleared")).toList());
         reads(5, 6 * MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void anIcedFridgeWhoseAlarmClearsOnTheWayUpHasRecovered() throws RuleException {
+    void defrostEndsOnceATooColdFridgeStaysBackInRange() throws RuleException {
         useRules(5, "freezer outside 2..8 for 10m");
         reads(-1, 15 * MINUTE);
         defrost("freezer", "24h");
         reads(5, 6 * MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aFrostAfterTheWarmPhaseRaisesItsAlarmDespiteAnEarlierDip(boolean isSwitchedOff) throws RuleException {
+    void freezingAfterTheWarmPhaseRaisesAnAlarmDespiteAnEarlierColdDip(boolean isSwitchedOff) throws RuleException {
         useRules(5, "freezer outside 2..8 for 10m");
         defrost("freezer", "24h");
         reads(1.8, 2 * MINUTE);
@@ -70,44 +70,44 @@ class DefrostPhasesTest extends DefrostScenario {
             reads(15, 5 * MINUTE);
         }
         reads(5, 20 * MINUTE);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         reads(-4, MINUTE);
-        snoozed();
+        assertNothingSnoozed();
         told.clear();
         g.run(9 * MINUTE);
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
     }
 
     @Test
-    void anIncubatorThatCoolsAndThenOverheatsEndsIt() throws RuleException {
+    void defrostEndsWhenAnIncubatorCoolsAndThenOverheats() throws RuleException {
         useRules(37, "freezer outside 36..38 for 10m");
         defrost("freezer", "24h");
         reads(30, MINUTE);
         reads(90, MINUTE);
-        snoozed();
+        assertNothingSnoozed();
     }
 
     @Test
-    void aPlainSnoozeOutlastsAnIncubatorsHeatCycle() throws RuleException {
+    void plainSnoozeSuppressesAlarmsThroughoutAnIncubatorsHeatCycle() throws RuleException {
         useRules(37, "freezer outside 36..38 for 10m");
         g.ask((desk, now) -> desk.snooze("freezer", "8h", now));
         reads(30, 15 * MINUTE);
         reads(90, 4 * HOUR);
         reads(30, HOUR);
         reads(37, 4 * HOUR);
-        hears();
+        assertNothingSent();
     }
 
     @Test
-    void endingItAfterAShortJobUncoversAThawBetweenDoorOpenings() throws RuleException {
+    void hourlyDoorOpeningsProlongADefrostAndEndingItManuallyRestoresAlarms() throws RuleException {
         defrost("freezer", "24h");
         for (int opening = 0; opening < 8; opening++) {
             reads(-10, MINUTE);
             reads(-20, HOUR);
         }
-        snoozed("freezer");
+        assertSnoozed("freezer");
         g.ask((desk, now) -> desk.snooze("freezer", "0", now));
         reads(-5, 10 * MINUTE);
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
     }
 }

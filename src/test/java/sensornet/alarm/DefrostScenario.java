@@ -61,22 +61,30 @@ abstract class DefrostScenario {
     }
 
     /** A message to people waits a moment for others. */
-    void hears(String... messages) {
+    void assertSent(String... messages) {
         g.run(messages.length == 0 ? 0 : MINUTE);
         assertEquals(List.of(messages), told.stream().sorted().toList(), g.news()::toString);
         told.clear();
     }
 
-    void snoozed(String... expected) {
+    void assertNothingSent() {
+        assertSent();
+    }
+
+    void assertSnoozed(String... expected) {
         assertEquals(List.of(expected), g.board("c").snoozes().stream().map(AlarmBoard.Snooze::name).toList());
     }
 
-    void endsAfter(long ms, String... messages) {
+    void assertNothingSnoozed() {
+        assertSnoozed();
+    }
+
+    void assertSnoozeEndsAfter(long ms, String... messages) {
         g.run(ms - SECOND);
-        snoozed("freezer");
-        hears();
+        assertSnoozed("freezer");
+        assertNothingSent();
         g.run(SECOND);
-        snoozed();
-        hears(messages);
+        assertNothingSnoozed();
+        assertSent(messages);
     }
 }

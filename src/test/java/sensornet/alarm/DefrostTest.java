@@ -19,7 +19,7 @@ import sensornet.internal.health.Part;
 @FullTier
 class DefrostTest extends DefrostScenario {
     @Test
-    void itEndsAsAnAlarmWouldClearAndTheNextThawRings() throws RuleException {
+    void defrostEndsAfterAStableRecoveryAndTheNextThawRaisesAnAlarm() throws RuleException {
         assertThat(defrost("freezer", "24h"))
                 .startsWith("Snoozed freezer for at most 24 h.\nThe sensor is monitored again once it has exceeded a limit");
         reads(15, 3 * HOUR);
@@ -27,12 +27,12 @@ class DefrostTest extends DefrostScenario {
         reads(-20, 4 * MINUTE);
         reads(-10, MINUTE);
         reads(-20, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
         g.run(HOUR);
-        hears();
+        assertNothingSent();
         assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.HELD));
         reads(-5, 10 * MINUTE);
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
     }
 
     @ParameterizedTest
@@ -43,73 +43,73 @@ class DefrostTest extends DefrostScenario {
         reads(-20, minutes * MINUTE + 30_000);
         g.ask((desk, now) -> desk.snooze("freezer", "0", now));
         g.run(HOUR);
-        hears();
+        assertNothingSent();
     }
 
     @Test
-    void anOpenDoorDoesNotEndItAtOnceAndItsTimeEndsQuietly() throws RuleException {
+    void defrostWithOnlyABriefExcursionExpiresOnTimeWithoutAnAlarm() throws RuleException {
         defrost("freezer", "2h");
         reads(-5, 9 * MINUTE);
         reads(-20, 0);
-        endsAfter(111 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -5 °C.");
+        assertSnoozeEndsAfter(111 * MINUTE, "phone: freezer is watched again: the time of its snooze is over. At worst it was at -5 °C.");
     }
 
     @Test
-    void ifItIsStillWarmAtItsEndItRings() throws RuleException {
+    void sensorStillWarmWhenTheDefrostExpiresRaisesAnAlarm() throws RuleException {
         defrost("freezer", "2h");
         reads(15, 0);
-        endsAfter(2 * HOUR, "phone: raised", "siren: raised");
+        assertSnoozeEndsAfter(2 * HOUR, "phone: raised", "siren: raised");
         reads(-20, 5 * MINUTE);
-        hears("phone: cleared", "siren: cleared");
+        assertSent("phone: cleared", "siren: cleared");
     }
 
     @Test
-    void anOpenAlarmCountsAndNoDeputyIsWokenForIt() throws RuleException {
+    void defrostStartedDuringAnAlarmStopsEscalationAndEndsOnRecovery() throws RuleException {
         reads(15, 11 * MINUTE);
-        hears("phone: raised", "siren: raised");
+        assertSent("phone: raised", "siren: raised");
         defrost("freezer", "24h");
         g.run(HOUR);
         reads(-20, 0);
-        endsAfter(5 * MINUTE, "phone: cleared", RECOVERED, "siren: cleared");
+        assertSnoozeEndsAfter(5 * MINUTE, "phone: cleared", RECOVERED, "siren: cleared");
     }
 
     @Test
-    void aPlainSnoozeLastsItsTime() throws RuleException {
+    void plainSnoozeThatReplacesADefrostDoesNotEndOnRecovery() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
         g.ask((desk, now) -> desk.snooze("freezer", "3h", "", now));
         reads(-20, 0);
-        endsAfter(3 * HOUR);
+        assertSnoozeEndsAfter(3 * HOUR);
     }
 
     @Test
-    void whileAnotherSnoozeHoldsNobodyReadsThatItIsWatched() throws RuleException {
+    void endOfADefrostIsNotAnnouncedWhileAnotherSnoozeApplies() throws RuleException {
         g.ask((desk, now) -> desk.snooze("free*", "9h", now));
         defrost("freezer", "24h");
         reads(15, HOUR);
         reads(-20, HOUR);
-        snoozed("free*");
-        hears();
+        assertSnoozed("free*");
+        assertNothingSent();
     }
 
     @Test
-    void moreTimeKeepsThatItWasWarmButTheNextDefrostBeginsAnew() throws RuleException {
+    void extendedDefrostRemembersTheWarmPhaseButANewDefrostDoesNot() throws RuleException {
         defrost("freezer", "2h");
         reads(15, HOUR);
         reads(-20, MINUTE);
         defrost("freezer", "24h");
-        endsAfter(4 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(4 * MINUTE, RECOVERED);
         defrost("freezer", "24h");
         g.run(HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         reads(15, HOUR);
         reads(-20, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "takeover", "cut"})
-    void whatHappensToTheHostsWhileItCoolsChangesNothing(String fault) throws RuleException {
+    void defrostEndsOnTimeDespiteARestartFailoverOrPartition(String fault) throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
         reads(-20, 2 * MINUTE);
@@ -122,56 +122,56 @@ class DefrostTest extends DefrostScenario {
             default -> g.cut(List.of("a"), List.of("b", "c"));
         }
         g.run(3 * MINUTE - SECOND);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         g.run(SECOND);
-        snoozed();
+        assertNothingSnoozed();
         if (fault.equals("cut")) {
             g.merge("a", "b", "c");
         }
         g.run(HOUR);
-        snoozed();
+        assertNothingSnoozed();
         assertEquals(List.of(RECOVERED), told.stream().filter(line -> line.contains("freezer")).toList());
         assertEquals(List.of(), g.received.stream().filter(notice -> !notice.sensor().isEmpty()).toList());
     }
 
     @Test
-    void theSideThatHasOnlySeenItColdDoesNotEndIt() throws RuleException {
+    void partitionedHostThatMissedTheWarmPhaseDoesNotEndTheDefrost() throws RuleException {
         defrost("freezer", "24h");
         g.cut(List.of("a"), List.of("b", "c"));
         reads(15, HOUR);
         g.merge("a", "b", "c");
         g.run(HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         told.clear();
         reads(-20, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
     }
 
     @Test
-    void anotherHostEndsItIfTheWatcherHangs() throws RuleException {
+    void anotherHostEndsTheDefrostIfTheWatcherHangs() throws RuleException {
         defrost("freezer", "24h");
         g.member("a").hung.add(Part.ALARM);
         reads(15, HOUR);
         reads(-20, 10 * MINUTE);
-        snoozed();
-        hears(RECOVERED);
+        assertNothingSnoozed();
+        assertSent(RECOVERED);
     }
 
     @Test
-    void aSensorThatFallsSilentHasNotRecovered() throws RuleException {
+    void defrostContinuesIfTheSensorFallsSilentAfterOneGoodReading() throws RuleException {
         defrost("freezer", "3h");
         reads(15, HOUR);
         reads(-20, 0);
         g.stops("freezer");
         g.run(HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         reads(-20, 5 * MINUTE);
-        snoozed();
-        hears(RECOVERED);
+        assertNothingSnoozed();
+        assertSent(RECOVERED);
     }
 
     @Test
-    void aDefrostThatArrivesInOneUploadEndsItToo() throws RuleException {
+    void defrostEndsIfWarmPhaseAndRecoveryArriveInOneUpload() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
         g.run(2 * HOUR);
@@ -179,23 +179,23 @@ class DefrostTest extends DefrostScenario {
             g.record("c", "freezer", g.wall("c") - minute * MINUTE, Rule.TEMPERATURE, minute > 30 ? 15 : -20);
         }
         reads(-20, 2 * MINUTE);
-        snoozed();
+        assertNothingSnoozed();
         g.run(HOUR);
-        hears(RECOVERED);
+        assertSent(RECOVERED);
     }
 
     @Test
-    void aRuleThatIsReplacedMeanwhileDoesNotKeepItGoing() throws RuleException {
+    void defrostEndsByTheNewLimitIfTheRuleIsEditedMeanwhile() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
         g.ask((desk, now) -> desk.put(RULE, "freezer above -12 for 10m", null, now));
         g.run(HOUR);
         reads(-14, 0);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
     }
 
     @Test
-    void bothProbesOfAPairHaveToBeCold() throws RuleException {
+    void defrostEndsOnlyWhenBothProbesOfAPairAreCold() throws RuleException {
         List.of("freezer", "second").forEach(id -> names.give(id, "freezer"));
         g.reports("b", "second", Rule.TEMPERATURE, -20);
         g.run(HOUR);
@@ -203,13 +203,13 @@ class DefrostTest extends DefrostScenario {
         g.reports("b", "second", Rule.TEMPERATURE, 15);
         reads(15, HOUR);
         reads(-20, HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
         g.reports("b", "second", Rule.TEMPERATURE, -20);
-        endsAfter(5 * MINUTE, RECOVERED);
+        assertSnoozeEndsAfter(5 * MINUTE, RECOVERED);
     }
 
     @Test
-    void aClockThatIsAheadMakesNoPastAlarmOfIt() throws RuleException {
+    void sensorClockThatIsAheadCausesNoLateAlarmAfterADefrost() throws RuleException {
         g.ask((desk, now) -> desk.put(RULE, "freezer above -15", null, now));
         g.clockErrors.put("b", 20 * SECOND);
         g.clockErrors.put("c", 20 * SECOND);
@@ -218,26 +218,26 @@ class DefrostTest extends DefrostScenario {
         g.run(MINUTE);
         reads(15, HOUR);
         reads(-20, HOUR);
-        hears(RECOVERED);
+        assertSent(RECOVERED);
     }
 
     @Test
-    void aPatternMakesOneForEachSensorAndEndsThemAll() throws RuleException {
+    void patternStartsOneDefrostPerSensorAndCanEndThemTogether() throws RuleException {
         List.of("freezer2", "freezer3", "fridge").forEach(id -> g.reports(id, -20));
         assertThat(defrost("freezer*", "24h")).startsWith("Snoozed freezer, freezer2 and freezer3 for at most 24 h.\nEach sensor is");
         g.reports("freezer4", -20);
         reads(15, HOUR);
         reads(-20, 5 * MINUTE);
-        hears(RECOVERED);
-        snoozed("freezer2", "freezer3");
+        assertSent(RECOVERED);
+        assertSnoozed("freezer2", "freezer3");
         g.ask((desk, now) -> desk.snooze("freezer4", "1h", now));
         assertEquals("Ended the snooze for freezer2 and freezer3", g.ask((desk, now) -> desk.snooze("freezer*", "0", now)));
-        snoozed("freezer4");
-        hears();
+        assertSnoozed("freezer4");
+        assertNothingSent();
     }
 
     @Test
-    void itIsRefusedForAHostAndWhileAMemberIsOlder() {
+    void defrostIsRefusedForAHostOrWhileAMemberRunsAnOlderRelease() {
         assertEquals("no sensor matches b: did you mean freezer?",
                 assertThrows(RuleException.class, () -> defrost("b", "1h")).getMessage());
         g.logbooks.noDeputies.add("b");
@@ -253,7 +253,7 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void aWeakBatteryDoesNotKeepItGoing() throws RuleException {
+    void openBatteryAlarmDoesNotLetADefrostHideTheNextThaw() throws RuleException {
         weakBattery(2);
         g.add("freezer battery_pct below 20");
         weakBattery(5);
@@ -270,16 +270,16 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void theEndOfAPlainPatternSnoozeLeavesADefrost() throws RuleException {
+    void endingAPatternSnoozeDoesNotEndTheDefrostOfAMatchingSensor() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
         g.ask((desk, now) -> desk.snooze("free*", "1h", now));
         g.ask((desk, now) -> desk.snooze("free*", "0", now));
-        snoozed("freezer");
+        assertSnoozed("freezer");
     }
 
     @Test
-    void aPlainSnoozeSaysThatItReplacesIt() throws RuleException {
+    void snoozeThatReplacesADefrostWarnsThatItDoesNotEndOnRecovery() throws RuleException {
         defrost("freezer", "24h");
         names.give("freezer", "Freezer 1");
         String said = g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
@@ -287,17 +287,17 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void aSilenceDoesNotCountAsWarm() throws RuleException {
+    void defrostIsStillActiveAnHourAfterASilentSensorReturnsCold() throws RuleException {
         defrost("freezer", "24h");
         g.stops("freezer");
         g.run(HOUR);
         reads(-20, HOUR);
-        snoozed("freezer");
+        assertSnoozed("freezer");
     }
 
     /** A logger hands in what it has buffered only after the defrost has ended. */
     @Test
-    void aLateThawOfBeforeItIsStillTold() throws RuleException {
+    void thawBeforeADefrostRaisesAnAlarmEvenIfUploadedAfterIt() throws RuleException {
         g.stops("freezer");
         long thawed = g.wall("c");
         g.run(15 * MINUTE);
@@ -305,7 +305,7 @@ class DefrostTest extends DefrostScenario {
         defrost("freezer", "24h");
         reads(15, HOUR);
         reads(-20, HOUR);
-        snoozed();
+        assertNothingSnoozed();
         told.clear();
         for (int minute = 1; minute <= 14; minute++) {
             g.record("c", "freezer", thawed + minute * MINUTE, Rule.TEMPERATURE, 5);

@@ -38,7 +38,7 @@ class DefrostWeekTest {
 
     @ParameterizedTest
     @MethodSource("sensornet.alarm.PairWeekTest#seeds")
-    void plannedWorkRaisesNoAlarmAndEachLaterFailureReachesTheDeputy(long seed) throws RuleException {
+    void plannedMaintenanceRaisesNoAlarmAndEachLaterFailureIsEscalated(long seed) throws RuleException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         g.names = names;
         g.start("a", "b", "c");

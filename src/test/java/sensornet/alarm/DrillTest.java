@@ -110,7 +110,7 @@ class DrillTest {
     }
 
     @Test
-    void itRingsEachPhoneOnceWhateverItsDelayAndNoOtherChannel() {
+    void drillGoesOnceToEachPhoneRegardlessOfItsDelayAndToNoOtherChannel() {
         set(MONTHLY);
         assertEquals("2026-11-02T04:00:00Z", shown("next"));
         g.run(HOUR - SECOND);
@@ -141,7 +141,7 @@ class DrillTest {
     }
 
     @Test
-    void oneThatWasDueBeforeItWasSetIsNotMadeUpFor() {
+    void drillTimeThatPassedBeforeTheScheduleWasSetIsSkipped() {
         set("monthly Mon 02:00 UTC");
         fastForward(DAY);
         assertEquals(List.of(), rung);
@@ -160,7 +160,7 @@ class DrillTest {
     }
 
     @Test
-    void phonesThatHaveWaitedForAnAlarmStillRingApart() throws RuleException {
+    void drillsDelayedByAnAlarmAreStillSentAMinuteApart() throws RuleException {
         append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added")));
         set(MONTHLY);
         g.run(HOUR + 10 * SECOND);
@@ -173,7 +173,7 @@ class DrillTest {
     }
 
     @Test
-    void aWrongClockIsOutvoted() {
+    void drillIsSentOnTimeAlthoughOneHostHasAWrongClock() {
         g.clockErrors.put("a", 30 * MINUTE);
         set(MONTHLY);
         g.run(2 * HOUR);
@@ -181,7 +181,7 @@ class DrillTest {
     }
 
     @Test
-    void anAlarmThatNobodyHasAcknowledgedPutsItOffToTheNextDay() throws RuleException {
+    void unacknowledgedAlarmPostponesTheDrillToTheNextDay() throws RuleException {
         set(MONTHLY);
         g.reports("f1", -4);
         g.add("f1 above -15");
@@ -194,7 +194,7 @@ class DrillTest {
     }
 
     @Test
-    void aDrillThatWaitsForTheServerAlsoWaitsForAnAlarm() throws RuleException {
+    void drillDelayedByAnUnreachableServerIsNotSentDuringAnAlarm() throws RuleException {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(HOUR + MINUTE);
@@ -206,7 +206,7 @@ class DrillTest {
     }
 
     @Test
-    void oneThatWasMissedInAPowerCutComesAtItsUsualTime() {
+    void drillMissedInAPowerFailureIsSentAtTheSameTimeNextDay() {
         set(MONTHLY);
         g.run(HOUR - MINUTE);
         g.freeze("a", "b", "c");
@@ -220,7 +220,7 @@ class DrillTest {
 
     /** The boards have no battery, and come back at night with the time of the cut. */
     @Test
-    void oneThatAPowerCutHasInterruptedDoesNotRingWhenThePowerIsBack() {
+    void drillInterruptedByAPowerFailureIsNotSentWhenPowerReturns() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(HOUR + MINUTE);
@@ -234,7 +234,7 @@ class DrillTest {
     }
 
     @Test
-    void aClockThatIsSetPastItsTimeDoesNotRing() {
+    void clockJumpPastTheScheduledTimeSendsNoDrill() {
         set(MONTHLY);
         g.run(MINUTE);
         List.of("a", "b", "c").forEach(id -> g.clockErrors.put(id, 20 * HOUR));
@@ -243,7 +243,7 @@ class DrillTest {
     }
 
     @Test
-    void itWaitsAnHourForTheServerAndThenForTheNextDayAndBlamesNoPhone() {
+    void drillUndeliverableForAnHourMovesToTheNextDayAndMarksNoPhoneOverdue() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(2 * HOUR + MINUTE);
@@ -262,7 +262,7 @@ class DrillTest {
     }
 
     @Test
-    void aLowQuotaIsLeftToAlarmsAlsoOnAChannelThatHasNeverSent() {
+    void lowMessageQuotaPostponesTheDrillToTheNextDay() {
         set(MONTHLY);
         g.quotaLeft = 0.4;
         g.run(3 * HOUR);
@@ -272,7 +272,7 @@ class DrillTest {
     }
 
     @Test
-    void aHostThatHasTheTurnAndDoesNotSendIsRelieved() {
+    void anotherHostSendsTheDrillIfTheResponsibleHostHangs() {
         set(MONTHLY);
         g.member("a").hung.add(Part.NOTIFY);
         g.run(HOUR + 10 * MINUTE);
@@ -280,7 +280,7 @@ class DrillTest {
     }
 
     @Test
-    void threeDaysWithoutAnAnswerAreAFindingThatATapOrANewCodeEnds() {
+    void drillUnansweredForThreeDaysIsAFindingUntilAnsweredOrThePersonGetsANewCode() {
         set("daily 04:00 UTC");
         fastForward(3 * DAY);
         assertEquals(List.of(), findings());
@@ -302,7 +302,7 @@ class DrillTest {
     }
 
     @Test
-    void aPhoneThatItDidNotReachGetsItAloneTheNextDayAndANewcomerDoesNot() {
+    void drillIsRetriedNextDayOnlyForThePhoneThatWasUnreachable() {
         set(MONTHLY);
         g.unreachable.add("Ben");
         g.run(HOUR + MINUTE);
@@ -316,7 +316,7 @@ class DrillTest {
     }
 
     @Test
-    void itWaitsWhileAMemberIsOlder() {
+    void drillsArePausedWhileAMemberRunsAnOlderRelease() {
         g.logbooks.noDeputies.add("c");
         g.view("a", "b", "c");
         set(MONTHLY);
@@ -329,7 +329,7 @@ class DrillTest {
     }
 
     @Test
-    void whatAClockFarAheadHasWrittenHoldsOffNoDrill() {
+    void sentDrillDatedInTheFutureDoesNotBlockTheNextDrill() {
         long nextYear = now() + 365 * DAY;
         append(List.of(new DrillSent("owner", "0".repeat(16), nextYear, nextYear, nextYear).edit()));
         set(MONTHLY);
@@ -338,7 +338,7 @@ class DrillTest {
     }
 
     @Test
-    void aTapCountsAlthoughTheNextHostHasAskedAgain() {
+    void answeredPhoneStaysConfirmedIfTheSameDrillIsSentAgain() {
         set(MONTHLY);
         g.run(HOUR + MINUTE);
         tap("owner");
@@ -347,7 +347,7 @@ class DrillTest {
     }
 
     @Test
-    void manySilentPhonesAreOneFinding() {
+    void fourPhonesThatDoNotAnswerADrillShareOneFinding() {
         append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
         set(MONTHLY);
         g.run(2 * HOUR);
@@ -357,7 +357,7 @@ class DrillTest {
     }
 
     @Test
-    void theAnswersOfOldCodesDoNotPileUp() {
+    void storedAnswersOfFormerPhonesAreCappedAndTheCurrentAnswerIsKept() {
         append(List.of(new PhoneAnswer("owner", 1, List.of("1")).edit()));
         append(IntStream.range(0, 300).mapToObj(i -> new PhoneAnswer("old" + i, 1, List.of("1")).edit()).toList());
         assertEquals(201, book().logbook().all(PhoneAnswer.KIND).size());
@@ -365,7 +365,7 @@ class DrillTest {
     }
 
     @Test
-    void noneComesOnceItIsOffNotEvenOneThatWaitsForTheServer() {
+    void switchingDrillsOffAlsoCancelsAnUndeliveredDrill() {
         set("daily 04:00 UTC");
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(HOUR + MINUTE);

@@ -15,11 +15,15 @@ abstract class FreezerScenario {
         g.start("a", "b", "c");
     }
 
-    void hears(String... messages) {
+    void assertSent(String... messages) {
         assertEquals(List.of(messages), g.news());
     }
 
-    void heard(String... states) {
+    void assertNothingSent() {
+        assertSent();
+    }
+
+    void assertSentStates(String... states) {
         assertEquals(List.of(states), g.news().stream().map(message -> message.substring(0, message.indexOf(':'))).toList());
     }
 
@@ -49,10 +53,14 @@ abstract class FreezerScenario {
     }
 
     /** Nothing before that time, and these at it. */
-    void after(long ms, String... states) {
+    void assertSentOnlyAfter(long ms, String... states) {
         g.run(ms - SECOND);
-        heard();
+        assertNothingSent();
         g.run(SECOND);
-        heard(states);
+        assertSentStates(states);
+    }
+
+    void assertNothingSentFor(long ms) {
+        assertSentOnlyAfter(ms);
     }
 }

@@ -28,14 +28,14 @@ class JudgeTest {
     }
 
     @Test
-    void aRelapseIsSeenAlthoughItPassesBetweenTheLimitAndUntil() throws RuleException {
+    void relapseIsDetectedAlthoughItPassesThroughTheHysteresisBand() throws RuleException {
         under("freezer above -15 for 20m until -17");
         read(-9, -18, -19, -16, -10);
         assertEquals(-19, judge.beforeRelapse().value());
     }
 
     @Test
-    void valuesThatNeverReachUntilAreNoRecovery() throws RuleException {
+    void valuesInsideTheHysteresisBandDoNotCountAsARecovery() throws RuleException {
         under("freezer above -15 for 20m until -17");
         read(-9, -16, -16, -16, -10);
         assertNull(judge.beforeRelapse());
@@ -51,7 +51,7 @@ class JudgeTest {
     }
 
     @Test
-    void aBadTimeIsRememberedForThreeTimesTheDelay() throws RuleException {
+    void excursionIsRememberedForThreeTimesTheRuleDelay() throws RuleException {
         under("freezer above -15 for 10m");
         read(-10, -20, -20, -20, -20, -20, -20);
         assertFalse(judge.isIdle());

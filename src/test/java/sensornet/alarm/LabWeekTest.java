@@ -32,7 +32,7 @@ class LabWeekTest {
 
     @ParameterizedTest
     @MethodSource("weeks")
-    void aHealthyWeekGivesNoMessage(long seed, LabWeek.Kind kind) {
+    void healthySimulatedWeekSendsDrillsButNoAlarms(long seed, LabWeek.Kind kind) {
         LabWeek lab = new LabWeek(seed, kind, true);
         assertEquals(List.of(), firstOfEachKind(WeekJudge.faultsOfHealthy(lab.record)));
         assertEquals(List.of(), lab.drills.faults);
@@ -41,7 +41,7 @@ class LabWeekTest {
 
     @ParameterizedTest
     @MethodSource("weeks")
-    void everyThawAndEverySilenceIsToldAndNothingElse(long seed, LabWeek.Kind kind) {
+    void simulatedWeekReportsEveryThawAndSilenceWithoutFalseAlarms(long seed, LabWeek.Kind kind) {
         LabWeek lab = new LabWeek(seed, kind, false);
         WeekRecord week = lab.record;
         List<WeekFault> faults = firstOfEachKind(WeekJudge.faults(week));
@@ -59,13 +59,13 @@ class LabWeekTest {
 
     /** In this week, a merge brings a dead sensor's last reading to a host that takes it for live. */
     @Test
-    void aLastReadingThatComesLateGivesNoAllClear() {
-        everyThawAndEverySilenceIsToldAndNothingElse(282, LabWeek.Kind.RADIOS);
+    void failedSensorsLastReadingArrivingInAMergeCausesNoFalseAllClear() {
+        simulatedWeekReportsEveryThawAndSilenceWithoutFalseAlarms(282, LabWeek.Kind.RADIOS);
     }
 
     /** In this week, a logger with a slow clock begins a backlog with its newest row, where its uploads begin with the oldest. */
     @Test
-    void theOrderOfAnUploadDoesNotChangeTheErrorOfItsClock() {
-        everyThawAndEverySilenceIsToldAndNothingElse(24, LabWeek.Kind.LOGGERS);
+    void newestFirstBacklogFromALoggerWithASlowClockCausesNoWrongMessage() {
+        simulatedWeekReportsEveryThawAndSilenceWithoutFalseAlarms(24, LabWeek.Kind.LOGGERS);
     }
 }

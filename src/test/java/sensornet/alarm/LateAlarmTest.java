@@ -29,31 +29,31 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aThawInABufferIsToldOnceThroughRestartsAndRepeatedUploads() throws RuleException {
+    void bufferedThawIsReportedOnceDespiteARestartAndARepeatedUpload() throws RuleException {
         offlineForAnHour();
         upload(10 * MINUTE, -20, -5, 3, -5, -20, -20);
         g.run(5 * SECOND);
-        hears("raised: " + THAW, "cleared: " + THAW + "; now it is at -20 °C");
+        assertSent("raised: " + THAW, "cleared: " + THAW + "; now it is at -20 °C");
         assertTrue(g.received.get(0).late() && !last().unresolved());
         g.run(HOUR);
         restartAll();
         upload(10 * MINUTE, -5, 3, -5, -20, -20, -20, -20, -20, -20, -20, -20);
         g.run(HOUR);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void itIsToldThoughAllDieBeforeTheyHaveJudgedIt() throws RuleException {
+    void uploadedThawIsReportedIfAllHostsRestartBeforeEvaluatingIt() throws RuleException {
         offlineForAnHour();
         upload(0, -20);
         upload(10 * MINUTE, -20, -5, 3, -5, -20, -20);
         restartAll();
         g.run(MINUTE);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
     }
 
     @Test
-    void itIsToldThoughTheFeedSkippedIt() throws RuleException {
+    void storedThawIsReportedAlthoughTheLiveFeedSkippedItsReadings() throws RuleException {
         offlineForAnHour();
         MemoryReadings record = (MemoryReadings) g.lookback("a").past();
         for (int minute = 1; minute <= 60; minute++) {
@@ -65,18 +65,18 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aSnoozeExcusesOnlyWhatWasMeasuredInIt() throws RuleException {
+    void snoozeSuppressesOnlyTheLateReadingsMeasuredDuringIt() throws RuleException {
         offlineForAnHour();
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
         g.run(2 * HOUR);
         upload(20 * MINUTE, 3, -20, -20, 9, -20, -20, -20, -20, -20);
         g.run(MINUTE);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         assertEquals(3, g.received.get(0).value().intValue());
     }
 
     @Test
-    void whatAProbeMeasuredBeforeItsNameGaveItARuleIsNoThaw() throws RuleException {
+    void readingsFromBeforeAProbeWasRenamedToMatchARuleRaiseNoAlarm() throws RuleException {
         watch("free* above -15");
         g.reports("probe", 22);
         g.run(MINUTE);
@@ -86,24 +86,24 @@ class LateAlarmTest extends FreezerScenario {
         g.run(MINUTE);
         restartAll();
         g.run(MINUTE);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void whatFlappingHeldBackIsToldAfterwards() throws RuleException {
+    void excursionsSuppressedAsFlappingAreSummarizedInALaterAlarm() throws RuleException {
         watch("freezer above -15");
         for (double value : new double[] {-14, -20, -13, -20, -14, -20}) {
             g.reports("freezer", value);
             g.run(MINUTE);
         }
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         g.run(HOUR);
         assertEquals("raised: freezer was above -15 °C 2 times from 03:02 to 03:05; the worst was -13 °C", g.news().get(0));
     }
 
     @ParameterizedTest
     @CsvSource({"9, 1", "4, 1", "3, 0"})
-    void aTemperatureThatIsBadForFourFifthsOfTheTimeRings(int badInARow, int messages) throws RuleException {
+    void intermittentExcursionRaisesAnAlarmOnlyIfItFillsFourFifthsOfTheTime(int badInARow, int messages) throws RuleException {
         watch("freezer above -15 for 20m until -18");
         for (int minute = 0; minute < 90; minute++) {
             g.reports("freezer", minute % (badInARow + 1) == badInARow ? -15.1 : -5);
@@ -116,27 +116,27 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aColdProbeHidesNeitherTheThawNorTheDeathOfItsTwin() throws RuleException {
+    void coldProbeHidesNeitherAThawNorAFailureOfTheOtherProbe() throws RuleException {
         List.of("p1", "p2").forEach(id -> names.give(id, "freezer"));
         g.reports("p1", 8);
         g.reports("p2", -20);
         g.add("freezer above -15 for 5m");
         g.run(20 * MINUTE);
-        hears("raised: freezer (p1) is at 8 °C, above -15 °C since 03:00; its probe p2 is at -20 °C");
+        assertSent("raised: freezer (p1) is at 8 °C, above -15 °C since 03:00; its probe p2 is at -20 °C");
         g.reports("p1", -20);
-        after(5 * MINUTE, "cleared");
+        assertSentOnlyAfter(5 * MINUTE, "cleared");
         g.stops("p1");
-        after(5 * MINUTE, "raised");
+        assertSentOnlyAfter(5 * MINUTE, "raised");
         acknowledge();
-        hears("cleared: The alarm for freezer has ended after 5 min without an all-clear: it goes on without p1");
+        assertSent("cleared: The alarm for freezer has ended after 5 min without an all-clear: it goes on without p1");
         g.kill("a");
         g.run(MINUTE);
         restartAll();
-        after(HOUR);
+        assertNothingSentFor(HOUR);
     }
 
     @Test
-    void aRuleWatchesWhateverHoldsItsQuantityAndSaysWhatItDoesNot() throws RuleException {
+    void ruleMonitorsEquivalentFieldsAndWarnsOfSensorsWithoutItsQuantity() throws RuleException {
         g.reports("c", "cold1", "probe_f", 0);
         g.reports("c", "cold2", "door_closed", 1);
         assertThat(g.add("cold* above -15")).endsWith("matches cold1.\nMonitoring the temperature 'probe_f' of cold1 (now 0 °F)."
@@ -146,34 +146,34 @@ class LateAlarmTest extends FreezerScenario {
         g.reports("c", "cold1", "probe_f", 41);
         g.reports("c", "cold2", "door_closed", 0);
         g.run(5 * MINUTE);
-        hears("raised: cold1 (probe) is at 5 °C, above -15 °C since 03:00", "raised: cold2 has been open since 03:00");
+        assertSent("raised: cold1 (probe) is at 5 °C, above -15 °C since 03:00", "raised: cold2 has been open since 03:00");
     }
 
     @Test
-    void aMildAlarmDoesNotCoverTheThawThatIsHandedInAfterItsEnd() throws RuleException {
+    void worseThawUploadedAfterAMildAlarmHasClearedRaisesANewAlarm() throws RuleException {
         offlineForAnHour();
         upload(0, -14);
-        after(10 * MINUTE, "raised");
+        assertSentOnlyAfter(10 * MINUTE, "raised");
         g.run(40 * MINUTE);
         upload(0, -20);
         g.run(10 * MINUTE);
-        heard("cleared");
+        assertSentStates("cleared");
         upload(10 * MINUTE, -5, 20, -5, -20, -20, -20);
         g.run(HOUR);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         restartAll();
-        after(HOUR);
+        assertNothingSentFor(HOUR);
     }
 
     @Test
-    void hoursOfThawBetweenTwoAlarmsAreNoFlapping() throws RuleException {
+    void longUploadedThawBetweenTwoAlarmsIsNotSuppressedAsFlapping() throws RuleException {
         watch("freezer above -15");
         g.add("freezer silent for 2d");
         g.reports("freezer", -14);
         g.reports("freezer", -20);
         g.stops("freezer");
         g.run(3 * HOUR);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         upload(MINUTE, IntStream.range(0, 180).mapToDouble(minute -> minute == 178 ? -20 : -13).toArray());
         g.run(MINUTE);
         assertThat(g.news()).contains("raised: freezer was above -15 °C from 03:01 to 05:59; the worst was -13 °C");
@@ -183,16 +183,16 @@ class LateAlarmTest extends FreezerScenario {
     void anAcknowledgementDoesNotCoverAPeakInALaterUpload() throws RuleException {
         offlineForAnHour();
         upload(0, -14);
-        after(10 * MINUTE, "raised");
+        assertSentOnlyAfter(10 * MINUTE, "raised");
         acknowledge();
         g.run(HOUR);
         upload(10 * MINUTE, -5, 20, -5, -13);
         g.run(MINUTE);
-        heard("cleared", "raised");
+        assertSentStates("cleared", "raised");
         assertTrue(last().text().endsWith("; it was acknowledged at -14 °C, and has reached 20 °C"), last().text());
         acknowledge();
         restartAll();
         upload(0, -13);
-        after(HOUR);
+        assertNothingSentFor(HOUR);
     }
 }

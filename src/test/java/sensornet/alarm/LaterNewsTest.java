@@ -74,7 +74,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void anAlarmThatNobodyHasAcknowledgedRingsAnewWhenItGetsWorse() throws RuleException {
+    void unacknowledgedAlarmIsRaisedAgainWhenTheValueGetsWorse() throws RuleException {
         watch();
         online(48 * HOUR + 30 * MINUTE, -14.5);
         assertTold("raised", "is at -14.5 °C");
@@ -83,7 +83,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aSlowRiseIsLeftToTheRemindersWhilePeopleGetEachOfThem() throws RuleException {
+    void slowRiseRaisesNoNewAlarmInTheFirstHoursButDoesADayLater() throws RuleException {
         watch();
         for (int hour = 0; hour < 10; hour++) {
             online(HOUR, -14 + 2 * hour);
@@ -103,7 +103,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 30", "true, 55"})
-    void gettingWorsePutsAnEscalationOffOnlyIfSomebodyHadAnswered(boolean isAcknowledged, long minutes) throws RuleException {
+    void worseningRestartsTheEscalationDelayOnlyIfTheAlarmWasAcknowledged(boolean isAcknowledged, long minutes) throws RuleException {
         g.channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0),
                 ChannelSpec.of("boss", ChannelSpec.Kind.WEBHOOK, 30 * MINUTE));
         g.freeze("a", "b", "c");
@@ -124,7 +124,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aBacklogRingsAtOnceIfThePresentReadingIsBadToo() throws RuleException {
+    void worseBacklogRaisesAnAlarmAtOnceIfTheCurrentValueIsAlsoOutOfRange() throws RuleException {
         watch();
         online(HOUR, -13);
         offline(2 * HOUR, 8);
@@ -136,7 +136,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aBacklogAfterTheAllClearOfAnAcknowledgedAlarmIsTold() throws RuleException {
+    void worseBacklogAfterTheAllClearOfAnAcknowledgedAlarmRaisesANewAlarm() throws RuleException {
         watch();
         online(HOUR, -13);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
@@ -151,7 +151,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aBacklogThatFollowsThePresentReadingCountsForTheOpenAlarm() throws RuleException {
+    void allClearIncludesThePeakOfABacklogSentAfterTheCurrentReading() throws RuleException {
         watch();
         online(HOUR, -13);
         assertTold("raised", "is at -13 °C");
@@ -165,7 +165,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aRecoveryAfterARelapseEndsTheAcknowledgement() throws RuleException {
+    void thawAfterRecoveryFromAnAcknowledgedRelapseRaisesANewAlarm() throws RuleException {
         watch();
         online(5 * HOUR, -9);
         online(55 * MINUTE, -17);
@@ -181,7 +181,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRelapseThatPassesBetweenTheLimitAndUntilEndsTheAcknowledgement(boolean isUploaded) throws RuleException {
+    void relapseThroughTheHysteresisBandRaisesANewAlarmDespiteAcknowledgement(boolean isUploaded) throws RuleException {
         online(2 * HOUR, -20);
         g.add(RULE + " until -17");
         online(5 * HOUR, -9);
@@ -197,7 +197,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @CsvSource({"30, 15, 0", "10, 0, 30"})
-    void thePeakOfABacklogIsToldAlthoughTwoRelapsesFollow(long relapse, long recovery, long afterUpload) throws RuleException {
+    void peakOfABacklogIsReportedAlthoughTwoRelapsesFollow(long relapse, long recovery, long afterUpload) throws RuleException {
         watch();
         online(HOUR, -13);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
@@ -215,7 +215,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void openDoorsAfterAThawAreNoPartOfIt() throws RuleException {
+    void briefExcursionsAfterAThawDoNotAddToItsReportedDuration() throws RuleException {
         watch();
         online(5 * HOUR, -9);
         online(55 * MINUTE, -20);
@@ -238,7 +238,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-20, 0, 20})
-    void aDefrostInUploadsDoesNotRingIfTheClockIsALittleOff(long errorSeconds) throws RuleException {
+    void uploadedExcursionShorterThanTheDelayRaisesNoAlarmDespiteClockSkew(long errorSeconds) throws RuleException {
         watchUploads(errorSeconds);
         batches(5 * MINUTE, -20);
         batches(35 * MINUTE, -8);
@@ -261,7 +261,8 @@ class LaterNewsTest {
     /** The rule is edited twice, an hour before the thaw ends or an hour after it. */
     @ParameterizedTest
     @CsvSource({"-16, 10, 60, was above -15 °C", "-16, -15.5, 60, ''", "-10, -12, 60, was above -15 °C", "-16, 10, -60, was above -16 °C"})
-    void aBacklogIsJudgedByTheRuleOfItsMomentAndToldOnce(int limit, double value, long editedAfter, String told) throws RuleException {
+    void backlogIsEvaluatedOnceByTheRuleInForceWhenItWasMeasured(int limit, double value, long editedAfter, String told)
+            throws RuleException {
         watch();
         offline(2 * HOUR, value);
         offline(Math.max(0, editedAfter) * MINUTE, -20);
@@ -280,7 +281,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-20, 20})
-    void aBacklogMinutesAfterThePresentReadingChangesNeitherThatNorTheSilenceLimit(long errorSeconds) throws RuleException {
+    void delayedBacklogChangesNeitherTheLatestValueNorTheSilenceLimit(long errorSeconds) throws RuleException {
         clockError = errorSeconds * SECOND;
         for (int hour = 0; hour < 8; hour++) {
             offline(HOUR, -20);
@@ -299,7 +300,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void untilKeepsAValueThatFlapsAroundItsLimitFromRingingAfterEveryTap() throws RuleException {
+    void hysteresisPreventsNewAlarmsForAnAcknowledgedValueFlappingAtItsLimit() throws RuleException {
         online(HOUR, -20);
         g.add("freezer above -15 until -17");
         online(4 * HOUR, -10);
@@ -312,7 +313,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aLoggerThatChangesToRareUploadsRingsThreeTimes() throws RuleException {
+    void loggerThatSwitchesToRareUploadsRaisesOnlyThreeSilenceAlarms() throws RuleException {
         watch();
         for (int i = 0; i < 8; i++) {
             offline(6 * HOUR, -20);
@@ -322,7 +323,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aFormerRuleJudgesOnlyItsOwnSensor() throws RuleException {
+    void removedRuleIsNotAppliedToTheBacklogOfAnotherSensor() throws RuleException {
         watch();
         g.record("c", "other", g.wall("c"), "temperature_c", -30);
         g.add("other above -25");
@@ -334,7 +335,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aFormerRuleJudgesUpToItsEnd() throws RuleException {
+    void replacedRuleAppliesOnlyToBacklogReadingsFromBeforeTheEdit() throws RuleException {
         watch();
         offline(HOUR, -20);
         offline(HOUR, -12);
@@ -347,7 +348,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void eachRuleInForceTellsOfABacklog() throws RuleException {
+    void backlogRaisesTheAlarmOfASecondRuleWhileTheFirstRulesAlarmIsOpen() throws RuleException {
         watch();
         online(HOUR, -13);
         g.add("freezer above -12 for 20m");
@@ -359,7 +360,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aBacklogFromBeforeTheAlarmRingsAndCorrectsItsStart() throws RuleException {
+    void worseBacklogFromBeforeAnAlarmRaisesItAgainWithAnEarlierStartTime() throws RuleException {
         watch();
         offline(3 * HOUR, 8);
         List<Row> backlog = List.copyOf(buffer);
@@ -374,7 +375,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void aValueThatReturnsToWhatTheLastMessageSaidIsNoNews() throws RuleException {
+    void returnToTheLastNotifiedValueRaisesNoNewAlarm() throws RuleException {
         watch();
         online(25 * MINUTE, -5);
         online(10 * MINUTE, -14);

@@ -21,38 +21,42 @@ class LossAlarmTest {
         g.settle();
     }
 
-    private void expect(long ms, String... states) {
+    private void assertSentWithin(long ms, String... states) {
         g.run(ms);
         List<String> news = g.news();
         assertEquals(List.of(states), news.stream().map(text -> text.substring(0, text.indexOf(':'))).toList(), news.toString());
     }
 
-    @Test
-    void itRingsUntilItIsAcknowledgedAndEachFurtherLossRingsAnew() throws RuleException {
-        g.start("a").reports("a", "s", Rule.TEMPERATURE, 4);
-        restartWithLoss("1");
-        expect(MINUTE, "raised");
-        g.restartAlone("a");
-        expect(HOUR, "reminder");
-        restartWithLoss("2");
-        expect(MINUTE, "cleared", "raised");
-        g.ask((desk, now) -> desk.acknowledge("group", "", now));
-        expect(SECOND, "cleared");
-        g.restartAlone("a");
-        expect(5 * MINUTE);
-        restartWithLoss("3");
-        expect(MINUTE, "raised");
+    private void assertNothingSentFor(long ms) {
+        assertSentWithin(ms);
     }
 
     @Test
-    void itWaitsForAHostThatMayHaveTheEvents() {
+    void lostEventsAlarmStaysOpenUntilAcknowledgedAndEachNewLossRaisesAnother() throws RuleException {
+        g.start("a").reports("a", "s", Rule.TEMPERATURE, 4);
+        restartWithLoss("1");
+        assertSentWithin(MINUTE, "raised");
+        g.restartAlone("a");
+        assertSentWithin(HOUR, "reminder");
+        restartWithLoss("2");
+        assertSentWithin(MINUTE, "cleared", "raised");
+        g.ask((desk, now) -> desk.acknowledge("group", "", now));
+        assertSentWithin(SECOND, "cleared");
+        g.restartAlone("a");
+        assertNothingSentFor(5 * MINUTE);
+        restartWithLoss("3");
+        assertSentWithin(MINUTE, "raised");
+    }
+
+    @Test
+    void lostEventsRaiseNoAlarmIfRecoveredSoonAfterAnotherHostReturns() {
         g.start("a", "b").reports("a", "s", Rule.TEMPERATURE, 4);
         g.freeze("b");
         restartWithLoss("1");
-        expect(MINUTE);
+        assertNothingSentFor(MINUTE);
         g.start("b");
-        expect(2 * SECOND);
+        assertNothingSentFor(2 * SECOND);
         g.member("a").logbook.append("", Edit.remove(LostEvents.KIND, "1"));
-        expect(HOUR);
+        assertNothingSentFor(HOUR);
     }
 }

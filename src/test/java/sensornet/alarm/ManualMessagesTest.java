@@ -39,7 +39,7 @@ class ManualMessagesTest {
     }
 
     @Test
-    void aThawIsEscalatedAcknowledgedAndOver() throws Exception {
+    void messagesOfAnEscalatedAndAcknowledgedThawMatchTheManual() throws Exception {
         watch(MARIA, ANNA);
         stays(-14, 40);
         stays(-12, 15);
@@ -49,48 +49,48 @@ class ManualMessagesTest {
         acknowledge();
         stays(-8, 25);
         stays(-18, 10);
-        isShownIn("guide/alarm-overview.md");
+        assertTimelineShownIn("guide/alarm-overview.md");
     }
 
     @Test
-    void anAcknowledgementCoversOneStep() throws Exception {
+    void messagesOfAWorseningAcknowledgedAlarmMatchTheManual() throws Exception {
         watch(MARIA);
         stays(-14, 25);
         acknowledge();
         stays(-11, 25);
         stays(-9, 10);
-        isShownIn("reference/alarm-rules.md");
+        assertTimelineShownIn("reference/alarm-rules.md");
     }
 
     @Test
-    void withoutAnAcknowledgementTheStepsDouble() throws Exception {
+    void messagesOfAWorseningUnacknowledgedAlarmMatchTheManual() throws Exception {
         watch(MARIA);
         stays(-14, 30);
         stays(-9, 10);
         stays(-4, 10);
         stays(1, 10);
-        isShownIn("reference/alarm-rules.md");
+        assertTimelineShownIn("reference/alarm-rules.md");
     }
 
     @Test
-    void aProbeFallsSilentAndReturns() throws Exception {
+    void messagesOfAProbeThatFallsSilentAndReturnsMatchTheManual() throws Exception {
         watch(MARIA);
         group.stops("freezer");
         pass(40);
         stays(-20, 10);
-        isShownIn("reference/alarm-rules.md");
+        assertTimelineShownIn("reference/alarm-rules.md");
     }
 
     @Test
-    void aHostDiesWithItsProbe() throws Exception {
+    void messagesOfAHostFailureMatchTheManual() throws Exception {
         watch(MARIA);
         group.kill("lab2");
         pass(10);
-        isShownIn("reference/alarm-rules.md");
+        assertTimelineShownIn("reference/alarm-rules.md");
     }
 
     @Test
-    void theRouterIsOff() throws Exception {
+    void messagesOfARouterOutageMatchTheManual() throws Exception {
         watch(MARIA);
         group.offline.addAll(List.of("lab1", "lab2"));
         group.cut(List.of("lab1"), List.of("lab2"));
@@ -98,7 +98,7 @@ class ManualMessagesTest {
         group.offline.clear();
         group.merge("lab1", "lab2");
         pass(5);
-        isShownIn("reference/alarm-rules.md");
+        assertTimelineShownIn("reference/alarm-rules.md");
     }
 
     /** Ends at 03:10, when all is still well. */
@@ -137,7 +137,7 @@ class ManualMessagesTest {
     }
 
     /** The page may explain something between two blocks of a timeline. */
-    private void isShownIn(String page) throws IOException {
+    private void assertTimelineShownIn(String page) throws IOException {
         String[] proseAndBlocks = Files.readString(Path.of("docs", page)).split("```\n");
         StringBuilder blocks = new StringBuilder();
         for (int i = 1; i < proseAndBlocks.length; i += 2) {

@@ -32,23 +32,23 @@ class NetworkOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @CsvSource({"0, abc", "0, cab", "7, abc", "19, cab"})
-    void whoWasToldOfAHostGetsItsAllClearAndNoSecondStory(int seconds, String order) {
+    void personNotifiedOfAMissingHostGetsOneAllClearThatExplainsThePartition(int seconds, String order) {
         dropWifiOfC();
         g.run(5 * MINUTE);
-        reads(OWNER, C_IS_MISSING);
+        assertSentTo(OWNER, C_IS_MISSING);
         heal(seconds * SECOND, order);
         List<String> read = words(OWNER);
         assertEquals(1, read.size(), read::toString);
         assertTrue(read.get(0).matches("All clear \\| Host c is back after 5 min.* \\| c and the other hosts could not reach each other"
                 + " from 03:10 to 03:15"), read::toString);
         g.run(HOUR);
-        reads(OWNER);
-        reads(DEPUTY);
+        assertNothingSentTo(OWNER);
+        assertNothingSentTo(DEPUTY);
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {1, 0.1})
-    void aRouterThatWasOffIsOneMessageAndProgramsKeepTheirs(double quotaLeft) {
+    void routerOutageSendsTheOwnerOneSummaryAndTheWebhookEveryAlarm(double quotaLeft) {
         g.quotaLeft = quotaLeft;
         g.member("a").logbook.append("", Notice.test("makes the sender ask for the quota", 0, "A test").edit());
         g.run(SECOND);
@@ -62,7 +62,7 @@ class NetworkOutageTest extends OutageScenario {
         g.run(5 * HOUR);
         String outage = "a, b and c could not reach each other from 03:10 to 03:55";
         assertEquals(List.of("Network outage | " + outage), words(OWNER));
-        reads(DEPUTY);
+        assertNothingSentTo(DEPUTY);
         List<Notice> ofPrograms = phones.read(WEBHOOK).stream().flatMap(message -> message.notices().stream()).toList();
         assertEquals(6, ofPrograms.stream().filter(notice -> notice.state() == Notice.State.RAISED).count());
         assertEquals(6, ofPrograms.stream().filter(notice -> notice.state() == Notice.State.CLEARED).count());
@@ -71,7 +71,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void hostsThatReturnOneByOneBeforeTheUplinkAreOneOutageAndTheNextIsAnother() {
+    void staggeredReconnectionCountsAsOneOutageAndALaterPartitionAsAnother() {
         switchRouterOff();
         g.run(5 * MINUTE);
         g.cut(List.of("a", "b"), List.of("c"));
@@ -89,7 +89,7 @@ class NetworkOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @CsvSource({"a, false", "c, true"})
-    void aRealDeathAMinuteLaterRingsOnTime(String host, boolean wasRouterOff) {
+    void hostFailureAMinuteAfterAnOutageRaisesItsAlarmOnTime(String host, boolean wasRouterOff) {
         if (wasRouterOff) {
             switchRouterOff();
         } else {
@@ -100,13 +100,13 @@ class NetworkOutageTest extends OutageScenario {
         phones.read(OWNER);
         g.kill(host);
         g.run(3 * MINUTE);
-        reads(OWNER, "03:16:01 loud Alarm | Host " + host + " has been missing since 03:14. "
+        assertSentTo(OWNER, "03:16:01 loud Alarm | Host " + host + " has been missing since 03:14. "
                 + "That leaves 1 sensor unwatched: freezer-" + host);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {8, 11, 70})
-    void aThawThatEndedDuringTheOutageIsTold(int minutes) {
+    void thawThatEndedDuringAnOutageIsReportedAfterwards(int minutes) {
         dropWifiOfC();
         reads("c", -5);
         g.run(5 * MINUTE);
@@ -119,7 +119,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void badWifiRingsOnlyEveryTenMinutesAndSparesTheQuota() {
+    void flakyWifiSendsSixLoudAlarmsInAnHourAndDoesNotExhaustTheQuota() {
         long loudInFirstHour = 0;
         for (int drop = 0; drop < 144; drop++) {
             dropWifiOfC();
@@ -136,7 +136,7 @@ class NetworkOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aHostThatStaysAwayRingsOnceAlthoughTwoHaveMissedIt(boolean doesItDie) {
+    void hostReportedMissingByTwoIsolatedHostsCausesOneAlarmAndOneAllClear(boolean doesItDie) {
         g.offline.addAll(List.of("b", "c"));
         HOSTS.forEach(host -> g.logbooks.view(host));
         g.run(3 * MINUTE);
@@ -155,7 +155,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aHostThatWasOffAndHasNoClockDidNotKeepMeasuring() {
+    void downtimeOfAHostWhoseClockStoppedIsNotLabelledANetworkOutage() {
         g.kill("c");
         g.run(20 * MINUTE);
         g.clockErrors.put("c", -20 * MINUTE);
@@ -168,7 +168,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void theReportOfTheLastOutageDoesNotExcuseADeath() {
+    void hostFailureRightAfterANetworkOutageIsNotAttributedToThatOutage() {
         switchRouterOff();
         g.run(3 * MINUTE);
         heal(0, "abc");
@@ -181,7 +181,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void theTimesOfAnOutageAreThoseOfTheWatchersOwnClock() {
+    void reportedOutageTimesIgnoreTheWrongClockOfTheIsolatedHost() {
         g.clockErrors.put("c", -5 * MINUTE);
         dropWifiOfC();
         g.run(5 * MINUTE);
@@ -191,7 +191,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aCheckThatAlwaysFailsDoesNotHoldADeathBackForEver() {
+    void missingHostIsReportedEvenIfTheChannelCheckAlwaysFails() {
         g.failsChecks = true;
         g.offline.add("c");
         g.kill("a", "b");
@@ -202,7 +202,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aHostThatReallyWasOffIsNoOutage() {
+    void hostThatWasOffIsReportedAsAPastAlarmAndNotAsANetworkOutage() {
         g.offline.addAll(HOSTS);
         g.kill("c");
         g.run(5 * MINUTE);
@@ -215,7 +215,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aHostThatLostItsPowerWhileCutOffDidNotKeepMeasuring() {
+    void isolatedHostThatLostPowerGetsAnAllClearAndDoesNotReportTheLeaderMissing() {
         dropWifiOfC();
         g.run(3 * MINUTE);
         g.freeze("c");
@@ -230,7 +230,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aHostBelowItsQuorumHasNotRecorded() {
+    void absenceOfAHostWithoutAQuorumIsNotLabelledANetworkOutage() {
         dropWifiOfC();
         g.belowQuorum("c");
         g.run(5 * MINUTE);
@@ -240,7 +240,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aLoneHostThatReachesAChannelRingsAtOnce() {
+    void lastRunningHostSendsMissingHostAlarmsWithoutExtraDelay() {
         g.kill("a", "b");
         g.run(3 * MINUTE);
         assertEquals(List.of("03:12:01 loud 2 alarms"), phones.texts(OWNER).stream().map(text -> text.split(" \\| ")[0]).toList());
@@ -248,7 +248,7 @@ class NetworkOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 9})
-    void aLoneHostWaitsHalfAMinuteAtMostForOthersThatAreDead(int seconds) {
+    void lastRunningHostReportsAFailedHostWithinThirtySecondsOfGoingOnline(int seconds) {
         g.offline.add("c");
         g.kill("a", "b");
         g.run(10 * MINUTE + seconds * SECOND);
@@ -260,7 +260,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aThawOnTheLoneHostGoesFirst() {
+    void isolatedHostBackOnlineSendsItsThawAlarmBeforeAnyMissingHostAlarm() {
         dropWifiOfC();
         g.run(5 * MINUTE);
         reads("c", -5);
@@ -268,11 +268,11 @@ class NetworkOutageTest extends OutageScenario {
         phones.read(OWNER);
         g.offline.clear();
         g.run(10 * SECOND);
-        reads(OWNER, "03:16:01 loud Alarm | freezer-c is at -5 °C, above -15 °C since 03:15");
+        assertSentTo(OWNER, "03:16:01 loud Alarm | freezer-c is at -5 °C, above -15 °C since 03:15");
     }
 
     @Test
-    void theSilenceOfTheOtherSidesSensorsIsPartOfTheOutage() throws RuleException {
+    void sensorsThatOnlySeemSilentAcrossAPartitionCauseJustTheOutageMessage() throws RuleException {
         g.add("freezer* silent for 1m");
         switchRouterOff();
         g.run(5 * MINUTE);
@@ -282,7 +282,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aProbeThatDiedDuringTheOutageRings() throws RuleException {
+    void probeThatFailedDuringAnOutageRaisesASilenceAlarm() throws RuleException {
         g.add("freezer* silent for 1m");
         switchRouterOff();
         g.run(MINUTE);
@@ -320,7 +320,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aReminderWaitsForTheMeetingAlthoughTheChannelAnswers() {
+    void isolatedHostBackOnlineSendsNoStaleReminderBeforeItRejoins() {
         reads("a", -5);
         g.run(59 * MINUTE);
         dropWifiOfC();
@@ -333,7 +333,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void aPersonWhoComesLaterReadsAnOldValueInThePast() throws RuleException {
+    void phoneAddedLaterGetsAnOldAlarmInThePastTenseButAWebhookDoesNot() throws RuleException {
         reads("a", -5);
         g.run(2 * MINUTE);
         g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));

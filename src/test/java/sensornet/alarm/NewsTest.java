@@ -74,7 +74,7 @@ class NewsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"s* above -15", "s* above -15 for 20m", "s* silent for 12m"})
-    void aReceiverThatIsAwayIsOneAlarmAndOneAllClear(String rule) throws RuleException {
+    void twentySensorsFallingSilentTogetherSendThePhoneOneAlarmAndOneAllClear(String rule) throws RuleException {
         watchReceiver(rule);
         receive(30 * MINUTE, any -> false);
         receive(10 * MINUTE, any -> true);
@@ -83,7 +83,7 @@ class NewsTest {
     }
 
     @Test
-    void itsEscalationIsOneMessageTooAndASensorThatStaysDeadHoldsNoAllClearForLong() throws RuleException {
+    void groupedSilenceEscalatesAsOneMessageAndClearsAlthoughOneSensorStaysSilent() throws RuleException {
         watchReceiver("s* above -15");
         receive(17 * MINUTE, any -> false);
         g.kill("a");
@@ -95,7 +95,7 @@ class NewsTest {
     }
 
     @Test
-    void slowSensorsDoNotHoldUpTheWordOfFastOnes() throws RuleException {
+    void silenceAlarmsOfFastSensorsDoNotWaitForSlowSensors() throws RuleException {
         interval = sensor -> 30 + 15 * (sensor / 2);
         watchReceiver("s* above -15");
         receive(150 * SECOND, any -> false);
@@ -106,7 +106,7 @@ class NewsTest {
     }
 
     @Test
-    void oneDeadSensorWaitsForNobody() throws RuleException {
+    void silenceAlarmOfASingleSensorIsSentWithoutAGroupingDelay() throws RuleException {
         watchReceiver("s* above -15");
         for (int i = 0; i < 200 && got("hook").isEmpty(); i++) {
             receive(TICK, sensor -> sensor != 7);
@@ -116,7 +116,7 @@ class NewsTest {
     }
 
     @Test
-    void withUntilAFreezerThatIsMostlyBadStaysOneAlarmAndIsEscalated() throws RuleException {
+    void hysteresisKeepsAFluctuatingFreezerInOneAlarmThatIsEscalated() throws RuleException {
         g.reports("freezer", -20);
         g.add("freezer above -15 until -17");
         for (int i = 0; i < 10; i++) {
@@ -142,7 +142,7 @@ class NewsTest {
     }
 
     @Test
-    void acknowledgedAlarmsGetOneQuietMessageADayWithTheirPresentValues() throws RuleException {
+    void acknowledgedAlarmsGetOneQuietMessageADayWithTheirCurrentValues() throws RuleException {
         hours(2, -10, -20);
         g.add("f* above -15");
         g.run(2 * SECOND);

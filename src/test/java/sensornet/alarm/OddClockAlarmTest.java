@@ -28,91 +28,91 @@ class OddClockAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 100})
-    void aClockThatStandsStillOrCrawlsRingsAndClearsOnTime(long clockStep) throws RuleException {
+    void sensorWithAStoppedOrVerySlowClockRaisesAndClearsItsAlarmOnTime(long clockStep) throws RuleException {
         watch("freezer* above -15 for 20s");
         send(10, SECOND / 2, clockStep, -20);
         send(39, SECOND / 2, clockStep, -10);
-        heard();
+        assertNothingSent();
         send(2, SECOND / 2, clockStep, -10);
-        heard("raised");
+        assertSentStates("raised");
         send(41, SECOND / 2, clockStep, -20);
-        heard("cleared");
+        assertSentStates("cleared");
     }
 
     @Test
-    void aClockThatIsResetAndThenStandsStillRings() throws RuleException {
+    void sensorWhoseClockResetsAndThenStopsStillRaisesAnAlarm() throws RuleException {
         g.record("c", "freezer2", g.wall("c"), Rule.TEMPERATURE, -20);
         g.add("freezer2 above -15");
         send(4, SECOND, 0, -10);
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void theUsualIntervalOfACrawlingClockIsThatOfItsArrivals() throws RuleException {
+    void silenceLimitOfASensorWithAVerySlowClockFollowsArrivalTimes() throws RuleException {
         watch("freezer* above -15");
         send(6, 5 * MINUTE, 1, -20);
         g.news();
         send(5, 5 * MINUTE, 1, -20);
-        heard();
-        after(10 * MINUTE, "raised");
+        assertNothingSent();
+        assertSentOnlyAfter(10 * MINUTE, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-YEAR, -HOUR, YEAR})
-    void forCountsFromTheArrivalOfTheFirstReadingOfAWrongClock(long error) throws RuleException {
+    void alarmDelayCountsFromArrivalIfTheSensorClockIsWrong(long error) throws RuleException {
         watch("freezer* above -15 for 30s");
         stamp = g.wall("c") + error;
         send(1, 0, 0, -10);
-        after(30 * SECOND, "raised");
+        assertSentOnlyAfter(30 * SECOND, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-YEAR, 0, YEAR})
-    void aSensorWithOneReadingIsSilentAfterItsTime(long error) throws RuleException {
+    void sensorWithOneReadingRaisesItsSilenceAlarmOnTimeWhateverItsClock(long error) throws RuleException {
         stamp = g.wall("c") + error;
         send(1, SECOND, 0, -20);
         g.add("freezer2 silent for 30s");
-        after(29 * SECOND, "raised");
+        assertSentOnlyAfter(29 * SECOND, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-YEAR, 0, YEAR})
-    void oneBadReadingRingsWhenTheRuleIsAdded(long error) throws RuleException {
+    void newRuleRaisesAnAlarmForASingleOutOfRangeReadingWhateverItsTimestamp(long error) throws RuleException {
         stamp = g.wall("c") + error;
         send(1, 20 * SECOND, 0, -10);
         g.add("freezer2 above -15");
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void anOldFileThatEndsBadRaisesNothingUntilTheSensorItselfIsBad() throws RuleException {
+    void replayedOldReadingsOutOfRangeRaiseNoAlarmButALiveReadingDoes() throws RuleException {
         watch("freezer* above -15");
         send(100, 10, 10 * MINUTE, -10);
         g.add("freezer2 above -14");
         g.run(10 * MINUTE);
-        heard();
+        assertNothingSent();
         g.reports("freezer2", -14.5);
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void anOldFileThatIsFedTwiceOrInPartsRaisesNothing() throws RuleException {
+    void oldReadingsReplayedTwiceOrInPartsRaiseNoAlarm() throws RuleException {
         watch("freezer* above -15");
         for (int part = 0; part < 6; part++) {
             stamp -= part % 2 * 50 * SECOND;
             send(50, 1, SECOND, -10);
             g.run(8 * SECOND);
         }
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void aMemberThatCatchesUpOnHoursKeepsTheTimerOfAnOlderRule() throws RuleException {
+    void delayOfAnExistingRuleCountsFromTheTimestampsOfReadingsThatArriveHoursLate() throws RuleException {
         watch("freezer* above -15 for 4h");
         g.add("freezer* silent for 2d");
         g.run(4 * HOUR);
         stamp = BEGIN;
         send(2, 0, HOUR, -10);
-        after(HOUR, "raised");
+        assertSentOnlyAfter(HOUR, "raised");
     }
 }

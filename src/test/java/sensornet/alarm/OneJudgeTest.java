@@ -53,7 +53,7 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void aBacklogInTwoPartsMakesNoThawOfADoor(boolean isExcused, boolean isPresentFirst) throws RuleException {
+    void backlogSplitDuringABriefExcursionRaisesNoLimitAlarm(boolean isExcused, boolean isPresentFirst) throws RuleException {
         long began = awayForHours(isExcused);
         if (isPresentFirst) {
             upload(0, -20);
@@ -66,7 +66,7 @@ class OneJudgeTest extends FreezerScenario {
     }
 
     @Test
-    void ifTheRestNeverComesTheLastValueStandsForTheLimit() throws RuleException {
+    void lastValueOfAnIncompleteBacklogCountsUntilTheSilenceLimit() throws RuleException {
         long began = awayForHours(false);
         upload(0, -20);
         backlog(began, 0, DOOR_SHUTS);
@@ -76,7 +76,7 @@ class OneJudgeTest extends FreezerScenario {
     }
 
     @Test
-    void lateGoodRowsRestartTheTimer() throws RuleException {
+    void lateInRangeReadingRestartsTheAlarmDelay() throws RuleException {
         minutes(10, -20);
         g.add(RULE);
         minutes(1, -5);
@@ -84,13 +84,13 @@ class OneJudgeTest extends FreezerScenario {
         upload(0, -5);
         g.record("c", "freezer", g.wall("c") - 5 * MINUTE, Rule.TEMPERATURE, -20);
         minutes(19, -5);
-        heard();
+        assertNothingSent();
         minutes(1, -5);
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void timeWithoutAValueNeitherCountsNorEndsAnExcursion() throws RuleException {
+    void longSilencePausesTheAlarmDelayWithoutEndingTheExcursion() throws RuleException {
         minutes(10, -20);
         g.add("freezer above -15 for 3h");
         minutes(60, -5);
@@ -123,7 +123,7 @@ class OneJudgeTest extends FreezerScenario {
     }
 
     @Test
-    void afterARestartAnAlarmDoesNotInheritTheWorstOfTheOneBefore() throws RuleException {
+    void alarmDoesNotInheritThePreviousAlarmsWorstValueAfterARestart() throws RuleException {
         minutes(10, -20);
         g.add(RULE);
         minutes(30, 9);
@@ -136,7 +136,7 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void aTrialFindsTheAlarmsThatRang(long seed) throws RuleException {
+    void ruleTrialFindsTheSameAlarmsAsLiveMonitoring(long seed) throws RuleException {
         Random random = new Random(seed);
         minutes(10, -20);
         g.add(RULE);
@@ -158,7 +158,7 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"freezer above 0", "freezer silent for 2m"})
-    void aThawInABacklogIsToldThoughItsRowsAreFurtherApartThanTheSilenceLimit(String shortLimit) throws RuleException {
+    void thawInABacklogIsReportedAlthoughItsReadingIntervalExceedsTheSilenceLimit(String shortLimit) throws RuleException {
         watch(RULE);
         g.add(shortLimit);
         g.run(HOUR);
@@ -179,13 +179,13 @@ class OneJudgeTest extends FreezerScenario {
         watch(RULE);
         g.reports("freezer", -5);
         g.run(30 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
         g.reports("freezer", -20);
         g.stops("freezer");
         g.run(15 * MINUTE);
-        heard();
+        assertNothingSent();
         g.reports("freezer", -20);
         g.run(2 * SECOND);
-        heard("cleared");
+        assertSentStates("cleared");
     }
 }

@@ -36,7 +36,7 @@ class OnlookerAlarmTest {
     @ParameterizedTest
     @CsvSource({"freezer above -15, pi, laptop", "freezer above -15, laptop, pi", "freezer silent for 1m, pi, laptop",
         "freezer silent for 1m, laptop, pi", "host pi missing for 30s, laptop, pi"})
-    void tripsToAnotherNetworkSendNothing(String rule, String leader, String other) throws RuleException {
+    void retiredLaptopThatLeavesAndRejoinsTheNetworkCausesNoMessage(String rule, String leader, String other) throws RuleException {
         start(rule, List.of());
         for (long trip : new long[] {3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * MINUTE, 3 * HOUR}) {
             g.cut(List.of("pi"), List.of("laptop"));
@@ -49,7 +49,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void hostsMayComeBackOneByOneAndOneThatStaysAwayIsMissed() throws RuleException {
+    void returningLaptopAllowsHostsTimeToReconnectAndThenReportsTheMissingOne() throws RuleException {
         g.start("slow", "dead");
         start("freezer above -15", List.of());
         g.cut(List.of("pi", "slow", "dead"), List.of("laptop"));
@@ -63,7 +63,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void wakingOnAnotherNetworkIsNoPowerCut() throws RuleException {
+    void laptopRestartOnAnotherNetworkIsNotReportedAsAPowerFailure() throws RuleException {
         start("freezer above -15", List.of());
         g.cut(List.of("pi"), List.of("laptop"));
         g.run(HOUR);
@@ -75,7 +75,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void aPowerCutThatTheLaptopSurvivesIsToldAfterwards() throws RuleException {
+    void powerFailureThatOnlyTheRetiredLaptopSurvivesIsReportedAfterwards() throws RuleException {
         start("freezer above -15", List.of());
         g.kill("pi");
         g.run(HOUR);
@@ -86,7 +86,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void withAChannelTheLaptopTellsOfADeadHost() throws RuleException {
+    void retiredLaptopWithAChannelReportsAFailedHost() throws RuleException {
         start("freezer above -15", channels);
         g.kill("pi");
         g.run(3 * MINUTE);
@@ -94,7 +94,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void itsOwnSensorsStayWatched() throws RuleException {
+    void disconnectedLaptopRaisesSilenceAlarmsOnlyForItsOwnSensors() throws RuleException {
         start("* silent for 1m", List.of());
         g.reports("laptop", "box", Rule.TEMPERATURE, 4);
         g.cut(List.of("pi"), List.of("laptop"));
@@ -106,7 +106,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void withAChannelTheAlarmOfATripSaysWhoSawIt() throws RuleException {
+    void missingHostAlarmFromARetiredLaptopNotesThatTheLaptopMayBeAway() throws RuleException {
         start("freezer above -15", channels);
         g.cut(List.of("pi"), List.of("laptop"));
         g.run(3 * MINUTE);
@@ -114,7 +114,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void aLaptopThatKnowsNoOtherHostIsNotAway() throws RuleException {
+    void retiredLaptopThatIsTheOnlyKnownHostDoesNotCountAsAway() throws RuleException {
         g.channels = List.of();
         g.start("laptop");
         g.ask((desk, now) -> desk.retire("laptop", false, now));

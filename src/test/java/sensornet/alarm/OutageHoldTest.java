@@ -80,7 +80,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aRebootDuringTheHoldDoesNotTurnItIntoAnOutage() {
+    void secondRebootWhileAwaitingTheOtherHostReportsNoFalseOutage() {
         g.kill("a");
         g.run(HOUR);
         bootWithoutNetwork();
@@ -109,7 +109,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aHostThatNeverReturnsIsNamedAfterFiveMinutes() {
+    void outageIsReportedAfterFiveMinutesAndNamesTheHostThatDidNotReturn() {
         cutPower(HOUR);
         g.start("a");
         g.run(5 * MINUTE - SECOND);
@@ -122,7 +122,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void theMessageWaitsForTheSensorsOfAHostThatReturnsLate() throws RuleException {
+    void outageAllClearWaitsForTheSensorsOfAHostThatReturnsLate() throws RuleException {
         g.reports("b", "room", Rule.TEMPERATURE, 21);
         g.add("room above 30");
         g.stops("room");
@@ -137,7 +137,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void theSavedOutageOfAHostThatFailsForGoodExpires() {
+    void pendingOutageReportOfAPermanentlyFailedHostExpires() {
         g.start("c");
         g.freeze("c");
         cutPower(HOUR);
@@ -152,7 +152,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aRetiredHostIsNotAwaited() throws RuleException {
+    void outageReportDoesNotWaitForARetiredHost() throws RuleException {
         g.ask((desk, now) -> desk.retire("b", false, now));
         cutPower(HOUR);
         g.start("a");
@@ -161,7 +161,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aHostThatRanLongerShortensTheOutage() {
+    void reportedOutageBeginsWhenTheLastHostStopped() {
         g.reports("b", "room", Rule.TEMPERATURE, 21);
         g.kill("a");
         g.stops("freezer");
@@ -176,7 +176,7 @@ class OutageHoldTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aSecondPowerCutDuringTheHoldHidesNeitherOutage(boolean doesOtherHostReturn) {
+    void secondPowerFailureWhileTheFirstReportIsPendingReportsBothOutages(boolean doesOtherHostReturn) {
         cutPower(HOUR);
         g.start("a");
         g.run(MINUTE);
@@ -208,7 +208,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aQuickRebootOfTheOtherHostDoesNotConfirmASavedOutage() {
+    void quickRebootOfTheOtherHostDoesNotConfirmASuspectedOutage() {
         g.reports("b", "room", Rule.TEMPERATURE, 21);
         g.kill("a");
         g.run(HOUR);
@@ -225,7 +225,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aSavedOutageIsNotRepeatedIfTheOtherHostHasReportedIt() {
+    void pendingOutageReportIsDroppedIfTheOtherHostHasAlreadySentOne() {
         g.reports("b", "room", Rule.TEMPERATURE, 21);
         g.kill("a");
         g.run(MINUTE); // The hosts now have different last readings, so their outages get different ids.
@@ -243,7 +243,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void restartsDoNotProlongTheHold() {
+    void repeatedRestartsDoNotDelayTheOutageReportBeyondFiveMinutes() {
         cutPower(HOUR);
         for (int minute = 0; minute < 5; minute++) {
             g.restartAlone("a");
@@ -254,7 +254,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aRestartWithoutAClockDoesNotProlongTheHoldByTheClockError() {
+    void restartWithAClockThatIsBehindStillReportsTheOutageWithinFiveMinutes() {
         cutPower(HOUR);
         g.start("a");
         g.run(MINUTE);
@@ -265,7 +265,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aTenMinuteSensorGetsItsTimeWhileTheMessageIsHeld() throws RuleException {
+    void slowSensorRaisesNoSilenceAlarmWithinItsIntervalAfterAnOutage() throws RuleException {
         for (int i = 0; i < 6; i++) {
             g.record("a", "slow", g.wall("a"), Rule.TEMPERATURE, 4);
             g.run(10 * MINUTE);

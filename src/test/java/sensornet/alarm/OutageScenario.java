@@ -44,8 +44,12 @@ abstract class OutageScenario {
         g.run(MINUTE);
     }
 
-    void reads(String channel, String... messages) {
+    void assertSentTo(String channel, String... messages) {
         assertEquals(List.of(messages), phones.texts(channel));
+    }
+
+    void assertNothingSentTo(String channel) {
+        assertSentTo(channel);
     }
 
     /** Without their times. */

@@ -117,7 +117,7 @@ final class PairJudge {
     }
 
     /** Call it when all delays have passed. */
-    void check(List<Notice> received, Map<String, String> shownRoles, String story) {
+    void assertMessagesAndRoles(List<Notice> received, Map<String, String> shownRoles, String story) {
         ringsThrough.forEach((probe, alarm) -> {
             if (acknowledged.contains(alarm) && anyLives()) {
                 giveUp(probe, "lost");
@@ -136,13 +136,13 @@ final class PairJudge {
         String context = story + messages.stream().map(message -> "\n" + message.text()).toList();
         assertEquals(expected.stream().sorted().toList(), messages.stream().map(PairJudge::kind).sorted().toList(), context);
         assertEquals(roles, shownRoles, context);
-        messages.forEach(message -> checkWords(message, context));
+        messages.forEach(message -> assertWording(message, context));
         isSecondUntold &= received.stream().noneMatch(message -> kind(message).startsWith(THAW));
         expected.clear();
         hasGivenUpWarm = false;
     }
 
-    private void checkWords(Notice message, String context) {
+    private void assertWording(Notice message, String context) {
         String text = message.text();
         long counting = roles.values().stream().filter(List.of("living", "silent")::contains).count();
         if (kind(message).equals("thaw: ring")) {

@@ -42,7 +42,7 @@ class PairMessagesTest {
         g.ask((desk, now) -> desk.acknowledge(subject, "", now));
     }
 
-    private void reads(String channel, String... patterns) {
+    private void assertMessagesMatch(String channel, String... patterns) {
         List<String> texts = phones.texts(channel);
         assertEquals(patterns.length, texts.size(), texts::toString);
         for (int i = 0; i < patterns.length; i++) {
@@ -51,41 +51,42 @@ class PairMessagesTest {
     }
 
     @Test
-    void aDeputyWhoHasAcknowledgedHearsAtOnceOfTheOtherProbe() throws RuleException {
+    void secondProbeWarmingAfterAnAcknowledgedEscalationSkipsTheEscalationDelay() throws RuleException {
         stays("p1", -14, 40);
-        reads(DEPUTY, "03:36.* loud Alarm . freezer .p1. was at -14 °C at 03:06, above -15 °C since 03:01; its probe p2 was at -21 °C");
+        assertMessagesMatch(DEPUTY,
+                "03:36.* loud Alarm . freezer .p1. was at -14 °C at 03:06, above -15 °C since 03:01; its probe p2 was at -21 °C");
         acknowledge("freezer");
         phones.read(WEBHOOK);
         stays("p2", -2, 7);
-        reads(DEPUTY, "03:46.* loud Alarm . freezer .p2. is at -2 °C.*");
+        assertMessagesMatch(DEPUTY, "03:46.* loud Alarm . freezer .p2. is at -2 °C.*");
         assertEquals(List.of("p1", "p2"), phones.read(WEBHOOK).stream().map(message -> message.notices().get(0).sensor()).toList());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"p1", "p2"})
-    void aWorseAlarmPassesTheAllClearThatWaitsForTheQuota(String probe) {
+    void worseAlarmIsSentAtOnceWhileALowQuotaDelaysThePreviousAllClear(String probe) {
         g.quotaLeft = 0.4;
         stays("p1", -14, 10);
         stays("p1", -20, 15);
-        reads(OWNER, ".* loud Alarm .*-14 °C.*");
+        assertMessagesMatch(OWNER, ".* loud Alarm .*-14 °C.*");
         stays(probe, -2, 6);
-        reads(OWNER, "03:31:0. loud Alarm . freezer ." + probe + ". is at -2 °C.*");
+        assertMessagesMatch(OWNER, "03:31:0. loud Alarm . freezer ." + probe + ". is at -2 °C.*");
         g.run(HOUR + 10 * MINUTE);
-        reads(OWNER, ".* loud Alarm continues .*-2 °C.*");
+        assertMessagesMatch(OWNER, ".* loud Alarm continues .*-2 °C.*");
     }
 
     @Test
-    void anAlarmThatIsNoWorseStillSparesTheQuota() {
+    void similarAlarmOfTheOtherProbeIsNotSentWhileTheQuotaIsLow() {
         g.quotaLeft = 0.4;
         stays("p1", -14, 10);
         stays("p1", -20, 15);
         phones.read(OWNER);
         stays("p2", -13, 20);
-        reads(OWNER);
+        assertMessagesMatch(OWNER);
     }
 
     @Test
-    void aDeputyGetsNoHeldAllClearWhileTheNextAlarmIsOpen() throws RuleException {
+    void escalationContactGetsNoDelayedAllClearWhileTheNextAlarmIsOpen() throws RuleException {
         g.quotaLeft = 0.4;
         stays("p1", -14, 40);
         stays("p1", -20, 15);
@@ -93,24 +94,24 @@ class PairMessagesTest {
         acknowledge("freezer");
         phones.read(DEPUTY);
         g.run(2 * HOUR);
-        reads(DEPUTY);
+        assertMessagesMatch(DEPUTY);
         stays("p2", -20, 6);
-        reads(DEPUTY, ".*All clear.*");
+        assertMessagesMatch(DEPUTY, ".*All clear.*");
     }
 
     @Test
-    void aMilderProbeThatFollowsRingsOnceAndWithTheWorstValue() throws RuleException {
+    void milderExcursionOfTheSecondProbeRaisesOneAlarmWithTheWorstValue() throws RuleException {
         stays("p1", -2, 10);
         acknowledge("freezer");
         phones.read(OWNER);
         phones.read(WEBHOOK);
         stays("p2", -13, 30);
-        reads(OWNER, ".* loud Alarm . freezer .p1. is at -2 °C, above -15 °C since 03:01; its probe p2 is at -13 °C");
+        assertMessagesMatch(OWNER, ".* loud Alarm . freezer .p1. is at -2 °C, above -15 °C since 03:01; its probe p2 is at -13 °C");
         assertEquals(2, phones.read(WEBHOOK).size(), "the end of the old alarm, and the new one");
     }
 
     @Test
-    void twoProbesThatGetWorseTogetherRingOnceAndWithTheWorstValue() {
+    void twoProbesThatWorsenTogetherRaiseOneAlarmWithTheWorstValue() {
         stays("p1", -14, 0);
         stays("p2", -14, 10);
         phones.read(WEBHOOK);
@@ -119,12 +120,12 @@ class PairMessagesTest {
         g.record("c", "p2", g.wall("c") + 1, Rule.TEMPERATURE, 5);
         stays("p2", 5, 0);
         stays("p1", -8, 2);
-        reads(WEBHOOK, ".*a new alarm follows", ".*It got worse: freezer .p2. is at 5 °C.*");
+        assertMessagesMatch(WEBHOOK, ".*a new alarm follows", ".*It got worse: freezer .p2. is at 5 °C.*");
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {-20, -12})
-    void aProbeThatWasGivenUpWithItsHostIsExpectedWhenThatReturns(double lastValue) throws RuleException {
+    void lostProbeRaisesASilenceAlarmIfItsHostReturnsWithoutIt(double lastValue) throws RuleException {
         stays("p1", lastValue, 10);
         g.kill("b");
         g.stops("p1");
@@ -134,7 +135,8 @@ class PairMessagesTest {
         phones.read(OWNER);
         g.start("b");
         g.run(20 * MINUTE);
-        reads(OWNER, ".* Alarm ended, not resolved . Host b is back after .*; but freezer .p1. has given no value since 03:11",
+        assertMessagesMatch(OWNER,
+                ".* Alarm ended, not resolved . Host b is back after .*; but freezer .p1. has given no value since 03:11",
                 ".* loud Alarm . freezer .p1. has been silent since 03:11.*The other probe still watches");
 
         acknowledge("freezer");
@@ -144,11 +146,11 @@ class PairMessagesTest {
         g.run(5 * MINUTE);
         g.start("b");
         g.run(20 * MINUTE);
-        reads(OWNER, ".*Host b has been missing since [0-9:]*", ".* All clear . Host b is back after 5 min");
+        assertMessagesMatch(OWNER, ".*Host b has been missing since [0-9:]*", ".* All clear . Host b is back after 5 min");
     }
 
     @Test
-    void theOldWarmValueOfAReturningProbeRingsNobody() throws RuleException {
+    void staleWarmValueOfAReturningProbeRaisesNoAlarm() throws RuleException {
         stays("p1", -12, 10);
         g.kill("b");
         g.run(5 * MINUTE);
@@ -159,6 +161,6 @@ class PairMessagesTest {
         g.start("b");
         g.run(MINUTE / 10);
         stays("p1", -20, 20);
-        reads(OWNER, ".* All clear . Host b is back after [^;]*");
+        assertMessagesMatch(OWNER, ".* All clear . Host b is back after [^;]*");
     }
 }

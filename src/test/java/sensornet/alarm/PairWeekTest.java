@@ -43,7 +43,7 @@ class PairWeekTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aPairKeepsItsSixRules(long seed) throws RuleException {
+    void messagesAndRolesOfAProbePairMatchTheModelThroughARandomWeek(long seed) throws RuleException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         g.names = names;
         g.start("a", "b", "c");
@@ -58,7 +58,7 @@ class PairWeekTest {
             g.run(20 * MINUTE);
             // With so many deaths, a probe learns a long silence limit.
             g.run(Collections.max(g.board("a").silenceLimits().values()));
-            check(seed);
+            assertMatchesModel(seed);
             if (random.nextInt(3) == 0) {
                 loseNetwork(seed);
             }
@@ -69,13 +69,13 @@ class PairWeekTest {
         }
     }
 
-    private void check(long seed) {
+    private void assertMatchesModel(long seed) {
         Map<String, String> roles = new TreeMap<>();
         g.member("a").watcher.roles(g.member("a").now()).forEach((id, role) -> roles.put(id, role.word()));
         String context = "seed " + seed + "\n" + String.join("\n", story.subList(Math.max(0, story.size() - 12), story.size()));
         List<Notice> ofWebhook = phones.read(Phones.WEBHOOK).stream().flatMap(message -> message.notices().stream()).toList();
-        judge.check(ofWebhook, roles, context);
-        phoneJudge.check(judge.thawBegan(), g.quotaLeft < 1 || !judge.anyLives(), running(), context);
+        judge.assertMessagesAndRoles(ofWebhook, roles, context);
+        phoneJudge.assertPhonesUpToDate(judge.thawBegan(), g.quotaLeft < 1 || !judge.anyLives(), running(), context);
     }
 
     /** One host or all of them reach neither the others nor a channel. Meanwhile a living probe may get warm or cold. */
@@ -102,7 +102,7 @@ class PairWeekTest {
         g.run(HOUR + 20 * MINUTE);
         judge.sidesHaveMet(g.board("a").alarms());
         phones.read(Phones.WEBHOOK);
-        check(seed);
+        assertMatchesModel(seed);
     }
 
     private List<String> running() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ParsedRulesTest extends FreezerScenario {
     @Test
-    void theRulesAreParsedAnewOnlyAfterAChange() throws RuleException {
+    void parsedRulesAreCachedUntilTheRulesChange() throws RuleException {
         ParsedRules parsed = new ParsedRules(g.member("a").watcher.logbook);
         assertEquals(List.of(), parsed.get());
         watch("freezer above -15");

@@ -31,22 +31,22 @@ class PastTenseTest {
         g.reports(probes[0], -9);
     }
 
-    private void reads(String channel, String part) {
+    private void assertMessagesContain(String channel, String part) {
         String read = String.join("\n", phones.texts(channel));
         assertTrue(read.contains(part), read);
     }
 
     @Test
-    void theTimeBelongsToTheProbeThatFailedWarm() throws RuleException {
+    void reminderShowsTheTimeOfTheLastReadingOfAProbeThatFailedWarm() throws RuleException {
         thaw("freezer", "p1", "p2");
         g.run(10 * MINUTE);
         g.stops("p1");
         g.run(HOUR);
-        reads(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 is at -20 °C");
+        assertMessagesContain(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 is at -20 °C");
     }
 
     @Test
-    void aReminderThatHasWaitedPutsTheOtherProbeInThePastToo() throws RuleException {
+    void delayedReminderUsesThePastTenseForBothProbes() throws RuleException {
         thaw("freezer", "p1", "p2");
         g.run(10 * MINUTE);
         g.stops("p1");
@@ -54,23 +54,23 @@ class PastTenseTest {
         g.run(HOUR + 10 * MINUTE);
         g.unreachable.clear();
         g.run(10 * MINUTE);
-        reads(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 was at -20 °C");
+        assertMessagesContain(OWNER, "Reminder: freezer (p1) was at -9 °C at 03:11, above -15 °C since 03:01; its probe p2 was at -20 °C");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Milk is at home", "Lab is at 4, left", "On for most of the time"})
-    void anEscalationAndAReminderKeepTheName(String name) throws RuleException {
+    void pastTenseInEscalationsAndRemindersDoesNotAlterTheSensorName(String name) throws RuleException {
         thaw(name, "p1");
         g.run(40 * MINUTE);
-        reads(DEPUTY, name + " was at -9 °C at 03:06, above -15 °C since 03:01");
+        assertMessagesContain(DEPUTY, name + " was at -9 °C at 03:06, above -15 °C since 03:01");
         g.reports("p1", -16);
         g.kill("a");
         g.run(30 * MINUTE);
-        reads(OWNER, name + " was at -9 °C, above -15 °C since 03:01; now it is at -16 °C");
+        assertMessagesContain(OWNER, name + " was at -9 °C, above -15 °C since 03:01; now it is at -16 °C");
     }
 
     @Test
-    void aPastAlarmKeepsTheName() throws RuleException {
+    void pastTenseInAnAlarmDeliveredAfterItsEndDoesNotAlterTheSensorName() throws RuleException {
         thaw("Lab is at 4", "p1");
         g.unreachable.add(OWNER);
         g.run(10 * MINUTE);
@@ -78,7 +78,8 @@ class PastTenseTest {
         g.run(HOUR);
         g.unreachable.clear();
         g.run(10 * MINUTE);
-        reads(OWNER, "Lab is at 4 was at -9 °C at 03:06, above -15 °C since 03:01. Then: Lab is at 4 was back at -20 °C at 03:1");
+        assertMessagesContain(OWNER,
+                "Lab is at 4 was at -9 °C at 03:06, above -15 °C since 03:01. Then: Lab is at 4 was back at -20 °C at 03:1");
     }
 
     @ParameterizedTest
@@ -87,7 +88,7 @@ class PastTenseTest {
         "f is back at 4 °C after 1 h | f was back at 4 °C at 03:06 after 1 h",
         "f was at 9 °C, above 8 °C; now it is at 7 °C | f was at 9 °C, above 8 °C; it was at 7 °C at 03:06",
         "f was at 9 °C, above 8 °C; its probe p2 is at 4 °C | f was at 9 °C at 03:06, above 8 °C; its probe p2 is at 4 °C"})
-    void theTextOfAnOlderHostIsParsed(String text, String dated) {
+    void messageTextFromAnOlderReleaseIsConvertedToThePastTense(String text, String dated) {
         assertEquals(dated, Wording.parse(text, 1).dated("03:06").text());
     }
 }

@@ -28,14 +28,14 @@ class PatternSplitTest {
     }
 
     @Test
-    void aStricterLimitOnlyAddsARule() {
+    void stricterLimitForOneSensorAddsARuleAndKeepsThePatternRule() {
         assertEquals("Freezer 1 has this limit already.", change("outside -30..-15"));
         change("outside -30..-18");
         assertEquals(List.of(PATTERN, "Vaccines outside -30..-15", "\"Freezer 1\" outside -30..-18"), lab.rules());
     }
 
     @Test
-    void aLimitThatWasOnlyConvertedToFahrenheitIsNoWider() {
+    void sameLimitGivenInFahrenheitDoesNotSplitThePatternRule() {
         lab.edit("1", "Freezer* outside -30.1..-15.3");
         lab.alarm((desk, now) -> desk.putForOne("1", "Freezer* outside -22.18..0", "lab1", TemperatureScale.F, now));
         lab.alarm((desk, now) -> desk.putForOne("1", "Freezer* outside -10..4.46", "lab2", TemperatureScale.F, now));
@@ -44,7 +44,7 @@ class PatternSplitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outside -30..-10", "outside -30..-18 for 1h", "below -25", "outside -30..-18 during 12:00-13:00 UTC"})
-    void aWiderLimitGivesEachSensorItsOwnRule(String condition) {
+    void widerLimitForOneSensorSplitsThePatternAndKeepsTheOtherSensorsLimits(String condition) {
         assertThat(change(condition)).contains("later will not get this limit");
         lab.name("Freezer 2", "Seeds");
         List.of("lab1", "lab2", "lab2-2").forEach(probe -> lab.reads(probe, -12));
@@ -57,7 +57,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void anOpenAlarmOfAnotherSensorPreventsOnlyTheSplit() {
+    void openAlarmOfAnotherSensorBlocksAPatternSplitButNotAStricterLimit() {
         lab.reads("lab1", 0);
         lab.reads("lab2", 0);
         lab.raised();
@@ -69,7 +69,7 @@ class PatternSplitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outside -30..-10", "outside -30..-15 for 1h", "temperature_c above -10"})
-    void anOwnAlarmThatStillHoldsKeepsItsIdAndAcknowledgement(String condition) {
+    void alarmThatStillAppliesAfterASplitKeepsItsIdAndAcknowledgement(String condition) {
         String id = raiseAndAcknowledge();
         change(condition);
         lab.group.kill("lab1");
@@ -82,7 +82,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void theAlarmOfAPairSurvivesAChangeThroughItsOtherProbe() {
+    void alarmOfAPairSurvivesALimitChangeAddressedToItsOtherProbe() {
         lab.name("lab1-3", "Freezer 1");
         lab.raised();
         String id = raiseAndAcknowledge();
@@ -93,7 +93,7 @@ class PatternSplitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outside -30..5", "probe_c outside -30..-15"})
-    void anOwnFalseAlarmEndsAndTheOtherSensorsStayMonitored(String condition) {
+    void splitEndsAnAlarmThatNoLongerAppliesAndKeepsOtherSensorsMonitored(String condition) {
         raiseAndAcknowledge();
         lab.group.record("lab1", "lab1", lab.group.wall("lab1"), "probe_c", CommandLab.COLD);
         change(condition);
@@ -104,7 +104,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void aCrashAfterAnyEditLeavesTheOtherSensorsMonitored() {
+    void partlyWrittenSplitLeavesTheOtherSensorsMonitored() {
         for (int written = 1; written <= 3; written++) {
             CommandLab crashed = new CommandLab();
             int count = written;
@@ -116,7 +116,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void aChangeThatArrivesInTheMiddleOfAStepKeepsTheAlarm() throws RuleException {
+    void splitThatArrivesDuringRuleEvaluationKeepsTheOpenAlarm() throws RuleException {
         AlarmGroup group = new AlarmGroup();
         List<Edit> arriving = new ArrayList<>();
         group.names = new SensorNames() {
@@ -143,7 +143,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void aRuleThatTheSensorHasAlreadyIsKept() {
+    void splitDoesNotDuplicateARuleThatTheSensorAlreadyHas() {
         lab.add("Freezer 1 outside -30..-10");
         assertThat(change("outside -30..-10")).contains("later will not get this limit");
         assertEquals(List.of("Vaccines outside -30..-15", "Freezer 1 outside -30..-10", "\"Freezer 2\" outside -30..-15",
@@ -151,7 +151,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void thePatternCanBeAddedAgain() {
+    void patternRuleCanBeAddedAgainAfterASplit() {
         change("outside -30..-10");
         lab.add(PATTERN);
         lab.raised();
@@ -173,7 +173,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void theSplitRespectsTheLimitOnRules() {
+    void splitIsRefusedIfItWouldExceedTheMaximumNumberOfRules() {
         List<Edit> fillers = IntStream.range(0, AlarmDesk.MAX_RULES - 3).mapToObj(n -> Edit.put("rule", "x above " + n, Map.of())).toList();
         lab.alarm((desk, now) -> new AlarmDesk.Accepted(fillers, ""));
         assertThat(assertThrows(IllegalArgumentException.class, () -> change("outside -30..-10")).getMessage()).contains("limit of 500");

@@ -35,7 +35,7 @@ final class PhoneJudge {
     }
 
     /** Call it when all delays of the rules have passed. */
-    void check(OptionalLong thawBegan, boolean mayAllClearWait, List<String> running, String story) {
+    void assertPhonesUpToDate(OptionalLong thawBegan, boolean mayAllClearWait, List<String> running, String story) {
         for (String person : List.of(OWNER, DEPUTY)) {
             List<Phones.Message> messages = phones.read(person);
             messages.forEach(message -> read(message, running, story));

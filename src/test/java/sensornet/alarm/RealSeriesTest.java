@@ -36,7 +36,7 @@ class RealSeriesTest {
     /** @param most a quarter of the needless silence alarms of release 0.4.0 */
     @ParameterizedTest
     @CsvSource({"flat, * outside 10..30 for 20m, 84", "tower, tower below 0 for 20m, 0"})
-    void allThatMattersIsToldAndLittleElse(String name, String text, int most) throws IOException, RuleException {
+    void realSeriesRaiseEveryDueAlarmAndFewNeedlessSilenceAlarms(String name, String text, int most) throws IOException, RuleException {
         List<Row> rows = read(RealSeries.file(name + ".csv.gz"));
         replay(rows, text);
         Rule rule = RuleParser.parse(text);
@@ -45,7 +45,7 @@ class RealSeriesTest {
             List<Notice> raised = g.received.stream()
                     .filter(notice -> notice.state() == Notice.State.RAISED && notice.sensor().equals(own.get(0).sensor())).toList();
             needless += checkSilences(own, raised.stream().filter(notice -> !notice.rule().equals(text)).map(Notice::since).toList());
-            checkExcursions(own, rule);
+            assertExcursionsReported(own, rule);
         }
         System.out.println(name + ": " + needless + " needless silence alarms");
         assertTrue(needless <= most, needless + " needless silence alarms");
@@ -96,7 +96,7 @@ class RealSeriesTest {
         return needless;
     }
 
-    private void checkExcursions(List<Row> own, Rule rule) {
+    private void assertExcursionsReported(List<Row> own, Rule rule) {
         List<AlarmRecords.PastAlarm> alarms = AlarmRecords.history(g.member("a").logbook,
                 alarm -> alarm.source().rule().equals(rule.text()) && alarm.source().sensor().equals(own.get(0).sensor()), 1000);
         List<Row> run = new ArrayList<>();

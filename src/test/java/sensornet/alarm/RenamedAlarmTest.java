@@ -28,7 +28,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void aRowThatCameBeforeTheNoteOnItsColumnIsReadAgain() throws RuleException {
+    void readingThatArrivedBeforeItsFieldMappingIsEvaluatedAgain() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("c", "other", "freezer_temp", -20);
         g.add("* freezer_temp above -15");
@@ -42,7 +42,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void anIdThatLeavesASensorTakesItsValuesAlong() throws RuleException {
+    void removingAProbeFromASensorEndsItsAlarmAndRestoresTheOldProbesValue() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("old", -20);
         names.give("old", "Freezer");
@@ -64,7 +64,7 @@ class RenamedAlarmTest {
 
     @Test
     @Tag("long")
-    void anAlarmThatComesBackWithItsNameHasAnotherKey() throws RuleException {
+    void alarmRaisedAgainAfterRenamingBackGetsANewMessageKey() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("p1", 9);
         names.give("p1", "A1");
@@ -78,7 +78,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void anAlarmThatWouldBeEndedAtOnceIsNotRaised() throws RuleException {
+    void probeWhoseIdEqualsAMonitoredSensorsNameRaisesNoAlarmUnderThatRule() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("p1", 1);
         names.give("p1", "fridge");
@@ -90,17 +90,17 @@ class RenamedAlarmTest {
 
     @Test
     @Tag("long")
-    void whateverIsRenamedMessagesStayFewAndEndInThePresentState() throws RuleException {
+    void randomRenamesSendFewMessagesAndTheLastOnesMatchTheCurrentState() throws RuleException {
         for (long seed = 1; seed <= 60; seed++) {
             try {
-                renameAtRandom(new Random(seed));
+                assertConsistentAfterRandomRenames(new Random(seed));
             } catch (AssertionError e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
         }
     }
 
-    private static void renameAtRandom(Random random) throws RuleException {
+    private static void assertConsistentAfterRandomRenames(Random random) throws RuleException {
         GivenNames names = new GivenNames();
         AlarmGroup g = group(names);
         IDS.forEach(id -> g.reports(id, 1));

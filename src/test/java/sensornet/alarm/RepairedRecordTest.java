@@ -31,21 +31,21 @@ class RepairedRecordTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theTimerGoesOnOnceTheFileIsRebuilt(boolean newestRowsAreSound) throws RuleException {
+    void alarmDelayKeepsItsStartTimeOnceADamagedFileIsRebuilt(boolean newestRowsAreSound) throws RuleException {
         MemoryReadings record = restartAfterTenWarmMinutes(newestRowsAreSound);
         record.unreadable = null;
         record.hasDamagedSpans = false;
         g.run(5 * SECOND);
         assertEquals(List.of(), g.board("a").troubles());
-        after(9 * MINUTE - 5 * SECOND, "raised");
+        assertSentOnlyAfter(9 * MINUTE - 5 * SECOND, "raised");
     }
 
     @ParameterizedTest
     @Tag("long")
     @ValueSource(booleans = {false, true})
-    void damageThatStaysRestartsTheTimerOnlyOnce(boolean newestRowsAreSound) throws RuleException {
+    void alarmIsStillRaisedIfTheHistoryFileStaysDamaged(boolean newestRowsAreSound) throws RuleException {
         restartAfterTenWarmMinutes(newestRowsAreSound);
         g.run(20 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
     }
 }

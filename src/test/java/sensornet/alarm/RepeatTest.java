@@ -48,100 +48,104 @@ class RepeatTest {
         g.run(2 * MINUTE);
     }
 
-    private void repeatsWithin(int minutes, String... expected) {
+    private void assertRepeatsWithin(int minutes, String... expected) {
         g.run(minutes * MINUTE);
         assertEquals(List.of(expected), repeats);
     }
 
+    private void assertNoRepeatWithin(int minutes) {
+        assertRepeatsWithin(minutes);
+    }
+
     @Test
-    void eachPhoneGetsOneRepeatWithItsOwnKeyAndProgramsGetNone() throws RuleException {
+    void unacknowledgedAlarmIsRepeatedOnceToEachNtfyPhoneAndToNoOtherChannel() throws RuleException {
         thaw("");
-        repeatsWithin(50, "03:06 owner [f1]");
+        assertRepeatsWithin(50, "03:06 owner [f1]");
         assertEquals("Still open: f1 was at -9 °C at 03:01, above -15 °C since 03:00", repeated.get(0).text());
         assertEquals(1, g.member("a").logbook.all(Notice.KIND).size());
         assertEquals(3, g.received.size());
-        repeatsWithin(80, "03:06 owner [f1]", "04:36 deputy [f1]");
+        assertRepeatsWithin(80, "03:06 owner [f1]", "04:36 deputy [f1]");
         assertTrue(g.received.stream().noneMatch(notice -> notice.key().equals(repeated.get(0).key())));
     }
 
     @Test
-    void itCountsFromWhenTheChannelGotTheAlarm() throws RuleException {
+    void repeatDelayCountsFromWhenTheChannelReceivedTheAlarm() throws RuleException {
         g.unreachable.add("owner");
         thaw("");
         g.unreachable.clear();
-        repeatsWithin(20, "03:07 owner [f1]");
+        assertRepeatsWithin(20, "03:07 owner [f1]");
     }
 
     @Test
-    void aRepeatThatFailsForHalfAnHourIsLeftToTheReminder() throws RuleException {
+    void alarmRepeatThatIsUndeliverableForHalfAnHourIsDropped() throws RuleException {
         thaw("");
         g.unreachable.add("owner");
         g.run(30 * MINUTE);
         g.unreachable.clear();
-        repeatsWithin(25);
+        assertNoRepeatWithin(25);
     }
 
     @Test
-    void alarmsThatAreDueTogetherShareOneMessage() throws RuleException {
+    void repeatsThatAreDueTogetherShareOneMessage() throws RuleException {
         g.reports("f2", -9);
         thaw("");
-        repeatsWithin(20, "03:06 owner [f2, f1]");
+        assertRepeatsWithin(20, "03:06 owner [f2, f1]");
     }
 
     @Test
-    void anAcknowledgementStopsIt() throws RuleException {
+    void acknowledgedAlarmIsNotRepeated() throws RuleException {
         thaw("");
         g.ask((desk, now) -> desk.acknowledge("f1", "", now));
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 
     @Test
-    void theEndOfASnoozeBringsOnlyItsReminder() throws RuleException {
+    void snoozedAlarmIsNotRepeatedWhenTheSnoozeEnds() throws RuleException {
         thaw("");
         g.ask((desk, now) -> desk.snooze("f1", "10m", now));
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 
     @Test
-    void aValueThatHasJustReturnedWithinItsLimitStopsIt() throws RuleException {
+    void alarmIsNotRepeatedIfTheValueHasJustReturnedWithinItsLimit() throws RuleException {
         thaw("");
         g.run(3 * MINUTE + 50 * SECOND);
         g.reports("f1", -16);
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 
     @Test
-    void itKeepsToTheHoursOfItsRule() throws RuleException {
+    void alarmIsNotRepeatedOutsideTheHoursOfItsRule() throws RuleException {
         thaw(" during 02:00-03:06 UTC");
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 
     @Test
-    void aLowQuotaIsLeftToNewAlarms() throws RuleException {
+    void alarmIsNotRepeatedWhileTheMessageQuotaIsLow() throws RuleException {
         thaw("");
         g.quotaLeft = 0.4;
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 
     @Test
-    void itSurvivesAChangeOfHostAndIsNotSentAgainAfterARestart() throws RuleException {
+    void repeatSurvivesAFailoverAndIsNotSentAgainAfterARestart() throws RuleException {
         thaw("");
         g.kill("a");
-        repeatsWithin(10, "03:06 owner [f1]", "03:09 owner [a]");
+        assertRepeatsWithin(10, "03:06 owner [f1]", "03:09 owner [a]");
         g.freeze("b", "c");
         g.start("a", "b", "c");
-        repeatsWithin(10, "03:06 owner [f1]", "03:09 owner [a]");
+        assertRepeatsWithin(10, "03:06 owner [f1]", "03:09 owner [a]");
     }
 
     @Test
-    void anotherHostTakesItOverFromOneThatDoesNotSendIt() throws RuleException {
+    void anotherHostSendsTheRepeatIfTheResponsibleHostHangs() throws RuleException {
         thaw("");
         g.member("a").hung.add(Part.NOTIFY);
-        repeatsWithin(20, "03:07 owner [f1]");
+        assertRepeatsWithin(20, "03:07 owner [f1]");
     }
 
     @Test
-    void aReturningHostWaitsForTheOthersWhoKnowOfTheAcknowledgement() throws RuleException {
+    void reconnectingHostDoesNotRepeatAnAlarmAcknowledgedDuringThePartition() throws RuleException {
         thaw("");
         g.run(3 * MINUTE + 50 * SECOND);
         g.offline.add("c");
@@ -151,6 +155,6 @@ class RepeatTest {
         g.offline.clear();
         g.run(19 * SECOND);
         g.merge("a", "b", "c");
-        repeatsWithin(20);
+        assertNoRepeatWithin(20);
     }
 }

@@ -45,7 +45,7 @@ class RetiredHostTest {
 
     @ParameterizedTest
     @CsvSource({"true, lab1 above -15", "false, lab* above -15", "false, lab2 silent for 1d"})
-    void aChannelOrAMonitoredSensorCausesAdviceUntilTheRetirementIsUndone(boolean hasChannel, String rule) throws RuleException {
+    void runningRetiredHostWithAChannelOrMonitoredSensorGetsAdviceUntilUnretired(boolean hasChannel, String rule) throws RuleException {
         startWithRetiredHost(hasChannel, rule);
         assertEquals(List.of(), adviceOn("lab1"));
         group.start("lab2");

@@ -33,7 +33,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void aPatternDoesNotReviveIt() {
+    void patternRuleIgnoresARetiredProbeWhoseNameIsReused() {
         lab.retire("Freezer 3");
         lab.reads("lab2-2", 21);
         lab.name("lab1-3", "Freezer 3");
@@ -42,7 +42,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void commandsForTheNewFreezerLeaveItRetired() {
+    void commandsForTheReplacementSensorLeaveTheOldProbeRetired() {
         replace();
         lab.name("Vaccines", "Sera");
         lab.edit("2", "Sera above -14");
@@ -54,7 +54,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void aRuleThatTheLastReleaseStoredForTheNewFreezerLeavesItRetired() {
+    void ruleStoredByAnOlderReleaseForTheReplacementLeavesTheOldProbeRetired() {
         replace();
         lab.group.member("lab2").logbook.append("anna", Edit.put("rule", "Vaccines above -15", Map.of("bearer", "lab1-2")));
         lab.group.settle();
@@ -64,7 +64,7 @@ class RetiredProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "rule", "undo"})
-    void aCommandForTheProbeItselfBringsItBack(String how) {
+    void renameRuleOrUndoByProbeIdMakesARetiredProbeMonitoredAgain(String how) {
         replace();
         switch (how) {
             case "name" -> lab.name("lab1-2", "Freezer 1");
@@ -75,7 +75,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void hidingItByItsIdLeavesTheNewFreezerAlone() {
+    void hidingARetiredProbeByIdDoesNotAffectItsReplacement() {
         replace();
         assertEquals("The retired probe lab1-2 is hidden and no longer recorded", lab.care(desk -> desk.hide("lab1-2", true)));
         assertTrue(lab.catalog().isStopped("lab1-2") && !lab.catalog().isStopped("lab1-3"));
@@ -93,7 +93,7 @@ class RetiredProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lab1-2", "lab1-3"})
-    void anUndoBringsBackBothProbesOfAPair(String warm) {
+    void undoingARetirementMonitorsBothProbesOfAPairAgain(String warm) {
         lab.name("lab1-3", "Vaccines");
         lab.retire("Vaccines");
         lab.undoRetire("Vaccines");
@@ -102,7 +102,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void aProbeThatGotARuleStaysInService() {
+    void retiredProbeReactivatedByANewRuleStaysMonitoredAfterLaterEdits() {
         lab.retire("Vaccines");
         lab.add("Vaccines above -15");
         lab.care(desk -> desk.hide("Vaccines", false));
@@ -114,7 +114,7 @@ class RetiredProbeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anUndoGivesTheRuleBackAlthoughItsNameWasReused(boolean otherHasSameRule) {
+    void undoingARetirementRestoresTheRuleAlthoughItsSensorNameWasReused(boolean otherHasSameRule) {
         lab.name("Vaccines", "Sera");
         lab.retire("Sera");
         lab.name("lab1-3", "Vaccines");

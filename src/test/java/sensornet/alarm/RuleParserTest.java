@@ -41,7 +41,7 @@ class RuleParserTest {
         host above 60 | host is above 60 °C.
         host pi* missing | a host that matches pi* is missing for 2 min.
         """)
-    void readsAndSays(String rule, String words) throws RuleException {
+    void validRuleIsParsedAndDescribedInPlainEnglish(String rule, String words) throws RuleException {
         assertEquals("Alarm when " + words, Sentences.describe(RuleParser.parse(rule)));
     }
 
@@ -73,18 +73,18 @@ class RuleParserTest {
         a above 5 and b below 3 | is unexpected
         host a gone | write host a missing
         """)
-    void refusesAndSaysWhatToDo(String rule, String advice) {
+    void invalidRuleIsRefusedWithAHelpfulMessage(String rule, String advice) {
         String message = assertThrows(RuleException.class, () -> RuleParser.parse(rule)).getMessage();
         assertTrue(message.contains(advice), message);
     }
 
     @Test
-    void fahrenheitIsExactAtTheLimit() throws RuleException {
+    void fahrenheitRuleIsEquivalentToTheSameLimitInCelsius() throws RuleException {
         assertTrue(RuleParser.parse("a above 41F").means(RuleParser.parse("\"a\" temperature above 5.0 for 0")));
     }
 
     @Test
-    void hoursFollowTheZoneOverAChangeOfSummerTime() throws RuleException {
+    void ruleHoursFollowLocalTimeAcrossADaylightSavingChange() throws RuleException {
         DailyWindow night = RuleParser.parse("a above 5 during 22:00-06:00 Europe/Berlin").during();
         assertEquals(List.of(false, true, true, false), List.of("24T19:59", "24T20:00", "25T04:59", "25T05:00").stream()
                 .map(time -> night.contains(Instant.parse("2026-10-" + time + ":00Z").toEpochMilli())).toList());
@@ -107,7 +107,7 @@ class RuleParserTest {
 
     @Test
     @Tag("long")
-    void anyWordsAreARuleThatReadsBackOrOneLineOfRefusal() {
+    void randomTextEitherRoundTripsAsARuleOrIsRefusedInOneLine() {
         List<String> words = List.of("a", "\"b c\"", "'", "host", "missing", "above", "below", "outside", "silent", "unchanged", "humidity",
                 "5", "open", "Fri-Mon", "Sat,", "1,5", "ppm",
                 "-1e99", "38F", "2..8", "..", "for", "until", "during", "to", "1m", "0", "00:00-24:00", "UTC", "+99", "\n", "\"\"\"", "*");

@@ -38,7 +38,7 @@ class SensorStatesTest extends FreezerScenario {
     @ParameterizedTest
     @CsvSource({"above -15 for 90m, , 3", "above -15 for 20m, , 3", "above -15 for 90m, silent for 10m during Sat UTC, 3",
         "above -15 for 90m, silent for 10m, 10"})
-    void aSensorIsSilentByItsOwnPaceOrByItsRule(String limit, String silence, long minutes) throws RuleException {
+    void sensorCountsAsSilentAfterThreeIntervalsUnlessASilenceRuleApplies(String limit, String silence, long minutes) throws RuleException {
         g.reports("other", 1);
         everyMinute(5, -20, "freezer");
         g.add("freezer " + limit);
@@ -59,7 +59,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aRunningDelayIsAFindingAndNoMessage() throws RuleException {
+    void excursionWithinTheAlarmDelayIsAFindingButSendsNoMessage() throws RuleException {
         everyMinute(5, -20, "p2");
         names.give("p2", "Freezer 2");
         g.add("p2 above -15 for 20m");
@@ -68,16 +68,16 @@ class SensorStatesTest extends FreezerScenario {
         assertEquals(PresentState.PAST_LIMIT, state("Freezer 2"));
         assertEquals(List.of("past_limit: Freezer 2 is at -4 °C, above -15 °C for 6 min; alarm in 14 min"), troubles());
         assertEquals(0, g.board("a").withinLimits());
-        heard();
+        assertNothingSent();
 
         everyMinute(14, -4, "p2");
-        heard("raised");
+        assertSentStates("raised");
         assertEquals(PresentState.ALARM, state("Freezer 2"));
         assertEquals(List.of(), troubles(), "its alarm says it");
     }
 
     @Test
-    void aValueThatIsBackIsGoodAtOnce() throws RuleException {
+    void stateIsOkAsSoonAsTheValueReturnsToRangeDuringTheAlarmDelay() throws RuleException {
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 20m");
         everyMinute(2, -4, "freezer");
@@ -87,7 +87,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aSnoozeAndASilenceChangeWhatIsPromised() throws RuleException {
+    void pastLimitFindingReflectsASnoozeAndALaterSilence() throws RuleException {
         g.reports("other", 1);
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 20m");
@@ -106,7 +106,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void maintenanceExplainsASilenceAndAThawButNoWeakBattery() throws RuleException {
+    void defrostMarksSilenceAndThawAsMaintenanceButNotALowBattery() throws RuleException {
         g.reports("other", 1);
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 20m");
@@ -129,7 +129,7 @@ class SensorStatesTest extends FreezerScenario {
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15");
         everyMinute(2, -4, "freezer");
-        heard("raised");
+        assertSentStates("raised");
         g.ask((desk, now) -> desk.snooze("freezer", "2h", now));
         assertEquals(List.of("alarm_limit", "snoozed"), unplanned());
         g.ask((desk, now) -> desk.defrost("freezer", "8h", "", now));
@@ -137,7 +137,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void theWorstComesFirstAndAnAlarmAboutSomethingElseHidesNone() throws RuleException {
+    void pastLimitFindingsListTheWorstSensorFirstEvenIfItHasAnotherAlarm() throws RuleException {
         everyMinute(3, -20, "f1", "f2");
         g.add("f* above -15 for 20m");
         g.add("f2 unchanged for 1m");
@@ -151,7 +151,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aContactThatReportsOnlyChangesHasNoPace() throws RuleException {
+    void doorContactThatReportsOnlyChangesIsNotSilentAfterAFewMinutes() throws RuleException {
         g.reports("other", 1);
         for (int i = 1; i <= 4; i++) {
             g.run(5 * SECOND);
@@ -165,25 +165,25 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aValueThatNoLongerStandsHasNoRunningDelay() throws RuleException {
+    void pastLimitFindingDisappearsOnceTheSilenceAlarmIsRaised() throws RuleException {
         g.reports("other", 1);
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 2h");
         everyMinute(2, -4, "freezer");
         g.run(61 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
         assertEquals(List.of(), troubles(), "its alarm says that it is silent");
     }
 
     @Test
-    void aLimitOutsideItsHoursIsNone() throws RuleException {
+    void valuePastALimitIsOkOutsideTheHoursOfTheRule() throws RuleException {
         everyMinute(3, 6, "freezer");
         g.add("freezer above -15 for 20m during Sat UTC");
         assertEquals(PresentState.OK, state("freezer"));
     }
 
     @Test
-    void oneOfTwoProbesKeepsItsSensorMeasured() throws RuleException {
+    void sensorWithTwoProbesIsSilentOnlyWhenBothStop() throws RuleException {
         everyMinute(1, -20, "top", "bottom");
         names.give("top", "freezer");
         names.give("bottom", "freezer");
@@ -198,7 +198,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aDeadHostLeavesNoSensorUnwatchedThatHasAProbeElsewhere() throws RuleException {
+    void sensorOfAFailedHostStaysMonitoredIfItHasAProbeOnAnotherHost() throws RuleException {
         g.reports("a", "top", Rule.TEMPERATURE, -20);
         g.reports("c", "bottom", Rule.TEMPERATURE, -20);
         g.reports("c", "fridge", Rule.TEMPERATURE, -20);
@@ -213,14 +213,14 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aHostThatIsBackWithoutItsSensorIsNoAllClear() throws RuleException {
+    void messageAboutAReturningHostMentionsItsStillSilentSensor() throws RuleException {
         g.reports("a", "other", Rule.TEMPERATURE, 1);
         everyMinute(5, -20, "freezer");
         g.add("freezer above -15 for 90m");
         everyMinute(1, -20, "freezer");
         g.kill("c");
         g.run(5 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
         g.start("c");
         g.view("a", "b", "c");
         g.run(MINUTE);

@@ -7,7 +7,7 @@ import sensornet.internal.quantity.TemperatureScale;
 
 class SentencesTest {
     @Test
-    void valuesAreRoundedAsOnThePageUnlessTheyWouldLookLikeTheLimit() throws RuleException {
+    void valuesAreRoundedUnlessTheyWouldThenEqualTheLimit() throws RuleException {
         assertEquals("at -12.4 °C", Sentences.at(-12.437, Rule.TEMPERATURE, TemperatureScale.C));
         assertEquals("at 0 °C", Sentences.at(-0.04, Rule.TEMPERATURE, TemperatureScale.C));
         assertEquals("at 3.27 V", Sentences.at(3.2749, "battery_v", TemperatureScale.C));

@@ -23,11 +23,15 @@ class SilenceAlarmTest {
     private final AlarmGroup g = new AlarmGroup();
 
     /** Nothing before that time, and these at it. */
-    private void after(long ms, String... messages) {
+    private void assertSentOnlyAfter(long ms, String... messages) {
         g.run(ms - SECOND);
         assertEquals(List.of(), g.news());
         g.run(SECOND);
         assertEquals(List.of(messages), g.news());
+    }
+
+    private void assertNothingSentFor(long ms) {
+        assertSentOnlyAfter(ms);
     }
 
     private void tenSensorsOnC(String rule) throws RuleException {
@@ -40,20 +44,20 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aSensorThatARuleNamesIsWatchedForSilence() throws RuleException {
+    void onlyASensorWithARuleRaisesASilenceAlarm() throws RuleException {
         tenSensorsOnC("s1 above 8");
         g.stops("s1");
         g.stops("s2");
-        after(40 * SECOND);
+        assertNothingSentFor(40 * SECOND);
         assertEquals(List.of("s1"), g.board("b").quiet().stream().map(AlarmBoard.QuietSensor::id).toList());
-        after(20 * SECOND, "raised: s1 has been silent since 03:05; it was last at 4 °C (silence limit 1 min)");
+        assertSentOnlyAfter(20 * SECOND, "raised: s1 has been silent since 03:05; it was last at 4 °C (silence limit 1 min)");
         g.run(10 * MINUTE);
         g.reports("s1", 5);
         assertEquals(List.of("cleared: s1 reports again after 11 min of silence, and is at 5 °C"), g.news());
     }
 
     @Test
-    void aDeadProbeOfALivingSensorIsSilence() throws RuleException {
+    void sensorThatSendsOnlyItsBatteryLevelRaisesAMissingTemperatureAlarm() throws RuleException {
         tenSensorsOnC("s1 above 8");
         g.add("s1 silent for 1d");
         g.reports("c", "s1", "battery_pct", 80);
@@ -66,15 +70,15 @@ class SilenceAlarmTest {
         tenSensorsOnC("s1 above 8");
         g.add("s1 silent for 30m");
         g.stops("s1");
-        after(20 * MINUTE);
+        assertNothingSentFor(20 * MINUTE);
         assertEquals(List.of(), g.board("a").quiet());
         g.freeze("a", "b", "c");
         g.start("a", "b", "c");
-        after(10 * MINUTE, "raised: s1 has been silent since 03:05 (silence limit 30 min)");
+        assertSentOnlyAfter(10 * MINUTE, "raised: s1 has been silent since 03:05 (silence limit 30 min)");
     }
 
     @Test
-    void aSensorThatIsAlreadySilentRingsWhenTheRuleIsAdded() throws RuleException {
+    void alreadySilentSensorRaisesAnAlarmWhenTheRuleIsAdded() throws RuleException {
         tenSensorsOnC("s1 above 8");
         g.stops("s2");
         g.run(HOUR);
@@ -83,31 +87,31 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aClockThatIsBehindIsNoSilence() throws RuleException {
+    void sensorClockThatIsBehindCausesNoSilenceAlarm() throws RuleException {
         g.clockErrors.put("c", -48 * HOUR);
         tenSensorsOnC("s* above 8");
         g.reports("c", "t", "level_pct", 1);
         g.run(10 * MINUTE);
         g.add("t silent for 5m");
         g.reports("s-new", 4);
-        after(10 * MINUTE);
+        assertNothingSentFor(10 * MINUTE);
     }
 
     @Test
-    void anOutageOrAPauseOfAllIsNotTheSilenceOfEachSensor() throws RuleException {
+    void downtimeOfAllHostsRaisesOneOutageAlarmAndNoSilenceAlarms() throws RuleException {
         tenSensorsOnC("s* silent for 5m");
         g.freeze("a", "b", "c");
         g.pause(HOUR);
         g.start("a", "b", "c");
-        after(10 * SECOND, OUTAGE, "cleared: The group records again after 1 h");
-        after(10 * MINUTE);
+        assertSentOnlyAfter(10 * SECOND, OUTAGE, "cleared: The group records again after 1 h");
+        assertNothingSentFor(10 * MINUTE);
         g.pause(HOUR + SECOND);
         g.run(10 * MINUTE);
         assertEquals(List.of(OUTAGE.replace("03:05 to 04:05", "04:15 to 05:15"), "cleared: The group records again after 1 h"), g.news());
     }
 
     @Test
-    void anOutageIsToldIfItCompletesTheSilenceOfOneSensor() throws RuleException {
+    void outageIsReportedIfItPushesOneSensorPastItsSilenceLimit() throws RuleException {
         g.start("a", "b", "c");
         for (int i = 0; i < 6; i++) {
             g.record("c", "early", g.wall("c"), Rule.TEMPERATURE, 4);
@@ -124,7 +128,7 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aLastReadingThatAMergeNumbersAnewEndsNoSilence() throws RuleException {
+    void oldReadingRenumberedByAMergeDoesNotClearASilenceAlarm() throws RuleException {
         tenSensorsOnC("s1 above 8");
         g.reports("a", "other", Rule.TEMPERATURE, 1);
         g.cut(List.of("c"), List.of("a", "b"));
@@ -138,7 +142,7 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void sensorsOfADeadHostAreCountedOnlyWhenTheMessageIsFull() {
+    void missingHostMessageTruncatesItsSensorListOnlyWhenTooLong() {
         assertEquals("Host c has been missing since 03:05. That leaves 1 sensor unwatched: Freezer",
                 Sentences.missing("c", "03:05", List.of("Freezer"), List.of()).text());
         List<String> names = IntStream.range(100, 300).mapToObj(i -> "Kühlraum " + i).toList();
@@ -148,67 +152,67 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aDeadHostWithTenSensorsIsOneMessageUntilItIsRetired() throws RuleException {
+    void failedHostWithTenSensorsRaisesOneAlarmThatEndsWhenItIsRetired() throws RuleException {
         tenSensorsOnC("s* above 8");
         g.kill("c");
-        after(2 * MINUTE, "raised: Host c has been missing since 03:05" + TEN_UNWATCHED);
+        assertSentOnlyAfter(2 * MINUTE, "raised: Host c has been missing since 03:05" + TEN_UNWATCHED);
         assertEquals(List.of("c", ""), List.of(g.received.get(0).host(), g.received.get(0).sensor()));
         g.freeze("a", "b");
         g.start("b", "a");
-        after(30 * MINUTE);
+        assertNothingSentFor(30 * MINUTE);
         assertEquals(1, g.board("a").alarms().size());
         g.reports("a", "other", Rule.TEMPERATURE, 1);
         g.ask((desk, now) -> desk.retire("c", false, now));
         assertEquals(List.of("cleared: The alarm for host c has ended after 32 min without an all-clear: it was retired"), g.news());
         g.freeze("a", "b");
         g.start("b", "a");
-        after(2 * HOUR);
+        assertNothingSentFor(2 * HOUR);
         g.ask((desk, now) -> desk.retire("c", true, now));
         assertThat(g.news().get(0)).startsWith("raised: Host c has been missing since 03:05");
     }
 
     @Test
-    void aRuleAboutSilenceAlsoGivesOneMessageForAHost() throws RuleException {
+    void failedHostRaisesOnlyOneAlarmEvenIfItsSensorsHaveASilenceRule() throws RuleException {
         tenSensorsOnC("s* silent for 30s");
         g.kill("c");
-        after(30 * SECOND, "raised: Host c has been missing since 03:05" + TEN_UNWATCHED);
-        after(20 * MINUTE);
+        assertSentOnlyAfter(30 * SECOND, "raised: Host c has been missing since 03:05" + TEN_UNWATCHED);
+        assertNothingSentFor(20 * MINUTE);
         g.start("c");
-        after(10 * SECOND, "cleared: Host c is back after 20 min 30 s");
-        after(20 * MINUTE);
+        assertSentOnlyAfter(10 * SECOND, "cleared: Host c is back after 20 min 30 s");
+        assertNothingSentFor(20 * MINUTE);
     }
 
     @Test
-    void aHostThatStaysAwayAfterAnOutageOfAllIsMissed() throws RuleException {
+    void hostThatStaysDownAfterAGroupOutageIsReportedMissing() throws RuleException {
         tenSensorsOnC("s* above 8");
         g.freeze("a", "b", "c");
         g.pause(HOUR);
         g.start("a", "b");
-        after(2 * MINUTE, "raised: Host c has been missing since 04:05" + TEN_UNWATCHED);
-        after(3 * MINUTE, OUTAGE + ". Host c was not heard, and may have kept running",
+        assertSentOnlyAfter(2 * MINUTE, "raised: Host c has been missing since 04:05" + TEN_UNWATCHED);
+        assertSentOnlyAfter(3 * MINUTE, OUTAGE + ". Host c was not heard, and may have kept running",
                 "cleared: The group records again after 1 h; but s0 has given no value since 03:05, and more is wrong");
         g.freeze("a", "b");
         g.start("a", "b");
-        after(30 * MINUTE);
+        assertNothingSentFor(30 * MINUTE);
     }
 
     @Test
-    void onlyHostsThatKeepTheirDataAreMissedAndARebootIsNoAlarm() {
+    void onlyHostsWithKeepDataAreReportedMissingAndAQuickRebootIsIgnored() {
         g.withoutKeepData.add("b");
         g.start("c", "a", "b").reports("s", 1);
         g.kill("a", "b");
-        after(110 * SECOND);
+        assertNothingSentFor(110 * SECOND);
         g.start("a");
-        after(10 * MINUTE + 10 * SECOND);
+        assertNothingSentFor(10 * MINUTE + 10 * SECOND);
         g.kill("a");
-        after(MINUTE);
+        assertNothingSentFor(MINUTE);
         g.freeze("c");
         g.start("c");
-        after(MINUTE, "raised: Host a has been missing since 03:12");
+        assertSentOnlyAfter(MINUTE, "raised: Host a has been missing since 03:12");
     }
 
     @Test
-    void aSensorThatReportedOnlyBeforeItsRuleIsNotBlamedOnAnotherHost() throws RuleException {
+    void failureOfAnUnrelatedHostRaisesNoAlarmForASensorWithOneEarlyReading() throws RuleException {
         AlarmGroup other = new AlarmGroup();
         other.withoutKeepData.add("c");
         other.start("a", "b", "c").record("b", "cellar", other.wall("b"), Rule.TEMPERATURE, 5);
@@ -219,53 +223,53 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aRuleForAHostSetsItsOwnTime() throws RuleException {
+    void hostRuleOverridesTheDefaultDelayOfTheMissingHostAlarm() throws RuleException {
         g.withoutKeepData.add("b");
         g.start("c", "a", "b").reports("s", 1);
         g.add("host a missing for 10m");
         g.add("host b missing for 5s");
         g.kill("a", "b");
-        after(5 * SECOND, "raised: Host b has been missing since 03:00");
-        after(10 * MINUTE - 5 * SECOND, "raised: Host a has been missing since 03:00");
+        assertSentOnlyAfter(5 * SECOND, "raised: Host b has been missing since 03:00");
+        assertSentOnlyAfter(10 * MINUTE - 5 * SECOND, "raised: Host a has been missing since 03:00");
     }
 
     @Test
-    void aGroupThatRecordsNothingRings() {
+    void groupThatRecordsNothingForTwoMinutesRaisesAnAlarm() {
         g.start("c").reports("s", 1);
         g.run(MINUTE);
         g.stops("s");
-        after(2 * MINUTE, "raised: The group has recorded nothing since 03:01: no sensor reports");
+        assertSentOnlyAfter(2 * MINUTE, "raised: The group has recorded nothing since 03:01: no sensor reports");
         assertFalse(g.member("c").watcher.hearsSensors(g.member("c").now()));
         g.reports("s", 1);
         assertEquals(List.of("cleared: The group records again after 2 min"), g.news());
         g.belowQuorum("c");
-        after(2 * MINUTE, "raised: The group has recorded nothing since 03:03: too few hosts are running for its --quorum");
+        assertSentOnlyAfter(2 * MINUTE, "raised: The group has recorded nothing since 03:03: too few hosts are running for its --quorum");
         g.view("c");
         assertEquals(List.of("cleared: The group records again after 2 min"), g.news());
     }
 
     @Test
-    void aGroupWithASlowSensorIsNotIdle() {
+    void nothingRecordedAlarmWaitsThreeIntervalsOfASlowSensor() {
         g.start("c");
         for (int i = 0; i < 10; i++) {
             g.record("c", "s", g.wall("c"), Rule.TEMPERATURE, 1);
-            after(30 * MINUTE);
+            assertNothingSentFor(30 * MINUTE);
         }
-        after(HOUR, "raised: The group has recorded nothing since 07:30: no sensor reports");
+        assertSentOnlyAfter(HOUR, "raised: The group has recorded nothing since 07:30: no sensor reports");
     }
 
     @Test
-    void aDiskWarningOfAnyHostRings() {
+    void diskWarningOnAFollowerRaisesAnAlarmThatClearsWithTheWarning() {
         g.start("a", "b", "c").reports("s", 1);
         g.run(5 * SECOND);
         g.diskWarnings.put("b", "only 90 MB of the disk are free (1 %)");
-        after(15 * SECOND, "raised: On host b, only 90 MB of the disk are free (1 %)");
+        assertSentOnlyAfter(15 * SECOND, "raised: On host b, only 90 MB of the disk are free (1 %)");
         g.diskWarnings.clear();
-        after(15 * SECOND, "cleared: The disk of host b has room again after 15 s");
+        assertSentOnlyAfter(15 * SECOND, "cleared: The disk of host b has room again after 15 s");
     }
 
     @Test
-    void withoutRulesAndChannelsNothingIsWrittenAndNobodyWakes() {
+    void withoutRulesOrChannelsTheWatcherStaysIdleAndTheLogbookEmpty() {
         g.channels = List.of();
         g.diskWarnings.put("a", "full");
         g.start("a", "b", "c").reports("s", 1);

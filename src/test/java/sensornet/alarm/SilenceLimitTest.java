@@ -48,19 +48,19 @@ class SilenceLimitTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"above -15, 1", "above -15 for 20m, 20", "above -15 for 2d, 60", "unchanged for 2d, 1"})
-    void theForOfARuleAddsAnHourAtMost(String condition, long minutes) throws RuleException {
+    void delayOfALimitRuleRaisesTheSilenceLimitToAtMostAnHour(String condition, long minutes) throws RuleException {
         watch("freezer " + condition);
         g.run(5 * MINUTE);
         g.stops("freezer");
         assertEquals(minutes * MINUTE, shown("freezer"));
-        after(minutes * MINUTE, "raised");
+        assertSentOnlyAfter(minutes * MINUTE, "raised");
         assertTrue(last().text().endsWith("(silence limit " + Spans.words(minutes * MINUTE) + ")"), last().text());
         assertEquals(List.of(), advice());
     }
 
     @ParameterizedTest
     @CsvSource({"humidity unchanged for 6h, 30", "humidity above 90 for 5m, 5", "humidity above 90, 1"})
-    void onlyALimitOnAnotherQuantityShortensTheSilenceLimit(String condition, long minutes) throws RuleException {
+    void humidityLimitShortensTheSilenceLimitButAnUnchangedValueRuleDoesNot(String condition, long minutes) throws RuleException {
         for (int i = 0; i < 30; i++) {
             send("u", "humidity_pct", 50 + i, 0);
             send("u", Rule.TEMPERATURE, 4, MINUTE / 6);
@@ -68,11 +68,11 @@ class SilenceLimitTest extends FreezerScenario {
         g.add("u " + condition);
         g.add("u above 8 for 30m");
         assertEquals(minutes * MINUTE, shown("u"));
-        after(minutes * MINUTE - MINUTE / 6, "raised");
+        assertSentOnlyAfter(minutes * MINUTE - MINUTE / 6, "raised");
     }
 
     @Test
-    void theStrictestRuleCountsAndASilentRuleOverrulesAll() throws RuleException {
+    void shortestRuleDelaySetsTheSilenceLimitUnlessASilenceRuleOverridesIt() throws RuleException {
         watch("freezer above -15 for 30m");
         g.add("freezer above -5 for 5m");
         g.run(MINUTE);
@@ -86,7 +86,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void routineGapsAreLearnedFromTheRecordAndSurviveARestart() throws RuleException {
+    void silenceLimitLearnsRoutineGapsFromHistoryAndSurvivesARestart() throws RuleException {
         g.reports("other", 1);
         radio(7, 40 * MINUTE);
         g.add("radio above -15 for 20m");
@@ -95,7 +95,7 @@ class SilenceLimitTest extends FreezerScenario {
         assertTrue(advice().get(0).contains("1 h 20 min") && advice().get(0).contains("'radio silent for 1h'"), advice().get(0));
         restartAll();
         radio(1, 40 * MINUTE);
-        after(80 * MINUTE, "raised");
+        assertSentOnlyAfter(80 * MINUTE, "raised");
         assertEquals(List.of(g.wall("a")), RuleTrial.run(RuleParser.parse("radio silent"), AlarmRecords.rules(g.member("a").logbook),
                 BEGIN + 7 * 24 * HOUR, g.lookback("a"), new Now(0, g.wall("a") + 1)).rings().stream().map(RuleTrial.Ring::rang).toList());
         g.add("radio silent for 1h");
@@ -103,7 +103,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void twoReadingsAMonthApartAreNoPace() throws RuleException {
+    void silenceLimitIsCappedAt78HoursForTwoReadingsAMonthApart() throws RuleException {
         g.record("c", "radio", BEGIN - 30 * 24 * HOUR, Rule.TEMPERATURE, -20);
         send("radio", Rule.TEMPERATURE, -20, 0);
         g.add("radio above -15");
@@ -111,14 +111,14 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void anOutageEachDayIsNoRoutine() throws RuleException {
+    void dailyTwoHourGapDoesNotRaiseTheSilenceLimit() throws RuleException {
         radio(5, 2 * HOUR);
         g.add("radio above -15");
         assertEquals(6 * MINUTE, shown("radio"));
     }
 
     @Test
-    void aFadingSensorCannotTalkItsLimitUp() throws RuleException {
+    void steadilyGrowingGapsRaiseTheSilenceLimitToAtMostFourHours() throws RuleException {
         radio(1, 2 * MINUTE);
         g.add("radio above -15");
         for (long pause = 2 * MINUTE; pause < 20 * HOUR; pause += pause / 8) {
@@ -130,7 +130,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void theSameTimeWithTheSameValueIsNoSignOfLife() throws RuleException {
+    void readingsThatRepeatTimestampAndValueDoNotPreventASilenceAlarm() throws RuleException {
         watch("freezer above -15");
         g.run(5 * MINUTE);
         g.stops("freezer");
@@ -143,15 +143,15 @@ class SilenceLimitTest extends FreezerScenario {
             }
         }
         g.settle();
-        heard("raised");
+        assertSentStates("raised");
         assertEquals(0, g.board("a").withinLimits());
         g.reports("freezer", -20);
         g.run(MINUTE);
-        heard("cleared");
+        assertSentStates("cleared");
     }
 
     @Test
-    void theSignalOfAGatewayMakesNoRepeatNew() {
+    void readingThatDiffersOnlyInSignalStrengthCountsAsARepeat() {
         RepeatedRows repeats = new RepeatedRows();
         assertFalse(isRepeat(repeats, reading("-20", "-70"), 5));
         assertTrue(isRepeat(repeats, reading("-20", "-71"), 5));
@@ -166,7 +166,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void aContactThatReportsChangesIsAliveWhileItsDeviceSendsAnything() throws RuleException {
+    void contactThatReportsOnlyChangesIsNotSilentWhileItSendsBatteryReadings() throws RuleException {
         g.reports("other", 1);
         send("hatch", "door_open", 1, MINUTE);
         send("hatch", "door_open", 0, 0);
@@ -178,27 +178,27 @@ class SilenceLimitTest extends FreezerScenario {
                 restartAll();
             }
         }
-        heard();
+        assertNothingSent();
         send("hatch", "door_open", 1, 0);
         for (int i = 0; i < 4; i++) {
             send("hatch", "battery_v", 3, 10 * MINUTE);
         }
-        heard("raised");
-        after(20 * MINUTE, "raised");
+        assertSentStates("raised");
+        assertSentOnlyAfter(20 * MINUTE, "raised");
     }
 
     @Test
-    void aContactThatIsPolledCanBeLost() throws RuleException {
+    void polledContactRaisesAnAlarmWhenOnlyBatteryReadingsContinue() throws RuleException {
         g.reports("c", "hatch", "door_open", 0);
         g.add("hatch door_open above 0");
         g.run(5 * MINUTE);
         g.reports("c", "hatch", "battery_v", 3);
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @ParameterizedTest
     @CsvSource({"uv_index, 0 1 2 3 5 4 3 2 1", "running, 0 0 0 1 1 1 0 0 0 1 1 1 0 0 0 1"})
-    void aPolledValueThatIsOftenZeroOrOneCanBeLostToo(String quantity, String values) throws RuleException {
+    void polledValueThatIsOftenZeroOrOneRaisesAnAlarmWhenItStops(String quantity, String values) throws RuleException {
         g.reports("other", 1);
         for (String value : values.split(" ")) {
             send("roof", quantity, Double.parseDouble(value), MINUTE);
@@ -207,11 +207,11 @@ class SilenceLimitTest extends FreezerScenario {
         for (int i = 0; i < 5; i++) {
             send("roof", "battery_v", 3, MINUTE);
         }
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void theAdviceForASlowSensorNamesARuleThatItKeeps() throws RuleException {
+    void adviceForASlowSensorSuggestsASilenceRuleLongerThanItsInterval() throws RuleException {
         for (int i = 0; i < 5; i++) {
             send("radio", Rule.TEMPERATURE, -20, 2 * HOUR);
         }
@@ -220,7 +220,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void aDeputyTellsNoSilenceThatAWatcherOfTheLastReleaseWouldEnd() throws RuleException {
+    void standbyTreatsRepeatedReadingsAsSilenceOnlyAfterAnOlderReleaseWatcherLeaves() throws RuleException {
         g.logbooks.noDeputies.add("a");
         g.view("a", "b", "c");
         g.reports("dead", -20);

@@ -127,7 +127,7 @@ class StoppedClockTest {
 
     @ParameterizedTest
     @CsvSource({"-2, 0", "2, 0", "-2, 3"})
-    void deviceInAWrongTimeZoneDoesNotChangeTheTimes(int deviceHoursAhead, int hostHoursBehind) {
+    void deviceInAWrongTimeZoneDoesNotChangeTheReportedOutageTimes(int deviceHoursAhead, int hostHoursBehind) {
         g.start("a", "b");
         runDevice(deviceHoursAhead * HOUR, 5 * MINUTE);
         failPower();
@@ -141,7 +141,7 @@ class StoppedClockTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void hostThatLearnsOfItsStoppedClockWaitsFiveMinutesForTheTime(boolean isClockSet) {
+    void outageReportWaitsUpToFiveMinutesForAStoppedClockToBeSet(boolean isClockSet) {
         g.start("a", "b");
         runDevice(0, 5 * MINUTE);
         failPower();
@@ -246,7 +246,7 @@ class StoppedClockTest {
     }
 
     @Test
-    void thawAlarmDoesNotWaitForTheClock() throws RuleException {
+    void thawAlarmAfterBootDoesNotWaitForTheClockToBeSet() throws RuleException {
         monitorFreezersOf(HOSTS);
         failPower();
         HOSTS.forEach(host -> bootWithoutNetwork(host, 3 * HOUR));

@@ -63,7 +63,7 @@ class SuggestionTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void aHealthyMonthRingsOnceAtMostAndAFailureRings(Appliance place) throws RuleException {
+    void suggestedRuleRaisesAtMostOneFalseAlarmAMonthAndDetectsAFailure(Appliance place) throws RuleException {
         List<String> faults = new ArrayList<>();
         long all = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -86,19 +86,19 @@ class SuggestionTest {
     }
 
     @Test
-    void theLimitLiesOutsideTheCompressorsCycleInBothScales() throws RuleException {
+    void suggestedLimitLiesAboveTheCompressorCycleInCelsiusAndFahrenheit() throws RuleException {
         NavigableMap<Long, Double> week = series(7, 5, SuggestionTest::cycle);
         assertEquals("s above -15 for 60m", suggest(week).rule());
         assertEquals("s above 4F for 60m", suggest(week, TemperatureScale.F).rule());
     }
 
     @Test
-    void aDefrostLengthensTheDelayAndLeavesTheLimit() throws RuleException {
+    void regularDefrostsLengthenTheSuggestedDelayButDoNotRaiseTheLimit() throws RuleException {
         assertEquals("s above -15 for 90m", suggest(series(7, 2, minute -> minute % 480 < 62 ? -3 : cycle(minute))).rule());
     }
 
     @Test
-    void aFridgeMustNotFreeze() throws RuleException {
+    void suggestedLowerLimitOfAFridgeIsNotBelowFreezing() throws RuleException {
         assertEquals("s outside 0..5 for 30m", suggest(series(7, 5, minute -> 2 + Math.sin(minute / 9.0))).rule());
     }
 
@@ -109,7 +109,7 @@ class SuggestionTest {
     }
 
     @Test
-    void aThawIsNotLearnedWhetherItIsOverOrNot() throws RuleException {
+    void pastOrOngoingThawDoesNotRaiseTheSuggestedLimit() throws RuleException {
         for (int start : List.of(3_000, 7 * 24 * 60 - 300)) {
             RuleSuggestion suggestion = suggest(series(7, 5, minute -> minute >= start && minute < start + 360 ? 6 : cycle(minute)));
             assertEquals("s above -15 for 60m", suggestion.rule());
@@ -118,14 +118,14 @@ class SuggestionTest {
     }
 
     @Test
-    void whatHappensEveryDayIsLearned() throws RuleException {
+    void dailyWarmPeriodRaisesTheSuggestedLimit() throws RuleException {
         RuleSuggestion suggestion = suggest(series(7, 5, minute -> minute % 1_440 < 180 ? -12 : cycle(minute)));
         assertEquals("s above -9 for 60m", suggestion.rule());
         assertTrue(suggestion.text().contains("would not have raised an alarm"), suggestion.text());
     }
 
     @Test
-    void lessThanAWeekIsTooShortToTrustAndAGapIsNoHistory() throws RuleException {
+    void suggestionWarnsIfHistoryExcludingGapsIsShorterThanAWeek() throws RuleException {
         assertThat(suggest(series(6, 5, SuggestionTest::cycle)).text()).contains("too short to trust");
         assertThat(suggest(series(7, 5, SuggestionTest::cycle)).text()).doesNotContain("too short");
         NavigableMap<Long, Double> interrupted = series(20, 5, SuggestionTest::cycle);
@@ -135,7 +135,7 @@ class SuggestionTest {
 
     @Test
     @Tag("long")
-    void realRoomsStayQuiet() throws IOException, RuleException {
+    void rulesSuggestedForRealRoomsAverageAtMostOneAlarmInTenMonths() throws IOException, RuleException {
         for (int days : List.of(2, 7)) {
             List<Long> rings = ringsOfRealMonths("flat.csv.gz", days);
             assertTrue(rings.size() >= 12 && rings.stream().mapToLong(each -> each).sum() <= rings.size() / 10, rings.toString());

@@ -25,21 +25,21 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aRetiredLaptopIsNotBlamedAfterAPowerCut() throws RuleException {
+    void absentRetiredHostDoesNotSuppressASilenceAlarmAfterAPowerFailure() throws RuleException {
         g.ask((desk, now) -> desk.retire("b", false, now));
         g.freeze("a", "b", "c");
         g.stops("freezer");
         g.pause(HOUR);
         g.start("a", "c");
         g.run(MINUTE);
-        hears("raised: The group recorded nothing from 03:05 to 04:05 (1 h): no host was running, as in a power cut",
+        assertSent("raised: The group recorded nothing from 03:05 to 04:05 (1 h): no host was running, as in a power cut",
                 "cleared: The group records again after 1 h; but freezer has given no value since 03:05",
                 "raised: freezer has been silent since 03:05; it was last at -20 °C (silence limit 1 min)");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {11, 180})
-    void aStallAfterTheStartDoesNotHideAPowerCut(int seconds) {
+    void stallAfterStartupDoesNotHideAPowerFailure(int seconds) {
         g.freeze("a", "b", "c");
         g.pause(3 * HOUR);
         g.start("a", "b", "c");
@@ -52,44 +52,44 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aRetiredHostThatIsBackInServiceIsWatchedAgain() throws RuleException {
+    void retiredHostThatResumesReportingRaisesAnAlarmWhenItFailsAgain() throws RuleException {
         g.kill("c");
         g.ask((desk, now) -> desk.retire("c", false, now));
-        after(HOUR);
+        assertNothingSentFor(HOUR);
         g.start("c");
-        after(MINUTE);
+        assertNothingSentFor(MINUTE);
         g.kill("c");
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"freezer", "freezer-new"})
-    void aProbeThatGivesOnlyItsBatteryRingsAlsoAfterARestart(String sensor) {
+    void probeThatSendsOnlyBatteryReadingsRaisesAnAlarmEvenAfterARestart(String sensor) {
         for (int i = 0; i < 600; i++) {
             g.reports("c", sensor, "battery_v", 3);
         }
         restartAll();
         g.run(MINUTE);
-        hears("raised: " + sensor + " has sent no temperature since 03:05 or earlier (silence limit 1 min)");
+        assertSent("raised: " + sensor + " has sent no temperature since 03:05 or earlier (silence limit 1 min)");
     }
 
     @Test
-    void aRuleForSomeHoursLeavesTheOthersWatched() throws RuleException {
+    void defaultSilenceLimitAppliesOutsideTheHoursOfASilenceRule() throws RuleException {
         g.add("freezer silent for 2h during 08:00-18:00 UTC");
         g.stops("freezer");
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @Test
-    void aRuleForItsHostDoesNotPutItOff() throws RuleException {
+    void longHostRuleDoesNotDelayTheAlarmForAHostWithAMonitoredSensor() throws RuleException {
         g.add("host c missing for 1d");
         g.kill("c");
-        after(2 * MINUTE, "raised");
+        assertSentOnlyAfter(2 * MINUTE, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void norDoRestartsWithoutEnd(boolean ofAll) {
+    void repeatedRestartsDoNotSuppressASilenceAlarm(boolean ofAll) {
         g.stops("freezer");
         for (int i = 0; i < 7; i++) {
             if (ofAll) {
@@ -100,7 +100,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
             }
             g.run(20 * SECOND);
         }
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
@@ -109,26 +109,26 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
             for (int i = 4; i >= 0; i--) {
                 g.record("c", "freezer2", g.wall("c") - i * MINUTE, Rule.TEMPERATURE, -20);
             }
-            after(5 * MINUTE);
+            assertNothingSentFor(5 * MINUTE);
         }
         restartAll();
-        after(10 * MINUTE, "raised");
+        assertSentOnlyAfter(10 * MINUTE, "raised");
     }
 
     @Test
-    void aHostThatWasRetiredWhileItRanIsBackInServiceAfterItsNextStart() throws RuleException {
+    void sensorOfAHostRetiredWhileRunningIsMonitoredAfterTheHostRestarts() throws RuleException {
         g.ask((desk, now) -> desk.retire("b", false, now));
         g.kill("b");
-        after(MINUTE);
+        assertNothingSentFor(MINUTE);
         g.start("b");
         g.reports("b", "freezer2", Rule.TEMPERATURE, -20);
-        after(MINUTE);
+        assertNothingSentFor(MINUTE);
         g.kill("b");
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @Test
-    void uptimeAndTheVoltageOfItsBatteryAreNoMeasurement() throws RuleException {
+    void deviceWithOnlyUptimeAndBatteryFieldsRaisesAMissingTemperatureAlarm() throws RuleException {
         g.reports("cold1", -20);
         g.reports("c", "cold-meter", "voltage", 230);
         g.reports("c", "cold2", "voltage", 3);
@@ -136,11 +136,11 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
         g.reports("c", "cold2", "uptime", 5);
         g.add("cold* above -15");
         g.run(2 * MINUTE);
-        hears("raised: cold2 has sent no temperature since 03:05 or earlier (silence limit 1 min)");
+        assertSent("raised: cold2 has sent no temperature since 03:05 or earlier (silence limit 1 min)");
     }
 
     @Test
-    void anOutageDoesNotMakeItselfUsual() {
+    void secondOutageOfTheSameLengthIsAlsoReported() {
         for (int outage = 0; outage < 2; outage++) {
             g.freeze("a", "b", "c");
             g.pause(10 * MINUTE);
@@ -148,12 +148,12 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
             g.reports("freezer", -20);
             g.reports("a", "other", Rule.TEMPERATURE, 1);
             g.run(MINUTE);
-            heard("raised", "cleared");
+            assertSentStates("raised", "cleared");
         }
     }
 
     @Test
-    void twoBacklogsOfAFastSensorAreNoHabit() {
+    void twoBacklogsOfAFastSensorDoNotRaiseItsSilenceLimit() {
         g.stops("freezer");
         for (int outage = 0; outage < 2; outage++) {
             g.run(20 * MINUTE);
@@ -164,12 +164,12 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
             }
         }
         g.news();
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anotherSilenceHidesNoOutageAndMakesNoneOfAReboot(boolean isOutage) {
+    void alreadySilentSensorNeitherHidesAnOutageNorTurnsARebootIntoOne(boolean isOutage) {
         g.stops("other");
         for (int i = 0; i < 3; i++) {
             g.run(10 * MINUTE);

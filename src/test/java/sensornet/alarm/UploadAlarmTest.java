@@ -54,7 +54,7 @@ class UploadAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @MethodSource("devices")
-    void aThawIsToldOnceAndAnOpenDoorIsNot(Device device) throws RuleException {
+    void uploadedThawIsReportedOnceAndABriefExcursionIsIgnored(Device device) throws RuleException {
         g.record("c", "freezer", g.wall("c") + device.clockError(), Rule.TEMPERATURE, -20);
         g.add("freezer silent for 2d");
         g.add("freezer above -15 for 3m");
@@ -62,16 +62,16 @@ class UploadAlarmTest extends FreezerScenario {
         for (int i = 0; i < 3; i++) {
             uploads(device, 2 * MINUTE);
         }
-        heard();
+        assertNothingSent();
         uploads(device, 9 * MINUTE);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         restartAll();
         uploads(device, 0);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void theLastSecondsOfAnUploadAreNotThePresent() throws RuleException {
+    void thawThatEndedSecondsBeforeItsUploadIsReportedAsALateAlarm() throws RuleException {
         watch("freezer above -15 for 3s");
         g.stops("freezer");
         g.run(20 * SECOND);
@@ -80,22 +80,22 @@ class UploadAlarmTest extends FreezerScenario {
             g.run(10);
         }
         g.run(5 * SECOND);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         assertTrue(g.received.get(0).late());
     }
 
     @Test
-    void aFastSensorWhoseClockIsSecondsBehindRings() throws RuleException {
+    void fastSensorWhoseClockIsSecondsBehindRaisesAnAlarm() throws RuleException {
         watch("freezer* above -15");
         for (int i = 0; i < 15; i++) {
             g.record("c", "freezer2", g.wall("c") - 5 * SECOND, Rule.TEMPERATURE, 3);
             g.run(100);
         }
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
-    void aSecondLateThawIsToldAtOnceAndAThirdIsFlapping() throws RuleException {
+    void secondUploadedThawIsReportedAtOnceAndAThirdIsDelayedAsFlapping() throws RuleException {
         watch("freezer above -15");
         g.add("freezer silent for 2d");
         g.stops("freezer");
@@ -106,7 +106,7 @@ class UploadAlarmTest extends FreezerScenario {
             assertEquals(messages, g.news().size());
         }
         g.run(10 * MINUTE);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
     }
 
     /** The upload that ends with a good value clears the alarm, and the next ones show that it never was over. */
@@ -122,7 +122,7 @@ class UploadAlarmTest extends FreezerScenario {
         }
         g.run(10 * MINUTE);
         String first = last().alarm();
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         double[] hovering = IntStream.range(1, 61).mapToDouble(i -> i > 30 ? -20 : i % 10 == 0 ? -15.1 : -5).toArray();
         int size = comesAtOnce ? hovering.length : 10;
         for (int from = 0; from < hovering.length; from += size) {
@@ -130,12 +130,12 @@ class UploadAlarmTest extends FreezerScenario {
             upload(2 * MINUTE, Arrays.copyOfRange(hovering, from, from + size));
             g.run(10 * MINUTE);
         }
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         assertNotEquals(first, last().alarm(), "a message with a known id is not sent again");
     }
 
     @Test
-    void theRowsOfAMergeAreNoUpload() throws RuleException {
+    void readingsDeliveredByAMergeDoNotDelayALaterSilenceAlarm() throws RuleException {
         watch("freezer above -15");
         g.run(10 * MINUTE);
         g.cut(List.of("c"), List.of("a", "b"));
@@ -147,6 +147,6 @@ class UploadAlarmTest extends FreezerScenario {
         g.run(30 * SECOND);
         g.news();
         g.run(15 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
     }
 }

@@ -22,170 +22,170 @@ import sensornet.csvfile.WrittenFiles;
 /** Rules about values, from the reading to the message. */
 class ValueAlarmTest extends FreezerScenario {
     @Test
-    void ringsAfterForAndClearsWithTheDurationAndTheWorstValue() throws RuleException {
+    void alarmIsRaisedAfterTheDelayAndClearsWithDurationAndWorstValue() throws RuleException {
         watch("freezer above -15 for 20m");
         g.run(12 * MINUTE);
         g.reports("freezer", -12.5);
         g.run(20 * MINUTE - SECOND);
-        hears();
+        assertNothingSent();
         g.run(SECOND);
-        hears("raised: freezer is at -12.5 °C, above -15 °C since 03:12");
+        assertSent("raised: freezer is at -12.5 °C, above -15 °C since 03:12");
         assertEquals(AlarmGroup.BEGIN + 12 * MINUTE, g.received.get(0).since());
         g.reports("freezer", -8);
         g.run(3 * MINUTE);
         g.reports("freezer", -18);
         g.run(5 * MINUTE - SECOND);
-        hears();
+        assertNothingSent();
         g.run(SECOND);
-        hears("cleared: freezer is back at -18 °C after 23 min above -15 °C; the worst was -8 °C");
+        assertSent("cleared: freezer is back at -18 °C after 23 min above -15 °C; the worst was -8 °C");
         assertEquals(List.of(), g.board("c").alarms());
     }
 
     @Test
-    void oneGoodReadingRestartsTheTimerAndTheLimitItselfIsGood() throws RuleException {
+    void oneReadingExactlyAtTheLimitRestartsTheAlarmDelay() throws RuleException {
         watch("freezer above -15 for 1m");
         g.reports("freezer", -10);
         g.run(50 * SECOND);
         g.reports("freezer", -15);
         g.reports("freezer", -10);
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @Test
-    void theTimerRunsOnWithoutReadingsAndADeadSensorNeverRecovers() throws RuleException {
+    void sensorThatFailsOutOfRangeRaisesItsAlarmOnTimeAndKeepsItOpen() throws RuleException {
         watch("freezer above -15 for 30s");
         g.run(MINUTE);
         g.reports("freezer", -10);
         g.stops("freezer");
-        after(30 * SECOND, "raised");
+        assertSentOnlyAfter(30 * SECOND, "raised");
         g.run(30 * MINUTE);
-        hears("raised: freezer has been silent since 03:01; it was last at -10 °C (silence limit 1 min)");
+        assertSent("raised: freezer has been silent since 03:01; it was last at -10 °C (silence limit 1 min)");
         assertEquals(2, g.board("b").alarms().size());
     }
 
     @Test
-    void oneGoodReadingBeforeASilenceDoesNotClear() throws RuleException {
+    void oneGoodReadingBeforeASilenceDoesNotClearTheAlarm() throws RuleException {
         watch("freezer above -15 for 5m");
         g.reports("freezer", -10);
-        after(5 * MINUTE, "raised");
+        assertSentOnlyAfter(5 * MINUTE, "raised");
         g.reports("freezer", -20);
         g.stops("freezer");
         g.run(20 * MINUTE);
-        heard("raised");
+        assertSentStates("raised");
     }
 
     @Test
     @Tag("long")
-    void aSensorThatIsAlreadyBadRingsWhenTheRuleIsAdded() throws RuleException {
+    void sensorAlreadyOutOfRangeRaisesAnAlarmWhenTheRuleIsAdded() throws RuleException {
         g.reports("freezer", -20);
         g.run(10 * MINUTE);
         g.reports("freezer", -10);
         g.run(2 * HOUR);
         g.add("freezer above -15 for 20m");
-        hears("raised: freezer is at -10 °C, above -15 °C since 03:10");
+        assertSent("raised: freezer is at -10 °C, above -15 °C since 03:10");
         g.add("freezer above -12 for 3h");
-        after(HOUR - SECOND);
+        assertNothingSentFor(HOUR - SECOND);
         g.run(SECOND);
         assertEquals(List.of("raised", "reminder"), g.news().stream().map(m -> m.split(":")[0]).sorted().toList());
     }
 
     @Test
-    void aDelayThatEndsBetweenTwoReadingsRingsOnTime() throws RuleException {
+    void delayThatEndsBetweenTwoReadingsRaisesTheAlarmOnTime() throws RuleException {
         g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -20);
         g.add("freezer above -15 for 100s");
         g.run(10 * MINUTE);
         g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -10);
-        after(100 * SECOND, "raised");
+        assertSentOnlyAfter(100 * SECOND, "raised");
     }
 
     @Test
-    void aFridgeThatWasAcknowledgedAsTooColdRingsAnewWhenItIsTooWarm() throws RuleException {
+    void fridgeAcknowledgedAsTooColdRaisesANewAlarmWhenTooWarm() throws RuleException {
         g.reports("fridge", 1);
         g.add("fridge outside 2..8");
-        heard("raised");
+        assertSentStates("raised");
         g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
         g.run(10 * SECOND);
         g.reports("fridge", 9);
-        heard("cleared", "raised");
+        assertSentStates("cleared", "raised");
         String ending = g.received.get(g.received.size() - 2).text();
         assertTrue(ending.contains("it has passed the other limit"), ending);
         assertTrue(last().text().contains("above 8 °C"), last().text());
     }
 
     @Test
-    void untilNeitherStartsNorClears() throws RuleException {
+    void valueInsideTheHysteresisBandNeitherRaisesNorClearsAnAlarm() throws RuleException {
         g.reports("c", "tank", "level_pct", 25);
         g.add("tank level_pct below 20 until 30");
         g.reports("c", "tank", "level_pct", 19);
-        hears("raised: tank (level) is at 19 %, below 20 % since 03:00");
+        assertSent("raised: tank (level) is at 19 %, below 20 % since 03:00");
         g.reports("c", "tank", "level_pct", 29);
         g.run(20 * MINUTE);
         g.kill("a", "b", "c");
         g.start("a", "b", "c");
         g.run(40 * MINUTE);
-        hears("reminder: Not cleared yet, after 1 h: tank (level) was at 19 %, below 20 % since 03:00; now it is at 29 %");
+        assertSent("reminder: Not cleared yet, after 1 h: tank (level) was at 19 %, below 20 % since 03:00; now it is at 29 %");
         g.reports("c", "tank", "level_pct", 30);
-        heard("cleared");
+        assertSentStates("cleared");
     }
 
     @Test
     @Tag("long")
-    void hoursLimitWhenItRings() throws RuleException {
+    void alarmsAndRemindersAreSentOnlyDuringTheHoursOfTheRule() throws RuleException {
         watch("freezer above -15 for 10m during 04:20-04:40 Europe/Berlin");
         g.reports("freezer", -10);
-        after(30 * MINUTE, "raised");
-        after(2 * HOUR);
+        assertSentOnlyAfter(30 * MINUTE, "raised");
+        assertNothingSentFor(2 * HOUR);
         g.run(21 * HOUR);
-        after(50 * MINUTE, "reminder");
+        assertSentOnlyAfter(50 * MINUTE, "reminder");
     }
 
     @Test
-    void hoursHoldTheReminderOfASilenceBackUntilTheSecondAtWhichTheyBegin() throws RuleException {
+    void silenceReminderIsDeferredUntilExactlyWhenTheRuleHoursBegin() throws RuleException {
         watch("freezer silent for 10m during 04:30-03:20 UTC");
         g.run(7 * SECOND); // The watcher also looks once a minute, which must not fall on that second.
         g.reports("freezer", -20);
         g.stops("freezer");
-        after(10 * MINUTE, "raised");
-        after(80 * MINUTE - 7 * SECOND, "reminder");
+        assertSentOnlyAfter(10 * MINUTE, "raised");
+        assertSentOnlyAfter(80 * MINUTE - 7 * SECOND, "reminder");
     }
 
     @Test
-    void aStuckValueRingsAndAChangeClears() throws RuleException {
+    void stuckValueRaisesAnAlarmAndAChangeClearsIt() throws RuleException {
         watch("freezer unchanged for 30m");
         g.run(30 * MINUTE);
-        hears("raised: freezer is at -20 °C, unchanged since 03:00");
+        assertSent("raised: freezer is at -20 °C, unchanged since 03:00");
         g.reports("freezer", -20.5);
-        hears("cleared: freezer changes again and is at -20.5 °C, after 30 min unchanged");
+        assertSent("cleared: freezer changes again and is at -20.5 °C, after 30 min unchanged");
     }
 
     @Test
-    void anExcursionBetweenTwoStepsStillRings() throws RuleException {
+    void excursionBetweenTwoEvaluationsStillRaisesAnAlarm() throws RuleException {
         watch("freezer above -15");
         g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -1);
         g.record("c", "freezer", g.wall("c"), Rule.TEMPERATURE, -20);
         g.settle();
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         g.kill("a");
         g.run(MINUTE);
-        heard();
+        assertNothingSent();
     }
 
     @Test
-    void rowsFromBeforeTheRuleRaiseNothingButABacklogSinceDoes() throws RuleException {
+    void lateReadingsRaiseAnAlarmOnlyIfMeasuredAfterTheRuleWasAdded() throws RuleException {
         watch("freezer above -15");
         g.record("c", "freezer", g.wall("c") - HOUR, Rule.TEMPERATURE, 5);
         g.stops("freezer");
-        after(50 * SECOND);
+        assertNothingSentFor(50 * SECOND);
         for (int second = 40; second >= 0; second -= 10) {
             g.record("c", "freezer", g.wall("c") - second * SECOND, Rule.TEMPERATURE, second == 30 ? 5 : -20);
             g.settle();
         }
         g.run(30 * SECOND);
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
     }
 
     @Test
-    void importedRowsAreNotThePresentWhenARuleIsAdded() throws RuleException {
+    void importedReadingsRaiseNoAlarmWhenARuleIsAdded() throws RuleException {
         AlarmGroup other = new AlarmGroup();
         other.imported = (sensor, millis) -> true;
         other.start("a").record("a", "logger", other.wall("a"), Rule.TEMPERATURE, 30);
@@ -195,7 +195,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aSensorWithAWrongClockRingsOnTime() throws RuleException {
+    void sensorWithAWrongClockRaisesItsAlarmOnTime() throws RuleException {
         for (long error : List.of(-48 * HOUR, 48 * HOUR)) {
             g.clockErrors.put("c", error);
             String sensor = "s" + error;
@@ -204,10 +204,10 @@ class ValueAlarmTest extends FreezerScenario {
             g.add(sensor + " above -15 for 2m");
             g.run(MINUTE);
             g.reports(sensor, -10);
-            after(2 * MINUTE, "raised");
+            assertSentOnlyAfter(2 * MINUTE, "raised");
             g.stops(sensor);
             g.ask((desk, now) -> desk.remove("1", now));
-            heard("cleared");
+            assertSentStates("cleared");
         }
     }
 
@@ -216,43 +216,43 @@ class ValueAlarmTest extends FreezerScenario {
     void remindsEachHourUntilAcknowledged() throws RuleException {
         watch("freezer above -15");
         g.reports("freezer", -10);
-        heard("raised");
-        after(HOUR, "reminder");
-        after(HOUR, "reminder");
+        assertSentStates("raised");
+        assertSentOnlyAfter(HOUR, "reminder");
+        assertSentOnlyAfter(HOUR, "reminder");
         assertEquals(3, g.received.stream().map(Notice::key).distinct().count());
         g.ask("c", (desk, now) -> desk.acknowledge("freezer", "on my way", now));
         g.kill("a", "b", "c");
         g.start("c", "b", "a");
         g.run(3 * HOUR);
-        heard();
+        assertNothingSent();
         assertEquals("on my way", g.board("a").alarms().get(0).acknowledgement().comment());
         g.reports("freezer", -20);
-        heard("cleared");
+        assertSentStates("cleared");
         g.run(HOUR);
         g.reports("freezer", -10);
         g.run(HOUR);
-        heard("raised", "reminder");
+        assertSentStates("raised", "reminder");
         AlarmRecords.PastAlarm past = AlarmRecords.history(g.member("b").logbook, alarm -> true, 10).get(0);
         assertEquals(List.of("anna", 5 * HOUR), List.of(past.acknowledgements().get(0).author(), past.ending().lastedMs()));
     }
 
     @Test
     @Tag("long")
-    void aSnoozeHoldsAlarmsAndRemindersAndEnds() throws RuleException {
+    void snoozeDefersAlarmsAndRemindersButNotTheAllClear() throws RuleException {
         watch("freezer above -15");
         g.ask((desk, now) -> desk.snooze("freezer", "30m", now));
         g.reports("freezer", -10);
         assertTrue(g.board("b").alarms().get(0).isSnoozed());
-        after(30 * MINUTE, "raised");
+        assertSentOnlyAfter(30 * MINUTE, "raised");
         g.ask((desk, now) -> desk.snooze("free*", "3h", now));
         g.run(HOUR);
         g.kill("a", "b", "c");
         g.start("b", "c", "a");
-        after(2 * HOUR, "reminder");
-        after(HOUR, "reminder");
+        assertSentOnlyAfter(2 * HOUR, "reminder");
+        assertSentOnlyAfter(HOUR, "reminder");
         g.ask((desk, now) -> desk.snooze("freezer", "3h", now));
         g.reports("freezer", -20);
-        heard("cleared");
+        assertSentStates("cleared");
     }
 
     @Test
@@ -264,34 +264,34 @@ class ValueAlarmTest extends FreezerScenario {
             assertEquals(1 - i % 2, g.board("b").alarms().size());
             g.run(5 * SECOND);
         }
-        heard("raised", "cleared");
+        assertSentStates("raised", "cleared");
         g.reports("freezer", -10);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
-        after(10 * SECOND, "raised");
+        assertSentOnlyAfter(10 * SECOND, "raised");
         assertNotNull(g.board("c").alarms().get(0).acknowledgement());
         assertNotEquals(g.received.get(0).alarm(), g.received.get(2).alarm());
         g.reports("freezer", -20);
         assertEquals(List.of(), g.board("c").alarms());
-        after(5 * SECOND, "cleared");
+        assertSentOnlyAfter(5 * SECOND, "cleared");
         g.run(HOUR);
-        heard();
+        assertNothingSent();
         assertEquals(List.of(), List.of(AlarmBook.RAISED, AlarmBook.CLEARED, AlarmBook.ACK).stream()
                 .flatMap(kind -> g.member("a").logbook.all(kind).stream()).toList());
     }
 
     @Test
-    void removingARuleEndsItsAlarmAndAddingItAgainRingsAgain() throws RuleException {
+    void removingARuleEndsItsAlarmAndAddingItAgainRaisesANewOne() throws RuleException {
         watch("freezer above -15");
         g.reports("freezer", -10);
         g.ask((desk, now) -> desk.remove("freezer  temperature ABOVE -15.0", now));
         g.add("freezer above -15");
-        heard("raised", "cleared", "raised");
+        assertSentStates("raised", "cleared", "raised");
         assertNotEquals(g.received.get(0).key(), g.received.get(2).key());
     }
 
     @Test
     @Tag("long")
-    void aPatternTakesInANewSensorAndManyAlarmsAreBounded() throws RuleException {
+    void patternRuleCoversNewSensorsUpToTheMaximumOfOpenAlarmsPerRule() throws RuleException {
         watch("f* above -15");
         for (int i = 0; i < Assessment.MAX_OPEN_PER_RULE + 5; i++) {
             g.record("c", "f" + i, g.wall("c"), Rule.TEMPERATURE, 0);
@@ -303,13 +303,13 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aFileThatCannotBeReadStopsNoAlarm() throws RuleException {
+    void unreadableHistoryFileIsReportedAndDoesNotPreventAnAlarm() throws RuleException {
         g.reports("a-first", -20);
         g.reports("freezer", -20);
         ((MemoryReadings) g.lookback("a").past()).unreadable = "freezer";
         g.add("* above -15");
         g.reports("freezer", -10);
-        heard("raised");
+        assertSentStates("raised");
         assertThat(g.board("a").troubles().get(0)).contains("(Input/output error)");
     }
 
@@ -326,12 +326,12 @@ class ValueAlarmTest extends FreezerScenario {
         history.readError = assertThrows(DamagedFile.class, () -> truncated.read(0, new byte[1], 0, 1));
         g.add("* above -15");
         g.reports("freezer", -10);
-        heard("raised");
+        assertSentStates("raised");
         assertThat(g.board("a").troubles().get(0)).contains("the host rebuilds it from its journal");
     }
 
     @Test
-    void aGoodReadingThatTheFeedSkippedRestartsTheTimer() throws RuleException {
+    void inRangeReadingThatTheLiveFeedSkippedRestartsTheAlarmDelay() throws RuleException {
         g.kill("b", "c");
         g.reports("a", "freezer", Rule.TEMPERATURE, -10);
         g.add("freezer above -15 for 1m");
@@ -340,11 +340,11 @@ class ValueAlarmTest extends FreezerScenario {
         record.add("a", "freezer", g.wall("a"), Rule.TEMPERATURE, -20);
         record.add("a", "freezer", g.wall("a"), Rule.TEMPERATURE, -10);
         g.member("a").take(record.after("freezer", 0, 1).get(0));
-        after(MINUTE, "raised");
+        assertSentOnlyAfter(MINUTE, "raised");
     }
 
     @Test
-    void calmReadingsWakeNobody() throws RuleException {
+    void inRangeReadingsDoNotWakeTheAlarmWatcher() throws RuleException {
         watch("freezer above -15");
         int steps = g.member("a").steps();
         for (int i = 0; i < 1_000; i++) {
@@ -354,7 +354,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void twoIdsWithOneNameAreOneSensorAndHiddenOnesLeavePatterns() throws RuleException {
+    void probesWithOneNameShareAnAlarmAndPatternRulesSkipHiddenSensors() throws RuleException {
         AlarmGroup named = new AlarmGroup();
         named.names = new SensorNames() {
             @Override

@@ -38,7 +38,7 @@ class HttpResponseStreamTest {
     }
 
     @Test
-    void aDeviceThatBreaksTheStandardStillGivesItsStatus() throws IOException {
+    void nonStandardResponseStillYieldsItsStatusAndBody() throws IOException {
         for (String wire : List.of("HTTP/1.1 200 OK", OK, "HTTP/1.0 200\n\n", "HTTP/2 200\r\n\r\n", OK + "siren is on\r\n: x\r\n\r\n")) {
             assertEquals(200, response(wire).status(), wire);
         }
@@ -55,7 +55,7 @@ class HttpResponseStreamTest {
     }
 
     @Test
-    void failuresKeepTheTextsThatLogsQuote() {
+    void malformedOrTruncatedResponsesFailWithStableMessages() {
         assertEquals("its answer is not HTTP", failure("SSH-2.0\r\n"));
         assertEquals("it closed the connection", failure(""));
         assertEquals("it closed the connection", failure(CHUNKED + "1\r\na\r\n"));
@@ -66,7 +66,7 @@ class HttpResponseStreamTest {
     }
 
     @Test
-    void everythingButTheBodyIsLimited() throws IOException {
+    void oversizedHeadersAndChunkLinesFailButALongBodyIsRead() throws IOException {
         String headers = "X: y\r\n".repeat(50_000);
         String line = "x".repeat(300_000);
         for (String wire : List.of(OK + headers + "\r\n", OK + "X: " + line + "\r\n\r\n", CHUNKED + "0\r\n" + headers + "\r\n",

@@ -35,13 +35,13 @@ class DashboardTest {
     }
 
     @Test
-    void aSingleNumberIsThePresentOneAndNotTheLastThatWasKnown() throws IOException {
+    void everyGrafanaStatPanelUsesAnInstantQuery() throws IOException {
         assertEquals(List.of(true, true, true, true, true, true),
                 panels().stream().filter(panel -> panel.get("type").equals("stat")).map(panel -> target(panel).get("instant")).toList());
     }
 
     @Test
-    void deadSensorsAndPeersGiveNoValues(@TempDir Path dir) throws Exception {
+    void grafanaQueriesShowNoStaleValuesForSilentSensorsOrFailedPeers(@TempDir Path dir) throws Exception {
         assumeTrue(Files.isExecutable(PROMTOOL), "prometheus is not installed: .ci/run installs it as root");
         JsonWriter cases = new JsonWriter().beginObject().name("tests").beginArray().beginObject().member("interval", "1m");
         cases.name("input_series").beginArray();

@@ -54,13 +54,13 @@ class CatalogTest {
     }
 
     @Test
-    void aSensorThatGetsAnotherOnesIdAsItsNameJoinsIt() {
+    void namingASensorAfterAnotherSensorsIdMergesTheTwo() {
         ask(desk -> desk.name("Nexus-TH-1-42", "Nexus-TH-1-181"));
         assertEquals(Set.of("Nexus-TH-1-42", "Nexus-TH-1-181"), Set.copyOf(catalog().ids("Nexus-TH-1-181")));
     }
 
     @Test
-    void slipsAreRefusedWithTheWayOut() {
+    void invalidNameHideAndNoteRequestsAreRefusedWithAHint() {
         assertEquals("there is no sensor 'porbe': did you mean 'probe'?", refusal(desk -> desk.name("porbe", "x")));
         assertThat(refusal(desk -> desk.name("probe", "x".repeat(101)))).endsWith("shorten it to 100");
         assertThat(refusal(desk -> desk.hide("*", true))).contains("every sensor");
@@ -69,7 +69,7 @@ class CatalogTest {
     }
 
     @Test
-    void aPatternHidesAndStopsSensorsThatAreYetToCome() {
+    void hidePatternAlsoStopsRecordingOfFutureSensorsUntilUnhidden() {
         ask(desk -> desk.hide("Toyota-*", true));
         ask(desk -> desk.hide("probe", false));
         assertTrue(catalog().isStopped("Toyota-77") && catalog().isHidden("Toyota-f1") && catalog().isHidden("probe"));
@@ -80,7 +80,7 @@ class CatalogTest {
     }
 
     @Test
-    void aNoteOutlastsTheNameAndIsRemovedOnlyIfItIsClearWhich() {
+    void notesSurviveARenameAndAnAmbiguousRemovalIsRefused() {
         ask(desk -> desk.name("probe", "Tank"));
         ask(desk -> desk.note("Tank", "on the bench", 1_000L, 2_000L, true, 9_000));
         ask(desk -> desk.note("Tank", "on the bench", 1_000L, 2_000L, true, 9_500));
@@ -103,20 +103,20 @@ class CatalogTest {
 
     /** Psychrometric tables give 9.3 °C, and 3.17 kPa for saturated air at 25 °C. */
     @Test
-    void derivedValuesAgreeWithTheTablesAndAreNeverGuessed() {
+    void dewPointAndVpdMatchReferenceTablesAndAreNaNForInvalidHumidity() {
         assertEquals(9.3, Derived.DEW_POINT.of(20, 50), 0.06);
         assertEquals(3.17 * 0.4, Derived.VPD.of(25, 60), 0.015);
         assertTrue(Double.isNaN(Derived.DEW_POINT.of(20, 0)) && Double.isNaN(Derived.VPD.of(20, Double.NaN)));
     }
 
     @Test
-    void aNameCanBeSeenAndDoesNotReverseWhatFollowsIt() {
+    void bidiOverrideIsStrippedFromANameAndAnInvisibleNameIsRefused() {
         assertEquals("probe is now called Tank", ask(desk -> desk.name("probe", "\u202eTank")));
         assertThat(refusal(desk -> desk.name("probe", "\u200b\u00a0"))).contains("is empty");
     }
 
     @Test
-    void showingSaysWhatStillHidesASensor() {
+    void unhideResponseListsThePatternsThatRemainHidden() {
         assertEquals("probe is not hidden, and neither is any other sensor", refusal(desk -> desk.show("probe")));
         ask(desk -> desk.hide("Toyota-*", false));
         assertEquals("probe is not hidden; currently hidden: Toyota-*", refusal(desk -> desk.show("probe")));
@@ -125,7 +125,7 @@ class CatalogTest {
     }
 
     @Test
-    void aNoteIsFoundByItsTextOrItsEnd() {
+    void noteCanBeRemovedByItsEndTimeAndAnUnknownNoteIsRefused() {
         assertEquals("probe has no notes", refusal(desk -> desk.removeNote("probe", "", null, null)));
         ask(desk -> desk.note("probe", "bench", 1_000L, 2_000L, false, 9_000));
         ask(desk -> desk.note("probe", "door", 1_000L, 3_000L, false, 9_000));
@@ -134,7 +134,7 @@ class CatalogTest {
     }
 
     @Test
-    void aStretchNeedsABeginningAndAnExclusionALength() {
+    void noteWithOnlyAnEndTimeAndZeroLengthExclusionAreRefused() {
         assertThat(refusal(desk -> desk.note("probe", "x", null, 3L, false, 5))).endsWith("add --from");
         assertThat(refusal(desk -> desk.note("probe", "x", 3L, 3L, true, 5))).endsWith("after --from");
     }

@@ -53,7 +53,7 @@ class ProbeDeskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "w1_slave_temp", "/sys/class/hwmon/hwmon0", NEW + "/temp1", NEW + "\n"})
-    void anythingButASerialNumberIsRefusedInOneLine(String text) {
+    void invalidSerialNumberIsRefusedWithAOneLineMessage(String text) {
         assertEquals(1, assertThrows(IllegalArgumentException.class, () -> desk(text)).getMessage().lines().count());
     }
 
@@ -123,7 +123,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void removingOrIgnoringAMonitoredProbeNamesItsSensor() {
+    void removingOrIgnoringAMonitoredProbeWarnsAboutItsSensor() {
         connect("b", OLD);
         waitAMinute();
         apply(desk(OLD).add("b", false));
@@ -136,7 +136,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void probesThatSetupHasRemovedOrReplacedAreNotNew() {
+    void probeRemovedOrReplacedBySetupIsNotOfferedAsNew() {
         connect("a", OLD);
         assertEquals(List.of(ProbeState.REMOVED), offered());
         waitAMinute();
@@ -169,7 +169,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void undoingAnAdditionUnderARuleForAllSensorsLeavesNoSilentSensor() {
+    void undoingAnAdditionUnderAWildcardRuleHidesTheSensorUntilItIsAddedAgain() {
         connect("b", NEW);
         apply(desk(NEW).add("b", true));
         read("b", NEW, NEW_ID);
@@ -183,7 +183,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void usedProbeReplacesAnotherUnderANewIdAndLeavesItsHistoryBehind() {
+    void reusedProbeGetsANewIdAndItsOldIdKeepsTheOldSensorName() {
         read("b", NEW, NEW_ID);
         apply(new CatalogDesk(Catalog.of(logbook), Set.of(NEW_ID)).name(NEW_ID, "Fridge"));
         connect("b", NEW);
@@ -203,7 +203,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void retiredProbeIsNeitherMovedNorReplaceable() {
+    void retiredProbeIsListedAsRetiredAndIsNotReplaceable() {
         logbook.append("owner", Edit.put(Hiding.KIND, "a", Map.of(RetiredProbes.RETIRED, "true")));
         connect("b", OLD);
         waitAMinute();
@@ -213,7 +213,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void looseWireWritesFewEventsAndDoesNotDelayANewProbe() {
+    void flappingProbeWritesFewLogbookEventsAndDoesNotDelayANewProbe() {
         ConnectedProbes connected = new ConnectedProbes(logbook);
         for (int scan = 0; scan < 700; scan++) {
             connected.publish(scan % 2 == 0 ? List.of(OLD) : List.of(), scan * 5_000L);

@@ -16,7 +16,7 @@ import sensornet.client.HttpText;
 class AnyPeerTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.1:80,true", "[::1]:80,true", "203.0.113.77:80,false", "[2001:db8::1]:80,false", "localhost:80,false"})
-    void onlyAnIpAddressOfThisMachineGetsATokenOverPlainHttp(String page, boolean expected) {
+    void onlyALocalIpLiteralCountsAsThisMachine(String page, boolean expected) {
         assertEquals(expected, AnyPeer.isOnThisMachine(page));
     }
 

@@ -13,7 +13,7 @@ import sensornet.client.HttpText;
 class ChangeTargetTest {
     @ParameterizedTest
     @CsvSource({"405, runs a release without this command: upgrade it", "500, answers with status 500"})
-    void aRefusalWithoutATextIsExplained(int status, String why) throws IOException {
+    void httpErrorWithoutABodyGetsAMessageBasedOnItsStatus(int status, String why) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/set", exchange -> {
             exchange.getRequestBody().readAllBytes();

@@ -17,7 +17,7 @@ class ConfigReaderTest {
     /** Setup and doctor ask only this method. What it lets pass is written to peer.env, and the service then does not start. */
     @ParameterizedTest
     @MethodSource("switches")
-    void aWrongSwitchIsRefusedEvenIfPeerConfigDoesNotHoldIt(Opt opt) throws UsageException {
+    void everySwitchRefusesANonBooleanEnvironmentValue(Opt opt) throws UsageException {
         RawOptions raw = RawOptions.read(List.of(), Map.of(opt.variable(), "maybe"));
         String message = assertThrows(UsageException.class, () -> ConfigReader.read(raw)).getMessage();
         assertTrue(message.contains(opt.variable()) && message.endsWith("must be true or false"), message);

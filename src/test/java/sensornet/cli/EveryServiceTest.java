@@ -65,7 +65,7 @@ class EveryServiceTest {
 
     @Test
     @Tag("long")
-    void noAcceptedSchemeCanPrintItsSecret() {
+    void usageErrorsNeverPrintTheSecretOfANotificationUrl() {
         List<String> leaks = new ArrayList<>();
         for (NotificationService service : NotificationService.values()) {
             for (String url : urls(service)) {
@@ -84,7 +84,7 @@ class EveryServiceTest {
     /** Of two URLs with the same {@code destination()}, a peer keeps one without a word, and the other receiver is never told. */
     @ParameterizedTest
     @EnumSource(NotificationService.class)
-    void twoReceiversAreTwoDestinations(NotificationService service) {
+    void urlsThatDifferOnlyInTheRecipientAreSeparateDestinations(NotificationService service) {
         List<String> receivers = urls(service).stream().filter(url -> url.contains(SECRET) && !url.contains(LOGIN)).toList();
         assertFalse(receivers.isEmpty(), "no example chooses its receiver by " + SECRET);
         for (String url : receivers) {
@@ -103,7 +103,7 @@ class EveryServiceTest {
     }
 
     @Test
-    void anErrorStillNamesAParameterThatIsNoSecret() {
+    void usageErrorStillNamesAnInvalidNonSecretUrlParameter() {
         for (String url : List.of("workflow://h/flow/horse?pa=1&after=soon", "https://discord.com/api/webhooks/1/horse?a&after=soon")) {
             String error = error(List.of("--notify", url), Map.of());
             assertTrue(error.contains("after= must be a duration"), error);

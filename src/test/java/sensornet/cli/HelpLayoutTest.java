@@ -13,7 +13,7 @@ class HelpLayoutTest {
     private static final List<String> HELP = PeerCommand.usage().lines().toList();
 
     @Test
-    void eachCommandIsListedOnceUnderItsTopic() {
+    void helpListsEachCommandOnceAndOnlyCompletionAndManUnderOtherCommands() {
         List<String> all = Subcommands.specs().stream().map(CommandSpec::name).sorted().toList();
         assertEquals(all, commandsFrom("Setup:"));
         assertEquals(List.of("completion", "man"), commandsFrom("Other commands:"));

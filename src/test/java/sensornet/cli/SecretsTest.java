@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
-    private static void expectHidden(List<String> args, Map<String, String> environment) {
+    private static void assertUsageErrorHidesSecrets(List<String> args, Map<String, String> environment) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         assertEquals(2, new PeerCommand(config -> 0, out, out).execute(args, environment));
@@ -30,20 +30,20 @@ class SecretsTest {
         "--notifi mailtos://lab:horse staple@example.org", "--notify tgram://1:horse staple/7", "mailtos://lab:horse@example.org",
         "--keep-data mailtos://me@example.org:horse@example.org", "--seed ntfy://horse-staple", "status --sensors pover://horse@staple",
         "--notify mailtos://lab:horse?staple=1@example.org"})
-    void noPieceOfAPasswordIsQuoted(String line, @TempDir Path dir) throws IOException {
-        expectHidden(List.of(line.split(" ")), Map.of());
-        expectHidden(List.of("@" + Files.writeString(dir.resolve("args"), line)), Map.of());
+    void usageErrorShowsNoPartOfAPasswordInANotificationUrl(String line, @TempDir Path dir) throws IOException {
+        assertUsageErrorHidesSecrets(List.of(line.split(" ")), Map.of());
+        assertUsageErrorHidesSecrets(List.of("@" + Files.writeString(dir.resolve("args"), line)), Map.of());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"exec:curl http://lab:horse,staple@localhost/", "follow:mosquitto_sub -P horse,staple",
         "exc:curl -u lab:horse localhost"})
-    void norOfOneInASensorsCommand(String sensor) {
-        expectHidden(List.of(), Map.of("PEER_SENSOR", sensor));
+    void usageErrorShowsNoPartOfAPasswordInASensorCommand(String sensor) {
+        assertUsageErrorHidesSecrets(List.of(), Map.of("PEER_SENSOR", sensor));
     }
 
     @Test
-    void theTableOfOptionsHidesThePasswordOfASensor() {
+    void printConfigMasksThePasswordInASensorCommand() {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         assertEquals(0, new PeerCommand(config -> 0, out, out)
@@ -52,7 +52,7 @@ class SecretsTest {
     }
 
     @Test
-    void otherValuesAreStillNamed() {
+    void nonSecretOptionValueIsNotMasked() {
         assertEquals("--port 8080x", Secrets.hide("--port 8080x",
                 List.of("--ping", "http://localhost:80", "--port", "8080x", "--notify", "mailto://a:horse@example.org"), Map.of()));
     }

@@ -14,7 +14,7 @@ class SingleQuotesTest {
     }
 
     @Test
-    void theCommandsOfTheDocsMeanWhatTheyDoInBash() {
+    void singleQuotedWordsAreJoinedIntoOneArgument() {
         assertEquals(List.of("alarm", "add", "Freezer above -15 for 10s"), typed("alarm add 'Freezer above -15 for 10s'"));
         assertEquals(List.of("note", "*", "Bob's door", ""), typed("note '*' 'Bob's door' ''"));
         assertEquals(List.of("--sensor=a=exec:type x", "--fsync"), typed("--sensor='a=exec:type x' --fsync"));
@@ -22,7 +22,7 @@ class SingleQuotesTest {
     }
 
     @Test
-    void apostrophesAndQuotesInsideAnArgumentStay() {
+    void apostrophesAndQuotesInsideAnArgumentAreLeftUnchanged() {
         for (List<String> words : List.of(List.of("Bob's", "students'"), List.of("'90s", "fridge"), List.of("'"),
                 List.of("'Freezer 1' above 3", "students'"), List.of("follow:sub -t='a'"), List.of("'as quoted'"))) {
             assertEquals(words, SingleQuotes.join(words));
@@ -30,7 +30,7 @@ class SingleQuotesTest {
     }
 
     @Test
-    void anyQuotedArgumentsComeBack() {
+    void randomSingleQuotedArgumentsSurviveSplittingAndJoining() {
         Random random = new Random(1);
         List<String> parts = List.of("a", "-15", "--to", "x=y", "*", "°C", "@f");
         for (int run = 0; run < 1_000; run++) {

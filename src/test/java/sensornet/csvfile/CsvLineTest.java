@@ -19,7 +19,7 @@ class CsvLineTest {
     }
 
     @Test
-    void theBeginningOfARowNamesItsSensor() {
+    void sensorIdIsParsedOnlyFromAValidRowPrefix() {
         assertEquals("s1", sensor("7," + TIME + ",s1,2"));
         for (String other : List.of("", "7," + TIME + ",s1", "7," + TIME + "\n,s1,2", "x," + TIME + ",s1,2", "0," + TIME + ",s1,2")) {
             assertNull(sensor(other), other);

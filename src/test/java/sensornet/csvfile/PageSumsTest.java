@@ -37,7 +37,7 @@ class PageSumsTest {
 
     @Test
     @Tag("long")
-    void pagesGrowInsteadOfMemoryAndStillShowEachBit() throws IOException {
+    void checksumsOfAGrowingFileDetectBitFlipsInBoundedMemory() throws IOException {
         while (sums.length() < content.length - 50_000) {
             add(random.nextBoolean() ? 1 + random.nextInt(50_000) : PageSums.PIECE - (int) (sums.length() % PageSums.PIECE));
             if (random.nextInt(4) == 0) {
@@ -56,7 +56,7 @@ class PageSumsTest {
     }
 
     @Test
-    void aCutWhileItIsReadIsNoDamage() throws IOException {
+    void truncationDuringAReadIsNotReportedAsDamage() throws IOException {
         add(1_000);
         PageSums.Source overtaken = files.checked("a.csv", sums, (at, into, offset, length) -> {
             if (sums.length() == 1_000) {
@@ -70,7 +70,7 @@ class PageSumsTest {
     }
 
     @Test
-    void aReadErrorIsDamageAndAnInterruptIsNone() {
+    void readErrorMarksTheFileAsDamagedButAnInterruptDoesNot() {
         add(10);
         assertThrows(ClosedByInterruptException.class, () -> readFailing(new ClosedByInterruptException()));
         assertEquals(List.of(), files.toBeRebuilt());

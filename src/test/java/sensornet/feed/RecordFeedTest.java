@@ -71,7 +71,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void aFollowerIsToldReadingsRewindsAndExpiry() throws IOException {
+    void followerReceivesReadingsRewindsAndExpiry() throws IOException {
         assertEquals(List.of(), news());
         record.commit(payload("s", now - 3, "1.0||"), payload("s", now - 2, "2.0||"), payload("s", now - 1, "3.0||"));
         assertEquals(List.of("1 s 1.0 LIVE a1", "2 s 2.0 LIVE a2", "3 s 3.0 LIVE a3"), news());
@@ -84,7 +84,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void rowsThatComeAfterTheirUndoAreNotHandedOver() throws IOException {
+    void rowsArrivingAfterTheirImportWasUndoneAreNotDelivered() throws IOException {
         UndoneImports undone = new UndoneImports(Map.of("s",
                 List.of(new UndoneImports.Rows("i", now - 9, now, TestRecord.ORIGIN.toString(), 0, 1, ""))));
         feed.undone(() -> undone);
@@ -94,7 +94,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void aStartReadsTheEndsOfTheFilesAndNotTheRecord() throws IOException {
+    void startupDeliversOnlyRecentReadingsInsteadOfTheWholeHistory() throws IOException {
         record.commit(many("s", 2_000, now - 2_000));
         List<String> start = news();
         assertEquals(Dispatcher.RECENT_READINGS, start.size());
@@ -104,7 +104,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void aFloodIsSkippedAndASlowSensorInItLosesNothing() throws IOException {
+    void floodFromOneSensorIsSkippedWithoutLosingASlowSensorsReadings() throws IOException {
         news();
         record.commit(payload("slow", now - 1, "1||"), payload("slow", now, "2||"));
         record.commit(many("fast", RecordFeed.BURST, now - RecordFeed.BURST));
@@ -116,7 +116,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void aLiveReadingThatALargeImportHasBuriedStillComes() throws IOException {
+    void liveReadingFollowedByALargeImportIsStillDelivered() throws IOException {
         news();
         record.commit(payload("s", now, "4.5||"));
         record.commit(many("s", RecordFeed.BURST, now - 30 * DAY));
@@ -129,7 +129,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void rowsThatAreDeclaredAsImportedAreNeverLiveAndSetNoBar() throws IOException {
+    void importedRowIsMarkedImportedAndAnEarlierReadingStillCountsAsLive() throws IOException {
         news();
         feed.imported((sensor, millis) -> millis == now);
         record.commit(payload("s", now, "1||"), payload("s", now - 5, "2||"));
@@ -137,7 +137,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void theThreadIsWokenAndAFollowerThatHangsOrFailsHoldsNoCommitUp() throws Exception {
+    void blockedFollowerDelaysNoCommitAndItsFailureDoesNotStopTheFeed() throws Exception {
         CompletableFuture<Void> started = new CompletableFuture<>();
         CompletableFuture<Void> goOn = new CompletableFuture<Void>().completeOnTimeout(null, 60, TimeUnit.SECONDS);
         feed.add(new Listener() {

@@ -29,7 +29,7 @@ class SensorClockTest {
     }
 
     @Test
-    void anImportThatTakesAMinuteNeverReplacesTheLiveValue() {
+    void yearOldRowsArrivingForAMinuteAreAllClassifiedAsOld() {
         run(1, SECOND, 0);
         long first = now - YEAR;
         for (int i = 0; i < 60_000; i++) {
@@ -39,7 +39,7 @@ class SensorClockTest {
     }
 
     @Test
-    void aBacklogIsLateUntilItReachesThePresent() {
+    void backlogIsNotLiveUntilItReachesTheCurrentTime() {
         run(1, SECOND, 0);
         now += HOUR;
         for (long age = HOUR - 15 * SECOND; age > 0; age -= 15 * SECOND) {
@@ -50,21 +50,21 @@ class SensorClockTest {
     }
 
     @Test
-    void aClockThatIsWrongIsLiveFromItsSecondReadingAndIsHeardNow() {
+    void sensorWithAWrongClockIsLiveFromItsSecondReading() {
         assertEquals(List.of(Kind.UNDATED, LIVE, LIVE), run(3, 15 * SECOND, -50 * YEAR));
         assertEquals(new Arrival(LIVE, now), clock.judge(now - 50 * YEAR, now));
         assertEquals(List.of(LIVE, LIVE), run(2, 15 * SECOND, 0));
     }
 
     @Test
-    void aClockThatStepsBackCostsOneReadingOrTwoSeconds() {
+    void readingsAreLiveAgainOneReadingOrTwoSecondsAfterTheClockStepsBack() {
         run(2, HOUR, 0);
         assertEquals(List.of(OLD, LIVE, LIVE), run(3, 60 * SECOND, -HOUR));
         assertEquals(List.of(OLD, OLD, OLD, OLD, LIVE, LIVE), run(6, SECOND / 2, -2 * HOUR));
     }
 
     @Test
-    void aReadingThatComesByItselfAfterARushIsNoPartOfIt() {
+    void oldReadingArrivingAloneAfterABacklogIsClassifiedAsUndated() {
         for (int i = 9; i > 1; i--) {
             clock.judge(now - YEAR - i * HOUR, now);
         }
@@ -73,21 +73,21 @@ class SensorClockTest {
     }
 
     @Test
-    void oneReadingDatedNextYearFreezesNothing() {
+    void readingsStayLiveAfterOneIsDatedNextYear() {
         run(1, SECOND, 0);
         assertEquals(new Arrival(LIVE, now), clock.judge(now + YEAR, now));
         assertEquals(List.of(LIVE), run(1, SECOND, 0));
     }
 
     @Test
-    void aClockThatIsAheadIsLiveAndStillKnowsOldRows() {
+    void sensorWhoseClockIsAheadIsLiveAndItsOlderRowsCountAsOld() {
         assertEquals(List.of(LIVE, LIVE, LIVE), run(3, 15 * SECOND, YEAR));
         assertEquals(OLD, clock.judge(now + YEAR - HOUR, now).kind());
         assertEquals(List.of(LIVE, LIVE), run(2, 15 * SECOND, 0));
     }
 
     @Test
-    void burstsOfAClockThatSteppedBackAreLiveFromTheSecondOn() {
+    void afterTheClockStepsBackBurstsEndInALiveReadingFromTheSecondBurstOn() {
         run(1, SECOND, 0);
         List<Kind> ends = new ArrayList<>();
         for (int burst = 0; burst < 3; burst++) {

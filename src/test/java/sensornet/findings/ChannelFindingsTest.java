@@ -19,7 +19,7 @@ import sensornet.notify.ChannelHealth;
 class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ping,0,true,[TROUBLE no_channel]", "ping,0,false,[ADVICE no_channel]", "ntfy,0,true,[ADVICE no_dark]", "ntfy,1,true,[]"})
-    void aPingTellsOfDarknessButOfNoAlarm(String kind, long darkMs, boolean hasRules, String expected) {
+    void pingCoversPowerFailuresButDoesNotCountAsAnAlarmChannel(String kind, long darkMs, boolean hasRules, String expected) {
         ChannelHealth channel = new ChannelHealth("c", kind, 0, List.of("a", "b"), 0, "", false, darkMs);
         assertEquals(expected, ChannelFindings.of(List.of(channel), hasRules).stream().map(each -> each.severity() + " " + each.kind())
                 .toList().toString());
@@ -28,7 +28,7 @@ class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ntfy,a b,'[channel x is on a, b, but not on c]'", "ntfy,a,'[channel x is on a, but not on b, c]'", "text,a,[only a]",
         "run,a,[only a]"})
-    void aHostThatDiffersIsNamedUnlessItIsRetired(String kind, String hosts, String expected) {
+    void findingListsHostsThatLackANetworkChannelExceptRetiredOnes(String kind, String hosts, String expected) {
         FindingList group = new FindingList(List.of(Finding.advice("channel_on_one_host", "x", "advice", "only a")));
         AlarmStatus alarms = new AlarmStatus(List.of(), List.of(new AlarmStatus.Channel("x", kind, List.of(hosts.split(" ")))), List.of(),
                 false, List.of("laptop"));
@@ -41,7 +41,8 @@ class ChannelFindingsTest {
         "mail-618df2,,a,,the mail channel gets no alarms if a fails", "ntfy-618df2,,a,HTTP 500,messages may not reach the phone",
         "ntfy-618df2,,a,dark=: HTTP 500,you may not be notified of a power failure",
         "Ben,Ben,a,listening for buttons: HTTP 500,buttons such as Acknowledge may not work for Ben"})
-    void theTextSaysWhatItMeansAndTheRemedyNamesTheChannel(String id, String person, String host, String problem, String expected) {
+    void findingTextStatesTheConsequenceAndTheRemedyNamesTheChannel(String id, String person, String host, String problem,
+            String expected) {
         Finding finding = new ChannelHealth(id, "ntfy", 0, Stream.ofNullable(host).toList(), 0, Objects.toString(problem, ""), false, 0,
                 Map.of(), false, true, Objects.toString(person, "")).finding().orElseThrow();
         assertEquals(expected, finding.text());
@@ -51,7 +52,8 @@ class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ntfy,a b,0,'',[]", "ntfy,a,0,'',[channel_on_one_host]", "ping,a b,0,'',[channel_on_one_host]",
         "ntfy,a b,1,'',[channel_on_one_host]", "ntfy,a b,0,no credit,[channel_failing]"})
-    void oneModemIsEnoughBesideAChannelThatOutlivesItsHost(String kind, String hosts, long afterMs, String problem, String expected) {
+    void smsOnOneHostIsNotFlaggedIfAnotherImmediateChannelIsOnTwoHosts(String kind, String hosts, long afterMs, String problem,
+            String expected) {
         List<ChannelHealth> channels = List.of(new ChannelHealth("sms", "text", 0, List.of("a"), 0, problem, false),
                 new ChannelHealth("other", kind, afterMs, List.of(hosts.split(" ")), 0, "", false));
         assertEquals(expected, ChannelFindings.of(channels, true).stream().filter(each -> each.subject().equals("sms"))
@@ -69,7 +71,7 @@ class ChannelFindingsTest {
     }
 
     @Test
-    void serversThatNoHostReachesAreOneFindingThatGuessesNoCause() {
+    void serversThatNoHostCanReachAreReportedAsOneFinding() {
         assertEquals(List.of("no host can reach the ntfy server: alarms cannot reach you"),
                 texts(channel("ping", "a", "b"), channel("ntfy", "a", "b"), channel("mail", "a", "b"), channel("webhook", "a", "b")));
         assertEquals(List.of("no host can reach the ntfy server"), texts(channel("ntfy", "a", "b"), channel("mail")));
@@ -77,7 +79,7 @@ class ChannelFindingsTest {
     }
 
     @Test
-    void aPingThatOneHostCannotSendIsNotCalledByItsGeneratedName() {
+    void pingFailingOnOneHostIsDescribedByPurposeInsteadOfItsGeneratedId() {
         assertEquals(List.of("not every host can reach the service that detects power failures"),
                 texts(channel("ping", "a"), channel("ntfy")));
         assertEquals("check the network of a, and then try it with peer alarm test",
@@ -85,7 +87,7 @@ class ChannelFindingsTest {
     }
 
     @Test
-    void aRemedyThatSuggestsATestGivesTheDashboardItsCommand() {
+    void findingThatSuggestsAnAlarmTestIncludesTheCommandInItsJson() {
         ChannelHealth refused = new ChannelHealth("c", "ntfy", 0, List.of("a"), 0, "HTTP 500", false, 1, Map.of("a", "HTTP 500"));
         ChannelHealth refusedOnOne = new ChannelHealth("c", "ntfy", 0, List.of("a", "b"), 0, "", false, 1, Map.of("a", "HTTP 500"));
         for (ChannelHealth each : List.of(channel("ping", "a"), channel("ntfy", "a"), channel("ntfy", "a", "b"), refused, refusedOnOne)) {

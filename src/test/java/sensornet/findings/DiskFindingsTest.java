@@ -10,7 +10,7 @@ import sensornet.internal.health.Finding;
 
 class DiskFindingsTest {
     @Test
-    void aLaterDamageHidesNoEarlierOneAndEachEndsAfterADay() {
+    void diskDamageReportsAreCombinedAndEachExpiresSeparately() {
         AtomicLong nanos = new AtomicLong();
         DiskFindings card = new DiskFindings("attic", () -> false, nanos::get);
         card.onDamage("lost rows");

@@ -14,7 +14,7 @@ class LogbookFindingsTest {
     @ParameterizedTest
     @CsvSource({"note, 1000, ''", "note, 1500, logbook_full ADVICE", "import, 3000, logbook_full ADVICE",
         "message, 12000, logbook_full TROUBLE"})
-    void aShareThatIsNearlyFullIsAFinding(String kind, int values, String expected) {
+    void nearlyFullLogbookQuotaProducesAFinding(String kind, int values, String expected) {
         LogbookState state = new LogbookState();
         Map<String, String> fields = Map.of("text", "x".repeat(2_000));
         for (int i = 1; i <= values; i++) {

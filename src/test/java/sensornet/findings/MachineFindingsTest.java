@@ -28,7 +28,7 @@ class MachineFindingsTest {
     }
 
     @Test
-    void aBackupIsMissedOnlyWhereItIsConfigured() throws IOException {
+    void missingBackupIsReportedOnlyIfBackupsAreConfigured() throws IOException {
         assertEquals(Optional.empty(), MachineFindings.backup("attic", root, NOW));
         create("etc/sensornet/backup.conf");
         Finding found = MachineFindings.backup("attic", root, NOW).orElseThrow();
@@ -38,7 +38,7 @@ class MachineFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"0, ''", "71, ''", "72, has not succeeded since 2027-03-1", "-1, ''", "-8760, its age is unknown"})
-    void aSuccessLastsForThreeDays(int hoursAgo, String words) throws IOException {
+    void backupIsReportedIfItsLastSuccessIsThreeDaysOldOrFarInTheFuture(int hoursAgo, String words) throws IOException {
         create("etc/sensornet/backup.conf");
         Files.setLastModifiedTime(create("var/lib/sensornet-backup/succeeded"), FileTime.from(NOW.minus(Duration.ofHours(hoursAgo))));
         String text = MachineFindings.backup("attic", root, NOW).map(Finding::text).orElse("");

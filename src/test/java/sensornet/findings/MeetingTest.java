@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MeetingTest {
     @Test
-    void firstHostGetsShortAdviceWhileTheLogKeepsItsText() {
+    void loneHostGetsShortJoinAdviceAndALongerRemedyForTheLog() {
         Meeting meeting = new Meeting();
         assertEquals("run peer setup --join on a second host. If the hosts do not connect, give the other host --seed 10.0.0.1:4711,"
                 + " and FIREWALL", meeting.advice("10.0.0.1:4711", "FIREWALL", 0));
@@ -22,7 +22,7 @@ class MeetingTest {
     @ParameterizedTest
     @CsvSource({"tls_foreign, same key, false", "tls_mismatch, same key, false", "tls_expired, certificate, false",
         "dial_unreached, takes no connection, true", "datagram_foreign_group, another --group, true"})
-    void aCauseIsNamedOnlyWhileItLasts(String counter, String words, boolean mayBeFirewall) {
+    void causeOfFailedConnectionsIsShownOnlyWhileItsCounterKeepsRising(String counter, String words, boolean mayBeFirewall) {
         Meeting meeting = new Meeting();
         String unheard = meeting.remedy("10.0.0.1:4711", "FIREWALL", 0);
         meeting.look(Map.of(counter, 3L), 1_000);

@@ -21,7 +21,7 @@ import sensornet.status.StatusSource;
 class MemberFindingsTest {
     @ParameterizedTest
     @CsvSource({"true,true,[]", "false,true,[below_quorum]", "true,false,[catching_up]"})
-    void aHostNeedsItsQuorumAndTheWholeLogbook(boolean isQuorate, boolean isCaughtUp, String expected) {
+    void missingQuorumOrIncompleteLogbookIsReportedAsTrouble(boolean isQuorate, boolean isCaughtUp, String expected) {
         Member self = new Member(new Identity("a", 1), "127.0.0.1", 1);
         Snapshot state = new Snapshot(null, self, "g", null, null, new View(null, List.of(self), isQuorate), true, true, 1, 0, 0, 0, 0, 0,
                 null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of());

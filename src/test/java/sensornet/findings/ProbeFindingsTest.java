@@ -24,7 +24,7 @@ class ProbeFindingsTest {
     }
 
     @Test
-    void theDashboardLearnsThatOnlySetupCanMapTheNewProbe() {
+    void findingForADevicesNewProbeSuggestsThePeerSetupCommand() {
         assertEquals("peer setup", findingsWithRulesFor("temperature_c").get(0).command());
     }
 }

@@ -29,7 +29,7 @@ class VoltageWatchTest {
     }
 
     @Test
-    void aDipStaysAFindingWhenTheKernelHasForgottenIt() throws IOException {
+    void undervoltageFindingRemainsAfterTheKernelClearsItsFlag() throws IOException {
         Path flag = flagOf("rpi_volt", "0");
         VoltageWatch watch = new VoltageWatch("attic", sysfs);
         assertTrue(watch.hasFlag());
@@ -42,7 +42,7 @@ class VoltageWatchTest {
     }
 
     @Test
-    void theFlagOfAnotherChipIsNotWatched() throws IOException {
+    void undervoltageFlagOfANonRaspberryPiChipIsIgnored() throws IOException {
         flagOf("ina226", "1");
         VoltageWatch watch = new VoltageWatch("attic", sysfs);
         assertFalse(watch.hasFlag());

@@ -24,7 +24,7 @@ class AlarmJsonTest {
         a humidity unchanged | "kind":"unchanged","limit_text":"humidity unchanged"
         host a missing | "kind":"missing"
         """)
-    void aRuleTellsAllThatTheFormNeeds(String rule, String members) throws RuleException {
+    void ruleJsonIncludesItsKindLimitsAndHysteresisFlag(String rule, String members) throws RuleException {
         AlarmBoard board = new AlarmBoard(List.of(new AlarmBoard.Listed(RuleParser.parse(rule), "anna", 1, 1, "a")), List.of(), List.of(),
                 List.of(), Set.of(), List.of(), List.of(), 0);
         String json = AlarmJson.board(board, List.of(), Map.of(), Catalog.EMPTY, 0, TemperatureScale.F);

@@ -57,14 +57,14 @@ class ChangesTest {
     }
 
     @Test
-    void theTokenMakesAChangeInTheNameOfItsAuthor() throws Exception {
+    void postWithTheBearerTokenAppliesTheChangeAndIdentifiesItsAuthor() throws Exception {
         assertEquals("{}", with(TOKEN).post("/name", "{\"name\":\"Kühlschrank\"}"));
         assertEquals(200, status("POST", "Authorization: Bearer " + TOKEN + "\r\n"));
         assertEquals(List.of("jörg  X: y@attic: Kühlschrank", "page at 127.0.0.1: a"), changed);
     }
 
     @Test
-    void nothingElseChangesAnythingNotEvenFromThisHost() throws IOException {
+    void changeIsRefusedWithoutPostAndAValidBearerTokenEvenFromLocalhost() throws IOException {
         String password = Base64.getEncoder().encodeToString(("me:" + TOKEN).getBytes(StandardCharsets.US_ASCII));
         assertEquals(401, status("POST", ""));
         assertEquals(401, status("POST", "Authorization: Basic " + password + "\r\n"), "a browser adds that to another site's form");
@@ -76,7 +76,7 @@ class ChangesTest {
     }
 
     @Test
-    void aBadRequestIsBadUsageWithItsReason() {
+    void invalidRequestBodyThrowsAUsageExceptionWithTheReason() {
         assertEquals("the request needs the JSON member name",
                 assertThrows(UsageException.class, () -> with(TOKEN).post("/name", "{}")).getMessage());
         assertEquals("the request must be a JSON object",
@@ -84,7 +84,7 @@ class ChangesTest {
     }
 
     @Test
-    void anAddressThatGuessesWaitsAndOthersDoNot() throws IOException {
+    void repeatedWrongTokensThrottleOnlyTheAddressThatSentThem() throws IOException {
         Needs.linux("a second loopback address");
         long[] now = {0};
         WrongTokens wrong = new WrongTokens(() -> now[0]);

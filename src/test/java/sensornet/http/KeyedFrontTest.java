@@ -59,7 +59,7 @@ class KeyedFrontTest {
 
     @Test
     @Tag("long")
-    void commandsUseTlsWithEitherKeyAndAnotherKeyIsNamed() throws IOException {
+    void tlsAcceptsTheOldOrNewKeyAndReportsTheFingerprintOfAWrongKey() throws IOException {
         assertEquals("readings", withTls(OLD));
         assertEquals("readings", withTls(NEW, OLD));
         GroupKey other = GroupKey.random();
@@ -69,7 +69,7 @@ class KeyedFrontTest {
     }
 
     @Test
-    void aPhoneUsesPlainHttpWithALinkAndThenWithItsCookie() throws IOException {
+    void plainHttpAcceptsTheViewTokenInALinkAndThenAsACookie() throws IOException {
         assertThat(plain("GET /", "X: y")).startsWith("401");
         assertThat(plain("GET /?token=" + GroupKey.random().viewToken(), "X: y")).startsWith("401");
         String opened = plain("GET /?token=" + NEW.viewToken(), "X: y");
@@ -78,7 +78,7 @@ class KeyedFrontTest {
     }
 
     @Test
-    void aBrowserThatAsksForThePageIsToldWhomToAskAndAllElseKeepsTheChallenge() throws IOException {
+    void unauthorizedBrowserGetsDashboardHelpAndOtherRequestsABasicChallenge() throws IOException {
         for (String request : List.of("GET /", "GET /index.html?wall", "GET /?token=" + GroupKey.random().viewToken())) {
             String answer = plain(request, BROWSER);
             assertTrue(answer.startsWith("401") && answer.contains("Ask whoever") && !answer.contains(CHALLENGE), answer);
@@ -89,7 +89,7 @@ class KeyedFrontTest {
     }
 
     @Test
-    void withATokenFileABrowserStillAsksForThePassword() throws IOException {
+    void browserGetsABasicAuthChallengeIfAnHttpTokenIsConfigured() throws IOException {
         front.close();
         HttpToken token = HttpToken.of("0123456789abcdef");
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, Tls.of(List.of(NEW), "attic"), token, new Counters());
@@ -107,7 +107,7 @@ class KeyedFrontTest {
     }
 
     @Test
-    void aCookieCountsBesideAnOldPasswordAndIsRenewedWithThePage() throws IOException {
+    void validCookieOverridesAWrongPasswordAndIsRenewedOnDashboardLoad() throws IOException {
         String cookie = "Cookie: sensornet-80=" + NEW.viewToken();
         assertThat(plain("GET /status", cookie + "\r\nAuthorization: Basic YTpi")).endsWith("readings");
         assertThat(plain("GET /", cookie)).contains("sensornet-80=" + NEW.viewToken() + "; Path=/; Max-Age=");

@@ -17,7 +17,7 @@ class OutagePartsTest {
     }
 
     @Test
-    void onlyAnOutageBreaksTheLine() {
+    void chartLineBreaksOnlyAtGapsMuchLongerThanTheUsualInterval() {
         assertEquals("xxxx", passed("..x....x.....x....x..."));
         assertEquals("xxx.xx", passed("x..x..x.............x..x"));
         assertEquals("xxxx.xxx", passed("xxxx.....xxx"));

@@ -48,7 +48,7 @@ class PageFilesTest {
     }
 
     @Test
-    void aFileIsSentAgainUnlessTheClientHasThatContent() throws IOException {
+    void fileIsSentUnlessTheRequestHasItsMatchingEtag() throws IOException {
         HttpURLConnection first = get("/app.js", "If-None-Match", "\"other\"");
         assertEquals(200, first.getResponseCode());
         assertEquals("private, no-cache", first.getHeaderField("Cache-Control"));
@@ -59,7 +59,7 @@ class PageFilesTest {
 
     @ParameterizedTest
     @CsvSource({"/?token=secret, 200", "/index.html, 200", "/address, 200", "/missing.js, 404", "/uPlot.LICENSE, 404"})
-    void nothingElseIsKept(String path, int status) throws IOException {
+    void indexAddressAndNotFoundResponsesAreNotCacheable(String path, int status) throws IOException {
         HttpURLConnection answer = get(path, "Accept-Encoding", "gzip");
         assertEquals(status, answer.getResponseCode());
         assertEquals("no-store", answer.getHeaderField("Cache-Control"));

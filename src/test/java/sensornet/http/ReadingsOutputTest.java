@@ -85,7 +85,7 @@ class ReadingsOutputTest {
 
     /** The journal and the output are those of a peer of release 0.2.0. The one correction: no column of CSV stands twice. */
     @Test
-    void theOutputOfTheLastReleaseIsKeptByteForByte() throws Exception {
+    void outputMatchesTheRecordedOldReleaseExceptForDuplicateColumnNames() throws Exception {
         Files.writeString(directory.resolve("journal"), recorded("journal"));
         serve();
         StringBuilder now = new StringBuilder();
@@ -97,7 +97,7 @@ class ReadingsOutputTest {
     }
 
     @Test
-    void noNameStandsTwiceBesideTheIdentityAndTheBridgesGetTheNamesAsTheyAre() throws Exception {
+    void quantityNamesThatClashWithIdentityColumnsArePrefixedExceptForBridges() throws Exception {
         serve();
         record.commit(payload("s", 0, "|||n=1|origin=2|q_n=3"));
         assertThat(tail("--identity --quantity n")).contains(",origin,n,position,q_n\n");
@@ -110,7 +110,7 @@ class ReadingsOutputTest {
 
     @Test
     @Tag("long")
-    void aSpanOfTimeCostsWhatItPrintsWhereverItsRowsStand() throws Exception {
+    void tailSinceFindsScatteredRowsWithoutScanningTheWholeJournal() throws Exception {
         serve();
         long today = 20_000 * DAY;
         List<String> expected = new ArrayList<>();

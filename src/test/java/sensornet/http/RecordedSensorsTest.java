@@ -83,13 +83,13 @@ class RecordedSensorsTest {
     }
 
     @Test
-    void aFileWithoutRowsIsNoSensor() throws Exception {
+    void csvFileWithOnlyAHeaderDoesNotCountAsASensor() throws Exception {
         Files.write(dir.resolve("spark.csv"), Files.readAllLines(dir.resolve("spare.csv")).subList(0, 1));
         assertEquals("there is no sensor 'spark': did you mean 'spare'?", post("/name", "{'sensor':'spark','name':'Freezer'}"));
     }
 
     @Test
-    void anUnreadableFileStopsNoChange() throws Exception {
+    void sensorCanBeHiddenEvenIfItsCsvFileIsUnreadable() throws Exception {
         Files.createDirectory(dir.resolve("broken.csv"));
         assertEquals("{\"text\":\"broken is hidden\"}", post("/hide", "{'pattern':'broken'}"));
     }

@@ -37,7 +37,7 @@ class SeriesTest {
     }
 
     @Test
-    void theNewestRowsComeAsColumnsAlsoWithASlashAndABrowsersParameter() throws IOException {
+    void returnsNewestRowsAsColumnsAndIgnoresATrailingSlashAndCacheBuster() throws IOException {
         assertEquals("{\"sensor\":\"s\",\"sequence\":[2,3],\"time\":[2000,3000],\"temperature_c\":[2.5,3.5],\"humidity_pct\":[null,null],"
                 + "\"pressure_hpa\":[1000.0,1000.0]}", get(3, "/series/?sensor=s&since=1&_=17"));
         List<?> sequence = (List<?>) ((Map<?, ?>) JsonReader.read(get(700, "/series?sensor=s"))).get("sequence");
@@ -45,7 +45,7 @@ class SeriesTest {
     }
 
     @Test
-    void allHasTheExtremesOfEquallyManyRows() throws IOException {
+    void allParameterReturnsMinAndMaxOfEqualSizedBuckets() throws IOException {
         Map<?, ?> all = (Map<?, ?>) JsonReader.read(get(2_001, "/series?sensor=s&all"));
         assertEquals(List.of(2_001L, 4L), List.of(all.get("rows"), all.get("rows_per_point")));
         assertEquals(List.of(1_000L, 5_000L), ((List<?>) all.get("time")).subList(0, 2));

@@ -56,7 +56,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void theProgressOfReadingReachesItsEnd() throws Exception {
+    void progressShowsNoBytesLeftOnceTheFileIsRead() throws Exception {
         Path file = Files.writeString(directory.resolve("s.csv"), "time,temp\n" + "2025-01-01T00:00Z,1\n".repeat(3));
         long[] left = {1};
         try (InputFile input = new InputFile(file, (done, all) -> left[0] = all - done); RowSpool spool = new RowSpool()) {
@@ -66,7 +66,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void anArchiveMayHaveSeveralMembersAndGainAColumn() throws Exception {
+    void multiMemberGzipIsImportedAndATruncatedOneIsRefused() throws Exception {
         Path file = gzip(HEADER + "\n1,2025-01-01T00:00:00Z,a,1.5,,\n", HEADER + ",co2_ppm\n2,2025-01-01T00:01:00Z,a,2.5,,,612\n");
         assertEquals(List.of("a|2025-01-01T00:00:00Z|1.5||", "a|2025-01-01T00:01:00Z|2.5|||co2_ppm=612"),
                 Imported.of(file, List.of()).lines());
@@ -75,7 +75,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aWorkbookHasRealDatesAndASensorForEachSheetOfReadings() throws Exception {
+    void workbookWithDateCellsIsImportedAsOneSensorPerDataSheet() throws Exception {
         Path file = directory.resolve("lab.xlsx");
         try (OutputStream out = Files.newOutputStream(file); Workbook book = new Workbook(out, "test", "1.0")) {
             Worksheet details = book.newWorksheet("Details");
@@ -108,7 +108,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void filesPastALimitAreRefused() throws IOException {
+    void filesBeyondTheLineColumnOrCompressionLimitAreRefused() throws IOException {
         Path file = directory.resolve("file");
         assertRefused(Files.writeString(file, "time,temp\n" + "1".repeat(FileLimits.LINE + 1)), "line 2 is longer");
         assertRefused(Files.writeString(file, "time" + ",x".repeat(FileLimits.COLUMNS)), "columns");
@@ -123,7 +123,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void otherFormatsAreNamed() throws IOException {
+    void unsupportedFilesAreRefusedWithTheReason() throws IOException {
         Path file = directory.resolve("file");
         assertRefused(Files.writeString(file, "%PDF-1.4"), "PDF");
         assertRefused(Files.write(file, new byte[] {1, 2, 3, 4, 5, 6, 7, 8}), "not a text file");
@@ -133,7 +133,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void wideEncodingsAreKnownByTheirMarkOrTheirZeros() throws Exception {
+    void utf16AndUtf32AreDetectedByByteOrderMarkOrZeroBytes() throws Exception {
         String text = "time,temp\n2025-01-01T00:00Z,1\n";
         for (String name : List.of("UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM")) {
             Path file = Files.write(directory.resolve("s.txt"), text.getBytes(Charset.forName(name)));
@@ -142,7 +142,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void bracesAndBackslashesInJsonTextsAreNoStructure() throws Exception {
+    void bracesAndBackslashesInsideJsonStringsDoNotBreakParsing() throws Exception {
         assertEquals(List.of("s|2025-01-01T00:00:00Z|1||"), lines("""
                 {"folder": "c:\\\\", "title": "a \\", {",
                  "feeds": [{"time": "2025-01-01T00:00Z", "note": "} \\" { \\\\", "temp": 1}]}
@@ -150,7 +150,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aWorkbookHasTheEndOfADayAndTimesThatAFormulaAddedUp() throws Exception {
+    void inexactWorkbookTimesAreRoundedAndHour24IsTheNextMidnight() throws Exception {
         Path file = directory.resolve("lab.xlsx");
         try (OutputStream out = Files.newOutputStream(file); Workbook book = new Workbook(out, "test", "1.0")) {
             Worksheet sheet = book.newWorksheet("Sheet");
@@ -174,7 +174,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aTimeOfDayIsNoValueAlthoughAnEmptyColumnMakesTheCountsAgree() throws Exception {
+    void timeOfDayIsReadAsPartOfTheTimestampAndNotAsAValue() throws Exception {
         for (String table : List.of("No.\t\t\tTime\t\t Temperature\u00b0C   Humidity%RH \t\n  1\t\t2025-02-17 09:00:00\t\t4.5\t\t  \n",
                 "Time\tTemp\tRH\n2025-02-17\t09:00:00\t4.5\n", "Time,Temp,Humidity\n2025-02-17,09:00:00,4.5,\n",
                 "Date,Klo,Temp\n2025-02-17,09:00:00,4.5\n", "Date,Klo (h),Temp\n2025-02-17,09:00:00,4.5\n")) {
@@ -183,25 +183,25 @@ class FileFormatsTest {
     }
 
     @Test
-    void aTimeOfDayBelongsToTheTitleThatNamesItWhateverTheNextOneSays() throws Exception {
+    void singleTimeHeaderCoversSeparateDateAndTimeCells() throws Exception {
         for (String title : List.of("Time", "Date/Time", "Zeit")) {
             assertEquals(List.of("s|2025-02-17T09:00:00Z||||probe1=4.5"), lines(title + ",Probe1,Probe2\n2025-02-17,09:00:00,4.5\n"));
         }
     }
 
     @Test
-    void titlesThatAreAllThereDoNotMove() throws Exception {
+    void completeHeaderIsNotShiftedByAnEmptyFirstCell() throws Exception {
         assertEquals(List.of("s|2025-02-17T09:00:00Z|4.5||"), lines("Time,Stamp,Temp\n,2025-02-17 09:00:00,4.5\n"));
     }
 
     @Test
-    void anEntityKeepsTheUnitInItsName() throws Exception {
+    void entityIdEndingInFIsConvertedFromFahrenheit() throws Exception {
         assertEquals(List.of("sensor.temperatur_keller_f|2025-06-20T10:00:00Z|5.00||"),
                 lines("entity_id,state,last_changed\nsensor.temperatur_keller_f,41,2025-06-20T10:00:00Z\n"));
     }
 
     @Test
-    void anEntityIsReadLikeATitle() throws Exception {
+    void quantityIsInferredFromTheWordsInTheEntityId() throws Exception {
         Map<String, String> entities = Map.of("keller_temperatur", "14||", "keller_luftfeuchtigkeit_2", "|14|", "temperatur_keller", "14||",
                 "max_room_temperature_sensor_humidity", "|14|", "temperature_humidity_sensor_battery", "|||state=14",
                 "room_target_temperature", "|||state=14", "luftbefeuchter", "|||state=14",

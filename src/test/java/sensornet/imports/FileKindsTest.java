@@ -52,49 +52,51 @@ class FileKindsTest {
 
     @TestFactory
     @Tag("long")
-    Stream<DynamicTest> kindsOfFiles() throws IOException {
+    Stream<DynamicTest> eachSampleFileGivesTheExpectedReadingsOrRefusal() throws IOException {
         return kinds().stream().map(kind -> DynamicTest.dynamicTest(kind.get(0), () -> {
             List<String> words = List.of(kind.get(0).split(" "));
-            check(Files.writeString(directory.resolve(words.get(0)), kind.get(1)), words.subList(1, words.size()), kind.get(2).strip());
+            assertImportResult(Files.writeString(directory.resolve(words.get(0)), kind.get(1)), words.subList(1, words.size()),
+                    kind.get(2).strip());
         }));
     }
 
     @Test
     void hundredsOfRowsWithoutATimeDoNotHideTheHeader() throws Exception {
-        check(Files.writeString(directory.resolve("a.csv"), "Time,Temp\n" + "no clock,19.5\n".repeat(500) + "2025-08-14T09:00Z,4\n"),
+        assertImportResult(Files.writeString(directory.resolve("a.csv"),
+                "Time,Temp\n" + "no clock,19.5\n".repeat(500) + "2025-08-14T09:00Z,4\n"),
                 List.of(), "a|2025-08-14T09:00:00Z|4||");
     }
 
     @Test
-    void twelveOClockFollowsItsColumnOfAmAndPm() throws Exception {
-        checkText("Date,Time,Half,Temp\n2025-08-14,12:30,AM,4\n2025-08-14,12:30,PM,9\n",
+    void twelveThirtyIsResolvedByASeparateAmPmColumn() throws Exception {
+        assertTextImportsAs("Date,Time,Half,Temp\n2025-08-14,12:30,AM,4\n2025-08-14,12:30,PM,9\n",
                 "a|2025-08-14T00:30:00Z|4||\na|2025-08-14T12:30:00Z|9||");
     }
 
     @Test
-    void aNumberedChannelBelongsToItsFile() throws Exception {
-        checkText("Time,Channel,Temp\n2025-08-14 09:00,1,4\n2025-08-14 09:00,2,-18\n2025-08-14 09:10,1,5\n",
+    void numberedChannelsGetSensorIdsPrefixedWithTheFileName() throws Exception {
+        assertTextImportsAs("Time,Channel,Temp\n2025-08-14 09:00,1,4\n2025-08-14 09:00,2,-18\n2025-08-14 09:10,1,5\n",
                 "a-1|2025-08-14T09:00:00Z|4||\na-1|2025-08-14T09:10:00Z|5||\na-2|2025-08-14T09:00:00Z|-18||");
     }
 
     @Test
-    void eightyFiveTenthsOfADegreeAreAReadingAndNoCode() throws Exception {
-        checkText("Time,Temp (0.1 \u00b0C)\n2025-08-14 09:00,23\n2025-08-14 09:10,85\n",
+    void value85InTenthsOfADegreeIsNotMistakenForAnErrorCode() throws Exception {
+        assertTextImportsAs("Time,Temp (0.1 \u00b0C)\n2025-08-14 09:00,23\n2025-08-14 09:10,85\n",
                 "a|2025-08-14T09:00:00Z|2.3||\na|2025-08-14T09:10:00Z|8.5||");
     }
 
     /** Makes its own directory, since the planted defects call a test without JUnit. */
-    private static void checkText(String text, String expected) throws Exception {
+    private static void assertTextImportsAs(String text, String expected) throws Exception {
         Path file = Files.createTempDirectory("kinds").resolve("a.csv");
         try {
-            check(Files.writeString(file, text), List.of("--time-zone=UTC"), expected);
+            assertImportResult(Files.writeString(file, text), List.of("--time-zone=UTC"), expected);
         } finally {
             Files.deleteIfExists(file);
             Files.delete(file.getParent());
         }
     }
 
-    private static void check(Path file, List<String> options, String expected) throws Exception {
+    private static void assertImportResult(Path file, List<String> options, String expected) throws Exception {
         Class<? extends Exception> type = REFUSALS.get(expected.charAt(0));
         if (type != null) {
             String message = assertThrows(type, () -> Imported.of(file, options)).getMessage();
@@ -110,21 +112,21 @@ class FileKindsTest {
 
     @TestFactory
     @Tag("long")
-    Stream<DynamicTest> filesThatAnEarlierReleaseMisread() throws IOException {
+    Stream<DynamicTest> filesThatAnEarlierReleaseMisreadAreImportedCorrectly() throws IOException {
         Map<?, ?> cases = (Map<?, ?>) JsonReader.read(Files.readString(RESOURCES.resolve("cases/expected.json")));
         assertEquals(22, cases.size());
         return cases.entrySet().stream().map(each -> DynamicTest.dynamicTest(each.getKey().toString(),
-                () -> checkCase(RESOURCES.resolve("cases/" + each.getKey()), (Map<?, ?>) each.getValue())));
+                () -> assertImportMatchesCase(RESOURCES.resolve("cases/" + each.getKey()), (Map<?, ?>) each.getValue())));
     }
 
-    private static void checkCase(Path file, Map<?, ?> expected) throws Exception {
+    private static void assertImportMatchesCase(Path file, Map<?, ?> expected) throws Exception {
         List<String> options = new ArrayList<>(((List<?>) expected.get("options")).stream().map(option -> "--" + option).toList());
         if (expected.containsKey("or_refused_naming")) {
-            check(file, options, "? --" + expected.get("or_refused_naming"));
+            assertImportResult(file, options, "? --" + expected.get("or_refused_naming"));
             options.add("--day-first");
         }
         if (expected.get("how").equals("follow")) { // live lines have no times
-            check(file, options, "? --start TIME and --every");
+            assertImportResult(file, options, "? --start TIME and --every");
             options.addAll(List.of("--start=2025-01-01T00:00Z", "--every=PT2S"));
         }
         List<RowSpool.Entry> rows = Imported.of(file, options).rows();

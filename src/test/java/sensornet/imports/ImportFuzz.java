@@ -29,8 +29,8 @@ public final class ImportFuzz {
         try {
             Path file = Files.write(Files.createTempFile("fuzz", ".csv"), content);
             try {
-                check(file, List.of("--time-zone=Europe/Berlin", "--day-first"));
-                check(file, OPTIONS.get(content.length % OPTIONS.size()));
+                assertValidRowsOrOneLineRefusal(file, List.of("--time-zone=Europe/Berlin", "--day-first"));
+                assertValidRowsOrOneLineRefusal(file, OPTIONS.get(content.length % OPTIONS.size()));
             } finally {
                 Files.delete(file);
             }
@@ -39,7 +39,7 @@ public final class ImportFuzz {
         }
     }
 
-    private static void check(Path file, List<String> options) throws IOException {
+    private static void assertValidRowsOrOneLineRefusal(Path file, List<String> options) throws IOException {
         try {
             for (RowSpool.Entry row : Imported.of(file, options).rows()) {
                 if (ReadingBatch.parse(row.payload().getBytes(StandardCharsets.UTF_8)).millis(0) != row.millis()) {

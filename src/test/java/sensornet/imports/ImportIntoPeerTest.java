@@ -84,7 +84,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void afterAnUndoExactlyItsRowsAreLeftOutAndTheFileCanBeImportedAgain() throws Exception {
+    void undoHidesExactlyTheImportedRowsAndTheFileCanBeImportedAgain() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(lines(100, 900, "-19.5"));
             String before = outputs(peer);
@@ -109,7 +109,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void theValueThatIsShownGoesBackAndARepeatUndoesNoSecondImport() throws Exception {
+    void undoRestoresTheCurrentValueAndRepeatingItUndoesNoOtherImport() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             assertThrows(UsageException.class, () -> run(peer, "--undo", "last"));
             run(peer, file(0, 30, "-19.5"));
@@ -125,7 +125,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void aFileThatIsImportedAgainWithEarlierTimesIsShown() throws Exception {
+    void reimportWithEarlierTimesAfterAnUndoSetsTheCurrentValue() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             run(peer, file(120, 180, "4.25"));
             run(peer, "--undo", "last");
@@ -139,7 +139,7 @@ class ImportIntoPeerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLateThawInTheTimeOfAnUndoneImportIsToldAndTheImportIsNot(boolean comesBeforeTheUndo) throws Exception {
+    void lateExcursionDuringAnUndoneImportIsLoggedButImportedValuesAreNot(boolean comesBeforeTheUndo) throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "run:true")) {
             peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
             run(peer, new AlarmCommand(), "add", "freezer above -15");
@@ -160,7 +160,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void aBridgeLeavesOutUndoneRowsAndTakesBackItsState() throws Exception {
+    void mqttBridgeSkipsUndoneRowsAndRevertsItsPublishedState() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             run(peer, file(0, 30, "-19.5"));
             run(peer, file(30, 60, "4.25"));
@@ -211,7 +211,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void aWorkbookOfTheExportHasNoNewRowsThoughItHasFewerDigits() throws Exception {
+    void importingAnExportedWorkbookAddsNoRowsDespiteRounding() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(IntStream.range(0, 1_500).mapToObj(i -> "DATA|freezer|" + START.plusSeconds(i).plusNanos(i * 667_000L)
                     + "|-21.399999618530273||").toList());
@@ -226,7 +226,7 @@ class ImportIntoPeerTest {
 
     /** Each side undoes an import, so one of the two gets other sequence numbers, whichever side wins. */
     @Test
-    void anUndoHoldsAfterARestartAndAMerge() throws Exception {
+    void undoneImportStaysHiddenAfterARestartAndAMerge() throws Exception {
         for (String id : List.of("a", "b")) {
             try (InProcessPeer alone = InProcessPeer.ready(dir, "--peer-id", id, "--keep-data")) {
                 alone.record(id.equals("a") ? lines(0, 10, "-19.5") : lines(10, 500, "-19.5"));

@@ -49,7 +49,7 @@ class ImportPropertiesTest {
 
     @Test
     @Tag("long")
-    void titlesGoByTheirPlaceHoweverTheColumnsAreLaidOut() throws Exception {
+    void fixedWidthHeadersMatchTheirColumnsInAnyOrderAndAlignment() throws Exception {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             String fan = random.nextBoolean() ? "840" : "";
@@ -68,7 +68,7 @@ class ImportPropertiesTest {
     }
 
     @Test
-    void timesAreReadInAnyFormat() {
+    void timesInManyLocalAndZonedFormatsAreParsed() {
         for (int i = 0; i < 2000; i++) {
             ZoneOffset offset = ZoneOffset.ofTotalSeconds(1800 * (random.nextInt(48) - 22));
             LocalDateTime time = LocalDateTime.ofEpochSecond(1_000_000_000L + random.nextInt(800_000_000), 0, offset);
@@ -83,7 +83,7 @@ class ImportPropertiesTest {
     }
 
     @Test
-    void numbersAreReadInAnyCountry() {
+    void numbersInUsGermanFrenchAndSwissFormatsAreParsed() {
         for (int i = 0; i < 2000; i++) {
             BigDecimal number = BigDecimal.valueOf(random.nextInt() >> random.nextInt(31), 2);
             String text = String.format(any(List.of(Locale.US, Locale.GERMANY, Locale.FRANCE, Locale.forLanguageTag("de-CH"))),

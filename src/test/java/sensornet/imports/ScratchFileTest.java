@@ -10,7 +10,7 @@ import sensornet.imports.file.ScratchFile;
 
 class ScratchFileTest {
     @Test
-    void textsOfAnyLengthComeBackAcrossTheEndsOfTheBuffer() throws IOException {
+    void textsOfAnyLengthRoundTripAcrossBufferBoundaries() throws IOException {
         List<String> texts = List.of("", "a".repeat(32_758), "\u00b0C", "0123456".repeat(20_000), "");
         try (ScratchFile file = new ScratchFile()) {
             file.write("before");

@@ -52,7 +52,7 @@ class WorkbookCellsTest {
     }
 
     @Test
-    void textsUpToTheLimitFitASmallHeap() throws Exception {
+    void workbookWithOverAMillionSharedStringsIsReadInASmallHeap() throws Exception {
         String texts = IntStream.range(0, 1_200_000).mapToObj(i -> "<si><t>remark " + i + "</t></si>").collect(Collectors.joining());
         Path file = workbook(texts + "<si><t>2025-03-04T10:20:30Z</t></si>", "<c r='A2' t='s'><v>1200002</v></c>");
         Process command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",

@@ -30,7 +30,7 @@ class DeviceMessagesTest {
     Path dir;
 
     @Test
-    void eachRequestGivesItsRows() throws IOException {
+    void eachSampleRequestGivesTheExpectedStatusAndRows() throws IOException {
         StringBuilder all = new StringBuilder();
         for (String expected : Files.readString(CASES).split("(?m)^(?===)")) {
             String played = played(expected);
@@ -64,7 +64,7 @@ class DeviceMessagesTest {
     }
 
     @Test
-    void aLongTextAndManyBadLinesCostNoPoint() throws IOException {
+    void validInfluxPointsAreRecordedDespiteALongStringOrManyBadLines() throws IOException {
         try (ListenerRig rig = new ListenerRig(dir, new MemoryRecord(), null)) {
             ListenerRig.assertStatus(204, rig.post("/write", "m log=\"" + "x".repeat(60_000) + "\",temp=1"));
             assertThat(rig.post("/write", "bad\n".repeat(50) + "m temp=2")).contains("dropped=50");
@@ -73,7 +73,7 @@ class DeviceMessagesTest {
     }
 
     @Test
-    void aGatewayMayTellOfMoreTagsThanFitALine() throws IOException {
+    void gatewayMessageWith900TagsIsRecordedCompletely() throws IOException {
         try (ListenerRig rig = new ListenerRig(dir, new MemoryRecord(), null)) {
             ListenerRig.assertStatus(200, rig.post("/in", IntStream.range(0, 900).mapToObj(i -> "\"t" + i + "\":{\"temperature\":4}")
                     .collect(Collectors.joining(",", "{\"tags\":{", "}}"))));
@@ -82,7 +82,7 @@ class DeviceMessagesTest {
     }
 
     @Test
-    void aSensorThatHasAFileKeepsItsIdAndColumns() throws IOException {
+    void sensorWithAnExistingCsvFileKeepsItsIdAndColumns() throws IOException {
         Files.writeString(dir.resolve("AQ.csv"), String.join(",", QuantityNames.COLUMNS) + ",temperatur,value,b_temp,tags_x_co2\n");
         Map.of("{\"model\":\"AQ\",\"serialno\":\"0c11\",\"Temperatur\":4}", "||||temperatur=4",
                 "humidity,sensor_id=AQ value=61", "||||value=61",
@@ -101,7 +101,7 @@ class DeviceMessagesTest {
     /** Whole names and values are swapped, so that most messages stay JSON. */
     @Test
     @Tag("long")
-    void changedMessagesGiveReadingsOrOneLine() throws IOException {
+    void mutatedMessagesGiveReadingsOrAOneLineRejection() throws IOException {
         List<String> bodies = Files.readAllLines(CASES).stream().filter(line -> line.startsWith(">")).map(DeviceMessagesTest::body)
                 .toList();
         Pattern token = Pattern.compile("\"[^\"]*\"|-?\\d[\\d.]*");

@@ -52,7 +52,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void inTakesQueriesFormsJsonAndLines() throws IOException {
+    void inRouteAcceptsQueriesFormsJsonAndTextLines() throws IOException {
         assertStatus(200, rig.get("/in/a?hum=46&temp=21.50&id=shellyht-7917A0"));
         assertStatus(200, rig.post("/in/b/", "temp=-3&level_pct=40%\r\n"));
         assertStatus(200, rig.post("/in/c", "{\n \"model\": \"Acurite\",\n \"id\": 7,\n \"temperature_F\": 68\n}",
@@ -68,14 +68,14 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void theAnswerSaysThatAValueWasLeftOut() throws IOException {
+    void responseReportsThatAnInvalidValueWasLeftOut() throws IOException {
         assertThat(rig.get("/in/a?temp=1")).endsWith("\r\nok\n");
         assertThat(rig.get("/in/a?temp=nan&hum=4")).contains("ok, but a field was left out");
         assertThat(rig.get("/in/a?temp=1&hum=400")).contains("ok, but humidity of a 400");
     }
 
     @Test
-    void aBacklogWithoutAZoneIsNotRecordedAsOfThisMoment() throws IOException {
+    void backlogOfOneSensorWithoutATimeZoneIsRejected() throws IOException {
         String first = "{\"sensor_id\":\"a\",\"time\":\"2026-01-01 10:00:00\",\"temp\":1}";
         String second = "{\"sensor_id\":\"b\",\"time\":\"2026-01-01 11:00:00\",\"temp\":2}";
         String answer = rig.post("/in/a", "[" + first + "," + second + "]");
@@ -89,7 +89,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void readingsWithoutTimesInAnInnerListAreNotConfirmed() throws IOException {
+    void nestedListOfReadingsWithoutTimesIsRejected() throws IOException {
         String answer = rig.post("/in/a", "{\"battery\":3.1,\"Readings\":[{\"temp\":1},{\"temp\":2}]}");
         assertStatus(400, answer);
         assertTrue(answer.contains("drop=readings;"), answer);
@@ -99,14 +99,14 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void anEnviroBoardKeepsItsTime() throws IOException {
+    void enviroBoardMessageIsRecordedWithItsOwnTimestamp() throws IOException {
         assertStatus(200, rig.post("/in/shed", "{\"nickname\":\"x\",\"model\":\"indoor\",\"uid\":\"e6614c311b8c9936\","
                 + "\"timestamp\":\"2026-01-04T10:40:24Z\",\"readings\":{\"temperature\":27.57,\"humidity\":49.33,\"pressure\":996.22}}"));
         assertEquals(List.of("shed 2026-01-04T10:40:24Z temperature_c=27.57 humidity_pct=49.33 pressure_hpa=996.22"), rig.rows());
     }
 
     @Test
-    void aRequestWithAFaultRecordsNothingAndSaysWhy() throws IOException {
+    void invalidRequestIsRejectedWithAReasonAndRecordsNothing() throws IOException {
         String answer = rig.post("/in", "a,2026-01-01T00:00:00Z,1,,\na,yesterday,2,,\n");
         assertStatus(400, answer);
         assertTrue(answer.contains("line 2: timestamp 'yesterday'"), answer);
@@ -128,7 +128,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void influxWritesAnswer204() throws IOException {
+    void validInfluxWritesAreRecordedAndAnsweredWith204() throws IOException {
         assertStatus(204, rig.post("/write?db=x&precision=s", "air,room=lab temp=21.5,co2=612i 1767225600\nsystem uptime=\"1 day\"\n"));
         assertStatus(204, rig.post("/api/v2/write?org=o&bucket=b&precision=ms",
                 gzip("air,room=lab temp=22 1767225601500".getBytes(StandardCharsets.UTF_8)), "Content-Encoding: gzip"));
@@ -147,7 +147,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void anInfluxValueThatIsNoneIsABadLine() throws IOException {
+    void malformedInfluxValueRejectsItsLineButNanIsOnlySkipped() throws IOException {
         for (String line : List.of("m temp=abc", "m temp=1,state=open", "m temp=21.5C", "m n=1.5i", "m temp=21.5.1 1767225600")) {
             String answer = rig.post("/write", "# comment\n" + line);
             assertStatus(400, answer);
@@ -160,7 +160,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void oneValueWithItsUnitIsALineAndNoForm() throws IOException {
+    void bodyWithOneValueAndItsUnitIsRecordedInTheMatchingColumn() throws IOException {
         for (String body : List.of("T=22.75C", "H=41.5%\r\n", "temp=-3+%C2%B0C", "depth=3 fathoms")) {
             assertStatus(200, rig.post("/in/a", body));
         }
@@ -169,7 +169,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void aPortThatHasOnlyRefusedReadingsSaysWhy() throws IOException {
+    void portThatHasRefusedAllReadingsReportsTheReasonAsAProblem() throws IOException {
         try (ListenerRig locked = new ListenerRig(dir, new MemoryRecord(), "1234+5678")) {
             assertStatus(401, locked.get("/"));
             assertStatus(404, locked.get("/favicon.ico?v=1"));
@@ -185,7 +185,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void readingsThatGetTheTimeOfThisHostHaveItsClockChecked() {
+    void onlyReadingsWithoutATimestampTriggerTheHostClockCheck() {
         List<String> log = new ArrayList<>();
         ClockCheck check = new ClockCheck((payloads, count) -> { }, ListenerRig.CLOCK, Instant.MAX, log::add, log::add);
         UploadParser parser = new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, FormerIds.NONE, check::note);
@@ -209,7 +209,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void aStationsTimeNeedsNoLeadingZeros() throws IOException {
+    void weatherStationTimeIsAcceptedWithoutLeadingZeros() throws IOException {
         for (String time : List.of("2026-1-1+9%3A5%3A3", "2026-01-01+09:5:03")) {
             assertStatus(200, rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1&tempf=32&dateutc=" + time));
         }
@@ -217,7 +217,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void stationsWithoutAnIdInThePathStayApart() throws IOException {
+    void weatherStationsWithoutAnIdInThePathBecomeSeparateSensors() throws IOException {
         assertThat(rig.get("/weatherstation/updateweatherstation.php?ID=ROOF&PASSWORD=1234&dateutc=now&tempf=32&baromin=29.92"
                 + "&UV=-9999&softwaretype=WH2600 V2.2.8&indoortempf=68&action=updateraw")).endsWith("\r\n\r\nsuccess\n");
         assertEquals(List.of("ROOF now temperature_c=0.00 pressure_hpa=1013.21", "ROOF-indoor now temperature_c=20.00"), rig.rows());
@@ -227,7 +227,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void theThingsStackGivesTheDecodedValuesOfEachDevice() throws IOException {
+    void thingsStackUplinkIsRecordedWithItsDecodedValuesAndDeviceId() throws IOException {
         String ids = "{\"end_device_ids\":{\"device_id\":\"pond\",\"dev_eui\":\"0004A30B001C0530\"},"
                 + "\"received_at\":\"2026-01-01T00:00:09Z\",";
         String uplink = ids + "\"uplink_message\":{\"f_cnt\":7,\"frm_payload\":\"gkHe\",\"rx_metadata\":[{\"rssi\":-35}],"
@@ -241,7 +241,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void theTokenComesInEveryUsualWayAndIsNeverAValue() throws IOException {
+    void tokenIsAcceptedInHeaderQueryOrFormAndIsNeverRecorded() throws IOException {
         try (ListenerRig locked = new ListenerRig(dir, new MemoryRecord(), "1234+5678")) {
             assertStatus(401, locked.get("/in/a?temp=1"));
             assertStatus(401, locked.get("/in/a?temp=1&token=1234", "Authorization: Bearer 1234+56789"));
@@ -260,7 +260,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void withoutATokenAWebPageCannotAddReadings() throws IOException {
+    void portWithoutATokenRefusesCrossSiteBrowserRequests() throws IOException {
         assertStatus(403, rig.get("/in/a?temp=1", "Sec-Fetch-Site: cross-site"));
         assertStatus(403, rig.post("/write", "a temp=1", "Origin: null"));
         assertStatus(200, rig.get("/in/a?temp=2", "Sec-Fetch-Site: none"));
@@ -268,7 +268,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void optionsApplyAlsoToPlainLines() throws IOException {
+    void sensorOptionsApplyToPlainTextBodies() throws IOException {
         try (ListenerRig tuned = new ListenerRig(dir, new MemoryRecord(), null, "a:temperature-offset=-1", "map=value:level_pct")) {
             assertStatus(200, tuned.post("/in", "a,2026-01-01T00:00:00Z,5,,\n"));
             assertStatus(200, tuned.post("/in/tank", "40"));

@@ -50,7 +50,7 @@ class DeviceServerTest {
     }
 
     @Test
-    void faultsWithAClearMeaningAreAccepted() throws IOException {
+    void sloppyButUnambiguousHttpRequestsAreAccepted() throws IOException {
         assertStatus(200, rig.raw("GET /in/a?time=2026-01-01 00:00:00Z&temp= 1&hum=2  HTTP/1.0\nHost:\n\n"));
         String three = rig.raw("POST http://x/in/b HTTP/1.1\r\ncontent-length:6\r\n\r\ntemp=2\r\n\0" + CHUNKED
                 + "3;x=y\r\ntem\r\n3\r\np=3\r\n0\r\nTrailer: 1\r\n\r\nPOST /in/c?temp=4 HTTP/1.1\r\n\r\n");
@@ -60,7 +60,7 @@ class DeviceServerTest {
     }
 
     @Test
-    void noPartOfARequestIsRecorded() throws IOException {
+    void truncatedOrMisframedRequestIsRejectedAndRecordsNothing() throws IOException {
         for (String whole : List.of("GET /in/a?temp=21.5 HTTP/1.1\r\n\r\n", "POST /in/a HTTP/1.1\r\nContent-Length: 9\r\n\r\ntemp=21.5",
                 CHUNKED + "6\r\ntemp=2\r\n3\r\n1.5\r\n0\r\n\r\n")) {
             for (int length = 1; length < whole.length(); length++) {
@@ -88,7 +88,7 @@ class DeviceServerTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefusedAndGivesItsMemoryBack() throws IOException {
+    void oversizedRequestIsRefusedAndReleasesItsMemory() throws IOException {
         assertStatus(413, rig.raw("POST /write HTTP/1.1\r\nContent-Length: 99999999999\r\n\r\n"));
         assertStatus(413, rig.raw(CHUNKED + "400001\r\n"));
         assertStatus(413, rig.post("/write", DeviceRoutesTest.gzip(new byte[RequestReader.MAX_BODY + 1]), "Content-Encoding: gzip"));
@@ -111,7 +111,7 @@ class DeviceServerTest {
 
     @Test
     @Tag("long")
-    void slowSendersMakeRoomForADevice() throws IOException {
+    void slowConnectionIsClosedToAdmitANewOneAtTheConnectionLimit() throws IOException {
         rig.serve(new DeviceServer.Bounds(2, Duration.ofMinutes(1)), Duration.ofSeconds(30));
         try (Socket first = rig.connect(); Socket second = rig.connect()) {
             send(first, "GET /in/a?te");
@@ -122,7 +122,7 @@ class DeviceServerTest {
     }
 
     @Test
-    void aPortInUseIsOneLineAndAMoveKeepsThePort() throws IOException {
+    void portInUseGivesAClearErrorAndAnAddressChangeKeepsThePort() throws IOException {
         int port = rig.server().port();
         IOException taken = assertThrows(IOException.class,
                 () -> new DeviceServer("b", InetAddress.getLoopbackAddress(), port, DeviceServer.Bounds.DEFAULT, rig.memory));

@@ -30,7 +30,7 @@ class ListenSettingsTest {
     }
 
     @Test
-    void eachLineOfTheFileIsATokenAndNoneIsShown(@TempDir Path dir) throws IOException {
+    void eachLineOfTheTokenFileIsAValidTokenAndIsMasked(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("token"), "0123456789abcdef\r\n\r\n token-of-another-host\r\n");
         ListenSettings port = onLan(List.of("listen:8086"), "token-file=" + file, "shared=true", "dedup=PT5S").get(0);
         assertEquals(List.of(true, true, false),
@@ -39,7 +39,7 @@ class ListenSettingsTest {
     }
 
     @Test
-    void eachPortHasItsTokenOrSaysThatItHasNone(@TempDir Path dir) throws IOException {
+    void tokenFileAppliesToEachPortUnlessThePortOptsOut(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("token"), "0123456789abcdef\r\n");
         List<ListenSettings> all = onLan(List.of("a=listen:8086", "mock", "b=listen:8087"), "b:token-file=none", "token-file=" + file);
         assertNull(all.get(1).token());
@@ -48,7 +48,7 @@ class ListenSettingsTest {
     }
 
     @Test
-    void mistakesAreOneLine(@TempDir Path dir) {
+    void invalidListenSettingsAreRefusedWithTheReason(@TempDir Path dir) {
         assertRefused("token-file=none", List.of("listen:8086"));
         assertRefused("must end in a port", List.of("listen:0.0.0.0:80"));
         assertRefused("must end in a port", List.of("listen:65536"));

@@ -26,7 +26,7 @@ class MappedTimeTest {
     @ParameterizedTest
     @ValueSource(strings = {"{`timestamp`:1767229000,`at`:1767225600,`temp`:4}", "at=1767225600 temp=4",
         "received_at,at,temp\n2026-01-01T06:00:00Z,1767225600,4"})
-    void sensorsMappedTimeWinsInOtherFormats(String body) {
+    void mappedTimeFieldIsTheTimestampInJsonKeyValueAndCsvBodies(String body) {
         assertEquals("2026-01-01T00:00:00Z", time("cooler:map=at:timestamp", body));
     }
 }

@@ -29,7 +29,7 @@ class PlainBatchTest {
 
     @Test
     @Tag("long")
-    void bothPathsAgreeUnderOptionsAndChangingCalibrations() {
+    void fastPathMatchesTheFullParserUnderOptionsAndChangingCalibrations() {
         for (int seed = 0; seed < 18; seed++) {
             SeededInput input = new SeededInput(seed);
             UploadParser choosing = parser(input);
@@ -50,7 +50,7 @@ class PlainBatchTest {
     }
 
     @Test
-    void theOffsetIsThatOfTheSensorInTheAddress() {
+    void calibrationOffsetOfTheSensorInTheUrlIsApplied() {
         SeededInput input = new SeededInput(0);
         input.calibrate("a", "-0.5");
         byte[] body = "ab,2025-04-17T06:00:00Z,4.5,,".getBytes(UTF_8);

@@ -24,22 +24,22 @@ public final class RequestFuzz {
 
     public static void fuzzerTestOneInput(byte[] stream) {
         UploadParser parser = new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, FormerIds.NONE);
-        body(parser, stream);
+        assertBodyParsesConsistently(parser, stream);
         RequestReader reader = new RequestReader(new ByteArrayInputStream(stream), OutputStream.nullOutputStream());
         try {
             while (reader.awaitRequest()) {
                 RequestHead head = reader.head();
-                body(parser, reader.body(head, bytes -> { }));
-                form(parser, head.query());
+                assertBodyParsesConsistently(parser, reader.body(head, bytes -> { }));
+                assertFormIsParsedOrRejected(parser, head.query());
             }
         } catch (Rejection e) {
-            checkOneLine(e);
+            assertOneLineMessage(e);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
-    private static void body(UploadParser parser, byte[] body) {
+    private static void assertBodyParsesConsistently(UploadParser parser, byte[] body) {
         for (String sensor : new String[] {null, "s"}) {
             List<String> full = payloads(() -> parser.fullText(sensor, body));
             Upload plain = PlainLines.read(sensor, body);
@@ -48,10 +48,10 @@ public final class RequestFuzz {
             }
         }
         payloads(() -> parser.influx(body, null));
-        form(parser, LineText.ofAll(body));
+        assertFormIsParsedOrRejected(parser, LineText.ofAll(body));
     }
 
-    private static void form(UploadParser parser, String text) {
+    private static void assertFormIsParsedOrRejected(UploadParser parser, String text) {
         payloads(() -> {
             Map<String, String> fields = FormFields.parse(text);
             return WeatherUpload.is(fields) ? parser.station(new WeatherUpload(null, "s", fields)) : parser.values("s", fields);
@@ -69,12 +69,12 @@ public final class RequestFuzz {
                 payloads.add(new String(upload.payload(i), UTF_8));
             }
         } catch (Rejection e) {
-            checkOneLine(e);
+            assertOneLineMessage(e);
         }
         return payloads;
     }
 
-    private static void checkOneLine(Rejection rejection) {
+    private static void assertOneLineMessage(Rejection rejection) {
         if (rejection.getMessage().lines().count() != 1) {
             throw new AssertionError("not one line: " + rejection.getMessage());
         }

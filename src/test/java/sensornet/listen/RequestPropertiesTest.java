@@ -23,7 +23,7 @@ class RequestPropertiesTest {
     private final Random random = new Random(49);
 
     @Test
-    void anyBodyComesBackInAnyFramingAndALargeOneReservesItsMemoryOnce() throws IOException {
+    void bodyRoundTripsInAnyFramingAndALargeOneReservesMemoryOnce() throws IOException {
         for (int round = 0; round < 200; round++) {
             byte[] body = new byte[random.nextBoolean() ? random.nextInt(50_000) : RequestReader.SMALL_BODY - 1 + random.nextInt(4)];
             if (random.nextBoolean()) {
@@ -58,7 +58,7 @@ class RequestPropertiesTest {
     }
 
     @Test
-    void anEncodedValueComesBack() {
+    void urlEncodedFormValueRoundTrips() {
         for (int round = 0; round < 500; round++) {
             StringBuilder text = new StringBuilder("x");
             random.ints(8, 0, 12).forEach(i -> text.append("&=?%+ 2é°#\n/".charAt(i)));
@@ -69,7 +69,7 @@ class RequestPropertiesTest {
 
     @Test
     @Tag("long")
-    void changedSeedsGiveReadingsOrOneLine() {
+    void mutatedRequestsGiveReadingsOrAOneLineRejection() {
         List<byte[]> seeds = RequestFuzz.seeds();
         byte[] telling = "0123456789-.,|e=&\n\" {}".getBytes(UTF_8);
         int plain = 0;

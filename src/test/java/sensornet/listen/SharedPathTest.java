@@ -83,7 +83,7 @@ class SharedPathTest {
     }
 
     @Test
-    void probeWithThePathsIdCountsToo() {
+    void twoProbesRaiseTheFindingEvenIfOneHasTheIdInThePath() {
         postRounds(4, "fz,NOW,-20,,", "other,NOW,-4,,");
         assertTrue(hasFinding());
     }
@@ -120,7 +120,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1212", "1122"})
-    void numbersThatRepeatWithinABacklogAreProbes(String ids) {
+    void numericIdsThatRepeatWithinABacklogRaiseTheFinding(String ids) {
         for (int batch = 0; batch < 4; batch++) {
             postRounds(1, IntStream.range(0, ids.length())
                     .mapToObj(i -> "{`id`:" + ids.charAt(i) + ",`time`:`" + now.plusSeconds(45L * i) + "`,`temp`:4}").toList().toString());
@@ -155,14 +155,14 @@ class SharedPathTest {
     }
 
     @Test
-    void counterBesideDifferentColumnsRaisesNoFinding() {
+    void idsThatShareOnlyACounterColumnRaiseNoFinding() {
         postRounds(9, "{`id`:`a`,`temp`:4,`count`:7}", "{`id`:`b`,`hum`:50,`count`:8}");
         assertFalse(hasFinding());
     }
 
     @ParameterizedTest
     @CsvSource({"2,1", "4,10"})
-    void thawInANumberedBacklogRaisesNoFinding(int count, int stepSeconds) {
+    void risingTemperatureInANumberedBacklogRaisesNoFinding(int count, int stepSeconds) {
         for (int first = 0; first < 6 * count; first += count) {
             postRounds(1, IntStream.range(first, first + count).mapToObj(row -> "{`id`:" + (row % count + 1)
                     + ",`ts`:" + (1767225600 + row * stepSeconds) + ",`temp`:" + (3 * row - 40) + "}").toList().toString());
@@ -172,7 +172,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"600,0,false", "600,16,true", "60,0,true"})
-    void numberedRowsInSeparateRequestsAreABacklogIfTheyCatchUp(int stepSeconds, int secondIsWarmerBy, boolean expected) {
+    void numberedRowsInSeparateRequestsRaiseTheFindingUnlessTheyLookLikeABacklog(int stepSeconds, int secondIsWarmerBy, boolean expected) {
         for (int row = 0; row < 12; row++) {
             postRounds(1, "{`id`:" + row % 2 + ",`ts`:" + (1767225600 + row * stepSeconds) + ",`temp`:" + row % 2 * secondIsWarmerBy + "}");
         }
@@ -181,7 +181,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"room,21,22,-20,false", "probe,-18,-20,-20,false", "room,101,102,-4,true", "id,21,22,-20,true"})
-    void wholeNumbersThatMayBeMeasuredAreIdsOnlyIfTheTemperaturesDiffer(String key, int one, int other, int degrees, boolean expected) {
+    void ambiguousIntegerFieldCountsAsAProbeIdOnlyIfTheTemperaturesDiffer(String key, int one, int other, int degrees, boolean expected) {
         postRounds(9, "{`temp`:-20,`" + key + "`:" + one + "}", "{`temp`:" + degrees + ",`" + key + "`:" + other + "}");
         assertEquals(expected, hasFinding());
     }

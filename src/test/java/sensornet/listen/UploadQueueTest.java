@@ -51,7 +51,7 @@ class UploadQueueTest {
 
     @Test
     @Tag("long")
-    void aRepeatAfter503FindsItsFirstCopyInTheOutbox() throws IOException {
+    void retryAfter503IsRecordedOnlyOnce() throws IOException {
         rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         String answer = rig.get(FIRST);
@@ -66,7 +66,7 @@ class UploadQueueTest {
 
     @Test
     @Tag("long")
-    void anInfluxClientIsToldInItsOwnWordsThatTheGroupIsAway() throws IOException {
+    void influxClientGets503WithCodeUnavailableWhileTheGroupIsStalled() throws IOException {
         rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         String answer = rig.post("/api/v2/write", "fridge temp=4");
@@ -76,7 +76,7 @@ class UploadQueueTest {
 
     @Test
     @Tag("long")
-    void aStallKeepsWhatNobodyWillSendAgain() throws IOException {
+    void untimedAndWeatherStationReadingsAreRecordedAfterAStallDespite503() throws IOException {
         rig.serve(DeviceServer.Bounds.DEFAULT, SHORT);
         rig.record.stall(true);
         for (String target : List.of("/in/a?temp=1", "/in/a?temp=2", "/in/b?time=2026-01-01T00:00:00Z&temp=3",
@@ -101,7 +101,7 @@ class UploadQueueTest {
     }
 
     @Test
-    void aRefusedSensorIsNoSuccessAndHoldsUpNoOther() throws IOException {
+    void stoppedSensorGives400ButTheOtherSensorsAreRecorded() throws IOException {
         rig.limit.stopRecording("tyre"::equals);
         String answer = rig.post("/write", "a temp=1\ntyre temp=2\nb temp=3");
         assertStatus(400, answer);
@@ -139,7 +139,7 @@ class UploadQueueTest {
     }
 
     @Test
-    void requestsAtTheSameTimeAreRecordedOnceIfTheyHaveATime() throws Exception {
+    void concurrentIdenticalRequestsAreDeduplicatedOnlyIfTheyHaveATimestamp() throws Exception {
         List<Callable<String>> requests = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             requests.add(() -> rig.get(FIRST));
@@ -157,7 +157,7 @@ class UploadQueueTest {
     }
 
     @Test
-    void aSensorWhoseTimesRiseIsLookedUpOnce() throws IOException {
+    void historyIsQueriedOnlyOnceForASensorWithIncreasingTimestamps() throws IOException {
         List<String> looks = new ArrayList<>();
         LatestTimes times = new LatestTimes(new NotedLooks(looks), ListenerRig.tail(rig.record));
         for (int second = 1; second < 10; second++) {

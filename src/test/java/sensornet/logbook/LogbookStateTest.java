@@ -29,7 +29,7 @@ class LogbookStateTest {
     }
 
     @Test
-    void anEditWinsOverWhatItsHostHadSeenWhateverTheClocksSay() {
+    void causallyLaterEditWinsDespiteAnOlderTimestamp() {
         b.add(edit(a, 4_000_000_000_000L, put("from the future")));
         LogbookEvent later = edit(b, 0, put("from 1970"));
         a.add(later);
@@ -48,7 +48,7 @@ class LogbookStateTest {
     }
 
     @Test
-    void aRemovalAlsoTakesThePutThatHadLost() {
+    void removalDeletesBothOfTwoConcurrentPuts() {
         LogbookEvent one = edit(a, 1, put("one"));
         a.add(edit(b, 1, put("other")));
         edit(a, 2, Edit.remove("name", "s1"));
@@ -57,7 +57,7 @@ class LogbookStateTest {
     }
 
     @Test
-    void theStateDependsOnTheSetAndNotOnTheOrder() {
+    void sameEventsInAnyOrderGiveTheSameState() {
         Random random = new Random(1);
         for (int round = 0; round < 100; round++) {
             List<LogbookState> hosts = List.of(new LogbookState(), new LogbookState(), new LogbookState());
@@ -77,7 +77,7 @@ class LogbookStateTest {
     }
 
     @Test
-    void theCachedListOfAKindFollowsEveryEvent() {
+    void cachedListOfAKindIsUpToDateAfterEveryEvent() {
         Random random = new Random(1);
         List<String> kinds = List.of("name", "place");
         List<String> keys = List.of("s0", "s1", "s2");
@@ -104,7 +104,7 @@ class LogbookStateTest {
     }
 
     @Test
-    void aFullStateTakesOnlyWhatMakesItSmaller() {
+    void fullStateAcceptsOnlyEventsThatShrinkIt() {
         a.add(Events.churn(1, 1));
         assertFalse(a.fits(Events.churn(1, 3), a.bytes(LogbookShare.OTHER)));
         assertFalse(a.fits(Events.churn(1, 4), a.bytes(LogbookShare.OTHER)));

@@ -17,7 +17,7 @@ class GroupNameTest {
     }
 
     @Test
-    void aQuestionIsFoundAmongOthersInAnyCaseAndBehindAPointer() {
+    void dnsQuestionIsFoundAmongOthersDespiteUpperCaseAndNameCompression() {
         assertEquals(new DnsPacket.Question(0x1234, DnsPacket.TYPE_A), read(DnsFuzz.QUESTIONS, "lab.local"));
         assertEquals(new DnsPacket.Other(), read(DnsFuzz.QUESTIONS, "x.local"));
         assertEquals(new DnsPacket.Answer(DnsFuzz.HOST), read(DnsPacket.answer("lab.local", DnsFuzz.HOST, null), "lab.local"));
@@ -25,7 +25,7 @@ class GroupNameTest {
     }
 
     @Test
-    void aPointerToItselfEnds() {
+    void packetWithASelfReferencingNamePointerIsIgnored() {
         assertEquals(new DnsPacket.Other(), read(HexFormat.of().parseHex("000000000001000000000000c00c00010001"), "lab.local"));
     }
 
@@ -41,7 +41,7 @@ class GroupNameTest {
     }
 
     @Test
-    void aLaterMemberAnswersOnlyIfNobodyElseHas() {
+    void secondMemberAnswersAfterADelayAndOnlyIfNoOtherMemberHas() {
         ResponseScheduler second = new ResponseScheduler();
         second.onQuestion(0);
         assertEquals(ResponseScheduler.NEVER, second.due(), "it is in no view");
@@ -54,7 +54,7 @@ class GroupNameTest {
     }
 
     @Test
-    void theFirstMemberAnswersAtOnceButNotWithoutLimit() {
+    void firstMemberAnswersAtOnceButIsRateLimited() {
         ResponseScheduler first = new ResponseScheduler();
         first.onView(0, 0);
         assertTrue(first.takeTurn(0));

@@ -32,13 +32,13 @@ class NameClaimTest {
     }
 
     @Test
-    void theFirstKeepsTheNameAndOfTwoAtOnceTheHigherAddress() {
+    void firstClaimantKeepsTheNameAndTheHigherAddressWinsATie() {
         assertEquals(List.of(1, 2), names(3_000));
         assertEquals(List.of(2, 1), names(0));
     }
 
     @Test
-    void aNameThatIsHeldIsProbedAgainBeforeItIsGivenUp() {
+    void conflictingAnswerSuspendsAHeldNameWithoutChoosingANewOne() {
         NameClaim claim = new NameClaim();
         claim.probe(1, 0);
         assertEquals("[PROBE, PROBE, PROBE, ANNOUNCE]", Stream.of(250, 500, 750, 1_000).map(claim::step).toList().toString());
@@ -49,7 +49,7 @@ class NameClaimTest {
     }
 
     @Test
-    void theNewNameOutlivesARestartButNotANewGroup(@TempDir Path dir) {
+    void storedNameIsRestoredOnlyForTheSameGroup(@TempDir Path dir) {
         new KeptName("lab", 2, "10.0.0.1").write(dir);
         assertEquals("lab-2.local", KeptName.read(dir, "lab").name());
         assertEquals("ship.local", KeptName.read(dir, "ship").name());

@@ -19,23 +19,23 @@ public final class ChannelUrlFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) {
         String text = new String(input, UTF_8);
-        oneLine(NotifySettings.redact(text));
+        assertOneLine(NotifySettings.redact(text));
         NotifySettings.split(text);
-        read(List.of(text), null);
-        read(List.of(), text);
-        readOfPerson(() -> oneLine(PersonText.name(text)));
-        readOfPerson(() -> PersonText.delay(text).toMillis());
+        assertParsedOrRefusedInOneLine(List.of(text), null);
+        assertParsedOrRefusedInOneLine(List.of(), text);
+        assertAcceptedOrRefusedInOneLine(() -> assertOneLine(PersonText.name(text)));
+        assertAcceptedOrRefusedInOneLine(() -> PersonText.delay(text).toMillis());
     }
 
-    private static void readOfPerson(Runnable reader) {
+    private static void assertAcceptedOrRefusedInOneLine(Runnable reader) {
         try {
             reader.run();
         } catch (IllegalArgumentException e) {
-            oneLine(e.getMessage());
+            assertOneLine(e.getMessage());
         }
     }
 
-    private static void read(List<String> notify, String ping) {
+    private static void assertParsedOrRefusedInOneLine(List<String> notify, String ping) {
         try {
             NotifySettings settings = NotifySettings.parse(notify, ping, Duration.ofMinutes(1), Durations::parse);
             if (settings.specs().isEmpty() || !settings.specs().stream().allMatch(spec -> spec.id().matches("\\S{1,80}"))) {
@@ -45,11 +45,11 @@ public final class ChannelUrlFuzz {
             if (e.getClass() != IllegalArgumentException.class || e.getMessage().contains(SECRET)) {
                 throw new AssertionError("no message of ours", e);
             }
-            oneLine(e.getMessage());
+            assertOneLine(e.getMessage());
         }
     }
 
-    private static void oneLine(String text) {
+    private static void assertOneLine(String text) {
         if (text.isBlank() || text.length() > 400 || text.chars().anyMatch(Character::isISOControl)) {
             throw new AssertionError("not one line: " + text);
         }

@@ -49,7 +49,7 @@ class NotifierTest {
     }
 
     @Test
-    void aPingOnAnyHostEndsTheAdviceToUseOne() throws IOException {
+    void pingUrlOnAnotherHostClearsTheAdviceAboutUndetectedPowerFailures() throws IOException {
         try (StandIn server = new StandIn(); Notifier a = notifier("a", null, "ntfy://" + server.address() + "/t?priority=5&dark=45m")) {
             logbooks.view("a");
             assertEquals(List.of("dark_local"), a.channelFindings().stream().map(Finding::kind).toList());

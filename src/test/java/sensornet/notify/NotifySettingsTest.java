@@ -21,7 +21,7 @@ class NotifySettingsTest {
     private static final String ODD = ":/?#@&=%,[]<> \n\0+\\\"é7a.-";
 
     @Test
-    void hostsAgreeOnIdsWhateverTheOrderAndThePasswords() {
+    void channelIdsDoNotDependOnOptionOrderOrPasswords() {
         assertEquals(settings("anna=ntfy://a", "anna=tgram://1:x/2/3").specs(), settings("anna=tgram://1:y/3/2", "anna=ntfy://a").specs());
         assertEquals(List.of("anna", "anna#2"),
                 settings("anna=ntfy://h/a/b", "anna=ntfy://h/a").specs().stream().map(ChannelSpec::id).toList());
@@ -63,13 +63,13 @@ class NotifySettingsTest {
             http://h/a b                            | not a valid URL
             run:                                    | has no command
             """)
-    void aWrongValueSaysWhatToDo(String value, String words) {
+    void invalidNotifyUrlIsRefusedWithAnExplanation(String value, String words) {
         String message = assertThrows(IllegalArgumentException.class, () -> settings(value)).getMessage();
         assertTrue(message.contains(words), message);
     }
 
     @Test
-    void aValueIsShownWithItsNameServerAndDelayOnly() {
+    void redactedUrlShowsOnlyNameServerAndDelay() {
         assertEquals("anna=ntfys://h.example:8443/****?after=30m", NotifySettings.redact(ChannelUrlFuzz.examples().get(1)));
         for (String url : ChannelUrlFuzz.examples()) {
             assertFalse((NotifySettings.redact(url) + settings(url)).contains(SECRET), url);
@@ -78,7 +78,7 @@ class NotifySettingsTest {
 
     @Test
     @Tag("long")
-    void noPasswordShowsWhateverItHolds() {
+    void redactionHidesPasswordsWithSpecialCharacters() {
         Random random = new Random(1);
         for (int i = 0; i < 3_000; i++) {
             String password = odd(random) + SECRET + odd(random);
@@ -91,7 +91,7 @@ class NotifySettingsTest {
 
     @Test
     @Tag("long")
-    void anyTextIsTakenOrRefusedWithOneLine() {
+    void randomlyMutatedUrlIsAcceptedOrRefusedWithAOneLineError() {
         Random random = new Random(2);
         for (int i = 0; i < 5_000; i++) {
             StringBuilder url = new StringBuilder(ChannelUrlFuzz.examples().get(i % ChannelUrlFuzz.examples().size()));
@@ -105,13 +105,13 @@ class NotifySettingsTest {
     }
 
     @Test
-    void theEnvironmentIsSplitOnlyBetweenUrls() {
+    void channelListIsSplitOnlyAtCommasBetweenUrls() {
         assertEquals(List.of("mailto://h?to=a@b,c@d", "x=ntfy://t", "run:a,b", "sms=text:c"),
                 NotifySettings.split("mailto://h?to=a@b,c@d, x=ntfy://t,run:a,b,sms=text:c"));
     }
 
     @Test
-    void onlyAPageThatOthersReachIsLinked() {
+    void dashboardIsLinkedOnlyIfItsAddressIsNotLoopback() {
         assertEquals(List.of("", "", "", "", "http://192.168.1.5:80/", "https://[fd00:0:0:0:0:0:0:1]:8/"),
                 List.of("", "127.0.0.1:80", "https://127.0.0.2:1", "[0:0:0:0:0:0:0:1]:5", "192.168.1.5:80",
                         "https://[fd00:0:0:0:0:0:0:1]:8")

@@ -57,7 +57,7 @@ class PeopleDeskTest {
 
     /** The expected name comes from another implementation of HMAC. Phones depend on it. */
     @Test
-    void herTopicIsAnHmacAndStaysOutOfTheLogbook() {
+    void personsTopicIsAnHmacThatIsNotStoredInTheLogbook() {
         NtfyTopic topic = add("Anna");
         assertEquals("http://127.0.0.1:1/sensornet-6f6aed5c493ddc24e0c2be98", topic.address().toString());
         assertThat(logbook.all(Person.KIND).toString()).doesNotMatch(".*(sensornet-|lab|127\\.0).*");
@@ -78,7 +78,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void refusesToRemoveWhomARuleNamesOrWhoIsNoPerson() {
+    void removalIsRefusedForAPersonInARuleAnUnknownNameOrAPlainChannel() {
         add("Anna");
         add("Ann");
         logbook.append("", Edit.put("rule", "f above 1 to owner,Anna", Map.of()));
@@ -89,7 +89,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void asksOnceWhichChannelIsTheOwners() {
+    void ambiguousBaseChannelMustBeChosenOnlyForTheFirstPerson() {
         assertEquals(List.of("owner"), deskWith(OWNER + "?dark=45m", BEN).bases());
         assertEquals(List.of("owner"), deskWith(OWNER, BEN + "?after=30m").bases());
         desk = deskWith(OWNER, BEN);
@@ -101,7 +101,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void withoutABaseItSaysHowOrWhereToGetOne() {
+    void hostWithoutAnNtfyChannelPointsToAnotherHostOrToSetup() {
         desk = deskWith("http://127.0.0.1:1/hook");
         logbooks.host("b").append("", Edit.put(ChannelOffer.KIND, "b", Map.of("c0", "owner owner ntfy 0 0 ntfy 123456 true 0")));
         logbook.append("", Edit.put(ChannelOffer.KIND, "a", Map.of("c0", "hook hook webhook 0 0 webhook 654321 false 0")));
@@ -113,7 +113,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void aNewCodeKeepsHerDelayAndEndsAllOldCodes() {
+    void newCodeKeepsThePersonsDelayAndReplacesAllOldCodes() {
         PeopleDesk.Decision onTheOtherSide = desk.add("Anna", AT_ONCE, "");
         add("Anna");
         apply(onTheOtherSide);
@@ -124,7 +124,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void anOlderReleaseStopsChangesAndIsAFindingOnceThereArePeople() {
+    void hostOnAnOlderReleaseBlocksChangesToPeopleAndCausesAFinding() {
         PeopleDesk.Decision earlier = desk.add("Anna", AT_ONCE, "");
         logbooks.noDeputies.add("b");
         logbooks.view("a", "b");
@@ -149,7 +149,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void whatIsSaidOfTheServerDependsOnTheBase() {
+    void upstreamAdviceIsGivenOnlyForASelfHostedNtfyServer() {
         assertFalse(desk.usesPublicServer());
         assertThat(desk.add("Anna", AT_ONCE, "").topic().orElseThrow().advice().toString()).contains("upstream-base-url");
         desk = deskWith("ntfy://lab");
@@ -158,14 +158,14 @@ class PeopleDeskTest {
     }
 
     @Test
-    void theQuotaWarningCountsNobodyTwiceAndNoEscalation() {
+    void quotaWarningCountsEachPersonOnceAndSkipsDelayedChannels() {
         desk = deskWith("ntfy://lab", "ben=ntfy://other?after=30m");
         apply(desk.add("Anna", AT_ONCE, ""));
         assertThat(desk.newCode("Anna", AT_ONCE, "").text()).contains("Warning: 2 topics on ntfy.sh");
     }
 
     @Test
-    void saysWhenSheIsToldAndWhatSheMisses() {
+    void responseStatesWhenAPersonIsNotifiedAndWhichMessagesAreLeftOut() {
         String later = apply(desk.add("Anna", Optional.empty(), "")).text();
         assertTrue(later.matches("Added Anna, who is notified if nobody .* 30 min.\n.*The site is dark.*\n.*summaries.*"), later);
         String atOnce = desk.setDelay("Anna", Duration.ZERO).text();
@@ -173,7 +173,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void takesNamesInAnyScriptAndNoBareNumberAsADelay() {
+    void namesInAnyScriptAreAcceptedAndInvalidNamesAndDelaysRefused() {
         List.of("प्रिया", "สมศักดิ์", "مُحَمَّد", "王芳", "Ольга")
                 .forEach(name -> assertEquals(UserText.composed(name), PersonText.name(name)));
         assertEquals("Mary-ONeil", PersonText.name(" Mary O’Neil "));
@@ -183,7 +183,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void aRuleCanNameEverybody() throws RuleException {
+    void anyValidPersonNameParsesAsARulesRecipient() throws RuleException {
         Random random = new Random(1);
         for (int i = 0; i < 500; i++) {
             int[] letters = random.ints(0, 0x3100).filter(Character::isAlphabetic).limit(5).toArray();

@@ -62,7 +62,7 @@ class RealServersIT {
     }
 
     @Test
-    void ntfyTakesAMessageABurstAndThenNoMore() throws IOException {
+    void ntfyAcceptsAnAlarmAndABurstAndItsRateLimitGivesARetryDelay() throws IOException {
         String server = freeAddress();
         Path config = Files.writeString(directory.resolve("ntfy.yml"), "upstream-base-url: \"\"\nvisitor-request-limit-burst: 6\n"
                 + "visitor-request-limit-replenish: 1h\nlisten-http: \"" + server + "\"\n");
@@ -86,7 +86,7 @@ class RealServersIT {
     }
 
     @Test
-    void aProofFindsWhatNtfyWouldRefuseAndCostsNoMessage() throws IOException {
+    void connectionCheckDetectsNtfyAccessErrorsWithoutUsingQuota() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "visitor-message-daily-limit: 1\nauth-default-access: read-only\nauth-file: "
                 + directory.resolve("users.db"))) {
             ntfy.administer("user", "add", "anna");
@@ -105,7 +105,7 @@ class RealServersIT {
     }
 
     @Test
-    void renewalsReplaceEachOtherAndSlowDownBeforeTheyCostAnAlarm() throws IOException {
+    void scheduledOutageMessageIsReplacedOnRenewalAndRenewedLessOftenOnLowQuota() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "visitor-message-daily-limit: 12\nvisitor-request-limit-burst: 20")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab?dark=30s");
             ErrandContext context = new ErrandContext();
@@ -130,7 +130,7 @@ class RealServersIT {
     }
 
     @Test
-    void theLastValuesOfManySensorsFitIntoAPush() throws IOException {
+    void lastValuesOf500SensorsAreTruncatedToFitAPushMessage() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             ErrandContext context = new ErrandContext();
             IntStream.range(0, 500).forEach(i -> context.lastValues.add("Kühlraum " + i + ": -20.5 °C"));
@@ -142,7 +142,7 @@ class RealServersIT {
     }
 
     @Test
-    void aPushHoldsTheNamesOfTwentyFiveAlarmsAndNoLaterMessageTakesAcknowledgeAway() throws IOException {
+    void pushFits25AlarmNamesAndALaterSummaryKeepsTheAcknowledgeButton() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab?reply=yes&priority=5");
             ErrandContext context = new ErrandContext();
@@ -171,7 +171,7 @@ class RealServersIT {
     }
 
     @Test
-    void aMessageThatWaitsForAnAnswerHasThePageAsAButtonAndNotAsItsClick() throws IOException {
+    void messageWithAnAcknowledgeButtonLinksTheDashboardByButtonNotByClick() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             String url = "ntfy://" + ntfy.address() + "/lab";
             Sender phone = sender(url + "?reply=yes");
@@ -204,7 +204,7 @@ class RealServersIT {
     }
 
     @Test
-    void anAppThatCatchesUpGetsOnlyADarkMessageThatWasRenewedAfterItsLastAlarm() throws IOException {
+    void pollSinceTheLastAlarmReturnsOnlyTheSiteDarkMessageRenewedAfterIt() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "visitor-request-limit-burst: 100000")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab");
             phone.perform(new Errand.Renew(new ServiceAnswer.Scheduled("early", Long.MAX_VALUE, 0), 11_000), new ErrandContext());
@@ -219,7 +219,7 @@ class RealServersIT {
     }
 
     @Test
-    void aReportOutlastsAPassingFaultOfTheMailServer() throws IOException {
+    void temporarySmtpErrorDoesNotDropTheReportAttachment() throws IOException {
         String smtp = freeAddress();
         String api = mailpit(smtp, "--enable-chaos", "--chaos-triggers", "Recipient:451:50");
         Sender mail = sender("mailto://" + smtp + "?from=lab@example.org");
@@ -232,7 +232,7 @@ class RealServersIT {
     }
 
     @Test
-    void aSummaryHasItsReportAttachedOrGoesWithoutOneThatIsRefused() throws IOException {
+    void summaryMailHasTheReportAttachedUnlessItIsTooLarge() throws IOException {
         String smtp = freeAddress();
         String api = mailpit(smtp, "--max-message-size", "1");
         Sender mail = sender("mailto://" + smtp + "?from=lab@example.org");
@@ -246,7 +246,7 @@ class RealServersIT {
     }
 
     @Test
-    void mailKeepsTextAsTextAndAnUnknownReceiverIsRefused() throws IOException {
+    void mailTextCannotInjectHeadersAndAnUnknownRecipientIsRefused() throws IOException {
         String smtp = freeAddress();
         String api = mailpit(smtp, "--smtp-allowed-recipients", "^anna@");
         String url = "mailto://" + smtp + "?from=lab@example.org&to=";

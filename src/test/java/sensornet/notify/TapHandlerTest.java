@@ -83,7 +83,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void aLateTapOnATestConfirmsThePhoneOnceForEachMessage() {
+    void lateTapOnATestMessageConfirmsThePhoneOncePerMessage() {
         tap(Button.HEARD, "1", 1_000); // the logbook has long forgotten that test
         assertEquals(Optional.of(1_000L), answered());
         tap(Button.HEARD, "1", 2_000);
@@ -96,7 +96,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void anAcknowledgementConfirmsThePhoneButNoButtonOfAnOldMessageDoes() {
+    void acknowledgingAnOpenAlarmConfirmsThePhoneButStaleTapsDoNot() {
         logbook.append("", raised("f").edit());
         tap(Button.STATUS, "", 1_000);
         tap(Button.CHECKED, "1", 1_000);
@@ -107,7 +107,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void aTapOnAFreshTestIsAnsweredSinceAnIphoneShowsNothing() {
+    void tapOnARecentTestMessageGetsAReplyThatTheButtonWorks() {
         logbook.append("", new Notice("1", Notice.State.TEST, 0, "", "", "", null, 0, "This is a test", "").edit());
         taps.tapped(PHONE, TRAITS, new ButtonTap(Button.HEARD, List.of("1"), "", 1_000, true));
         assertEquals(List.of("The button works."),

@@ -45,7 +45,7 @@ class AlarmIT {
     }
 
     @Test
-    void theWatcherIsKilledAndOneMessageComesAndItsAcknowledgementSurvivesARestartOfAll() throws IOException {
+    void alarmIsSentOnceAfterLeaderIsKilledAndAcknowledgementSurvivesAFullRestart() throws IOException {
         try (StandIn webhook = new StandIn()) {
             List<PeerProcess> all = start(webhook);
             PeerProcess watcher = Peers.awaitOneGroup(all);
@@ -73,7 +73,7 @@ class AlarmIT {
     }
 
     @Test
-    void aThawThatEndsWhileTheGroupIsBelowItsQuorumIsToldAfterwards() throws IOException {
+    void excursionThatEndsWithoutAQuorumIsNotifiedOnceTheQuorumReturns() throws IOException {
         try (StandIn webhook = new StandIn()) {
             String[] options = {"--keep-data", "--quorum", "2", "--notify", "http://" + webhook.address() + "/"};
             PeerProcess source = peers.start("a", options);
@@ -96,7 +96,7 @@ class AlarmIT {
     }
 
     @Test
-    void aTestNamesAStandbyHostThatCannotReachTheChannel() throws IOException {
+    void alarmTestCommandNamesAStandbyHostThatCannotReachTheChannel() throws IOException {
         try (StandIn webhook = new StandIn(); StandIn standby = new StandIn()) {
             PeerProcess first = peers.start("a", "--notify", "ops=http://" + webhook.address());
             Peers.awaitOneGroup(List.of(first));

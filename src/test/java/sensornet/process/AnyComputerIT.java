@@ -42,7 +42,7 @@ class AnyComputerIT {
     /** As on macOS. A broadcast that is dropped at the input vanishes; at the output, sending it fails. */
     @ParameterizedTest
     @ValueSource(strings = {"input", "output"})
-    void peersAndCommandsMeetWithoutBroadcastOnLoopback(String hook) {
+    void peersAndStatusCommandFindTheGroupWhenLoopbackBroadcastsAreDropped(String hook) {
         try (Lan lan = new Lan(1)) {
             lan.ip(1, "link del $");
             drop(lan, hook, "ip daddr 127.255.255.255");
@@ -56,7 +56,7 @@ class AnyComputerIT {
     }
 
     @Test
-    void aPeerThatNoDatagramReachesSaysSo() {
+    void peerThatReceivesNoDatagramsLogsThatPeersCannotFindEachOther() {
         try (Lan lan = new Lan(1)) {
             drop(lan, "input", "udp dport 9999");
             start("a", lan.host(1)).awaitLogged("cannot find each other");
@@ -71,7 +71,7 @@ class AnyComputerIT {
     }
 
     @Test
-    void quotesThatAShellHasPassedOnStayText() {
+    void literalQuotesInACommandLineArgumentAreNotStripped() {
         String said = Commands.output("sh", "-c", "! \"$@\"", "sh", PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(),
                 "verify", "'attic'");
         assertTrue(said.contains("no directory 'attic'"), said);
@@ -79,7 +79,7 @@ class AnyComputerIT {
 
     /** Chinese texts in ASCII: "refused" and "timed out" are both four question marks. */
     @Test
-    void aTextThatLostItsLettersProvesNoDeath() {
+    void errorMessageGarbledByTheLocaleIsNotTakenForConnectionRefused() {
         Commands.assumeWorks("test", "-e", "/usr/share/locale/zh_CN/LC_MESSAGES/libc.mo");
         Commands.assumeWorks("localedef", "-i", "C", "-f", "ANSI_X3.4-1968", peers.dir().resolve("zh_CN").toString());
         Commands.run("env", "LOCPATH=" + peers.dir(), "LC_ALL=zh_CN", "LANGUAGE=zh_CN", PeerProcess.javaCommand(),

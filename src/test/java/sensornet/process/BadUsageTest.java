@@ -22,43 +22,43 @@ class BadUsageTest {
     Path dir;
 
     @Test
-    void valuesThatMakeNoSense() throws IOException {
-        endsWith(2, "70000", "--port", "70000");
-        endsWith(2, "soon", "--heartbeat-interval", "soon");
-        endsWith(2, "a/b", "--sensor", "a/b=mock");
+    void invalidOptionValueExitsWith2AndOneLineNamingTheValue() throws IOException {
+        assertExitsWithOneErrorLine(2, "70000", "--port", "70000");
+        assertExitsWithOneErrorLine(2, "soon", "--heartbeat-interval", "soon");
+        assertExitsWithOneErrorLine(2, "a/b", "--sensor", "a/b=mock");
     }
 
     @Test
-    void aTimeoutBelowItsIntervalNamesBoth() throws IOException {
-        String line = endsWith(2, "9s", "--heartbeat-interval", "9s", "--heartbeat-timeout", "3s");
+    void heartbeatTimeoutBelowItsIntervalIsRejectedNamingBothValues() throws IOException {
+        String line = assertExitsWithOneErrorLine(2, "9s", "--heartbeat-interval", "9s", "--heartbeat-timeout", "3s");
         assertTrue(line.contains("3s") && line.contains("--heartbeat-timeout"), line);
     }
 
     @Test
-    void aPortInUse() throws IOException {
+    void portInUseExitsWith1AndOneLineNamingThePort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             String port = "" + taken.getLocalPort();
-            endsWith(1, port, "--port", port);
+            assertExitsWithOneErrorLine(1, port, "--port", port);
         }
     }
 
     @Test
-    void aDataDirectoryThatIsAFile() throws IOException {
+    void dataDirectoryThatIsAFileExitsWith1AndOneLineNamingThePath() throws IOException {
         String file = Files.createFile(dir.resolve("file")).toString();
-        endsWith(1, file, "--data-dir", file);
+        assertExitsWithOneErrorLine(1, file, "--data-dir", file);
     }
 
     @Test
-    void aDataDirectoryThatMayNotBeWritten() throws IOException {
+    void readOnlyDataDirectoryExitsWith1AndOneLineNamingThePath() throws IOException {
         Needs.unix("file modes");
         Path readOnly = Files.createDirectory(dir.resolve("read-only"));
         assertTrue(readOnly.toFile().setWritable(false));
         assumeFalse(Files.isWritable(readOnly), "root may write everywhere");
-        endsWith(1, readOnly.toString(), "--data-dir", readOnly.toString());
+        assertExitsWithOneErrorLine(1, readOnly.toString(), "--data-dir", readOnly.toString());
     }
 
     /** Returns the line. */
-    private String endsWith(int code, String value, String... options) throws IOException {
+    private String assertExitsWithOneErrorLine(int code, String value, String... options) throws IOException {
         try (InProcessPeer peer = new InProcessPeer(dir, options)) {
             assertEquals(code, peer.exitCode(), () -> "exit code; stderr: " + peer.stderr());
             List<String> stderr = peer.stderr();

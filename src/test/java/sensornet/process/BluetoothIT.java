@@ -58,7 +58,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aThermometerOutlivesAHostAndOneOutOfRangeIsInNoTrouble() throws IOException {
+    void thermometerReceivedByTwoHostsLosesNoReadingWhenOneHostIsKilled() throws IOException {
         PeerProcess founder = Peers.awaitOneGroup(List.of(start("c", true)));
         List<PeerProcess> all = List.of(start("a", false), start("b", true), founder);
         PeerProcess dying = Peers.awaitOneGroup(all);
@@ -95,7 +95,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aNewThermometerIsNamedOrSentAwayOnAPhone() throws IOException {
+    void newThermometerCanBeNamedOrDismissedOnThePhoneDashboard() throws IOException {
         PeerProcess host = start("a", true);
         radio.scheduleWithFixedDelay(() -> {
             send(OURS, -18.5, 90, "a");
@@ -130,7 +130,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aThermometerThatNobodyHasNamedIsOnlyCountedAndNeedsNoModelForItsTile() throws IOException {
+    void unnamedThermometerIsCountedButNotListedInFindingsAndSummary() throws IOException {
         PeerProcess host = start("a", false);
         Peers.awaitOneGroup(List.of(host));
         send(OURS, -18.5, 90, "a");
@@ -146,7 +146,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aHostThatNoLongerHearsAWatchedThermometerGetsAdvice() throws IOException {
+    void hostThatStopsReceivingAMonitoredThermometerGetsAFinding() throws IOException {
         PeerProcess hearing = start("a", true);
         Peers.awaitOneGroup(List.of(hearing, start("b", true)));
         AtomicReference<String[]> inRange = new AtomicReference<>(new String[] {"a", "b"});
@@ -162,7 +162,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aProblemIsLoggedOnceAndEndsWithItsCause() throws IOException {
+    void repeatedScriptFailureIsLoggedOnceAndItsFindingClearsAfterTheFix() throws IOException {
         String missing = "no Bluetooth decoder is installed: sudo apt install python3-govee-ble";
         Path problem = Files.writeString(peers.dir().resolve("air-a.problem"), missing);
         Path starts = Files.createFile(peers.dir().resolve("air-a.starts"));
@@ -176,7 +176,7 @@ class BluetoothIT {
     }
 
     @Test
-    void aWatchedThermometerCountsWithoutANameAndSetupDoesNotDropItInSilence() throws IOException {
+    void unnamedMonitoredThermometerGetsBatteryFindingAndSetupFlagsItsRemoval() throws IOException {
         PeerProcess host = start("a", true);
         Peers.awaitOneGroup(List.of(host));
         send(OURS, -18.5, 10, "a");
@@ -196,7 +196,7 @@ class BluetoothIT {
 
     /** In a namespace of its own, the kernel seems to have an adapter that is blocked. */
     @Test
-    void setupOffersTheAdapterAndSwitchesItOn() throws IOException {
+    void setupOffersBluetoothAndUnblocksTheAdapterWhenAccepted() throws IOException {
         Commands.assumeWorks("python3", "--version");
         Commands.assumeWorks("unshare", "--map-root-user", "--mount", "true");
         Path rfkill = Files.createDirectories(peers.dir().resolve("class/bluetooth/hci0/rfkill0"));

@@ -23,7 +23,7 @@ class BufferingProxyIT {
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
-    void messagesArriveAndTheFindingAboutTheButtonsNamesTheSetting() throws IOException {
+    void behindABufferingProxyMessagesArriveAndAFindingAdvisesDisablingBuffering() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             proxy.createContext("/", exchange -> relay(exchange, ntfy));

@@ -31,7 +31,7 @@ class ButtonsIT {
     }
 
     @Test
-    void statusIsAnsweredATapWhileAllAreDeadCountsAndDarkEndsWithItsOption() throws IOException {
+    void statusButtonGetsAReplyAndAcknowledgeTappedWhileAllHostsAreDownAppliesLater() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             List<PeerProcess> all = start(ntfy, "reply=yes&dark=45m");
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
@@ -70,7 +70,7 @@ class ButtonsIT {
     }
 
     @Test
-    void theDarkMessageHasTheLastValuesAndACutUplinkIsOneFinding() throws IOException {
+    void scheduledSiteDownMessageHasLastValuesAndUnreachableNtfyIsOneFinding() throws IOException {
         List<PeerProcess> all;
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             all = start(ntfy, "reply=yes&dark=45m");
@@ -108,7 +108,7 @@ class ButtonsIT {
     }
 
     @Test
-    void aTapCoversOnlyTheValueOfItsMessage() throws IOException {
+    void acknowledgeButtonUsesTheValueInItsMessageSoAWorseValueAlarmsAgain() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             List<PeerProcess> all = start(ntfy, "reply=yes");
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-14}"));

@@ -70,7 +70,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void theOffsetReplacesTheOptionAndStaysWithItsId() throws IOException {
+    void calibrationOffsetOverridesTheSensorOptionAndAppliesOnlyToItsProbeId() throws IOException {
         run("name", "old", "fridge");
         assertThat(run("calibrate", "fridge", "--offset", "-0,4", "--certificate", "K-17")).startsWith("0 ");
         assertEquals("0 fridge is calibrated: offset -0.4 °C, certificate K-17, due 2027-03-01",
@@ -88,7 +88,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void onlyAMonitoredColumnThatTheProbeHasCausesAWarning() throws IOException {
+    void calibrationWarnsOnlyIfAnotherTemperatureOfTheProbeIsMonitoredInstead() throws IOException {
         peer.record(List.of("{\"sensor_id\":\"box\",\"room_temp\":21.5,\"temperature_2_c\":4.5,\"humidity\":40}"));
         List.of("* temperature_2_c above 80", "box dew_point_c above 30", "box humidity above 90").forEach(this::addRule);
         assertThat(run("calibrate", "old", "--offset", "1")).doesNotContain("Warning");
@@ -124,7 +124,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void aRowOfAPeerIsNotCorrectedAgain() throws IOException {
+    void exportedCalibratedRowIsNotCorrectedAgainWhenFedBackIn() throws IOException {
         peer.record(List.of("probe,,4.0,,"));
         run("calibrate", "probe", "--offset", "-0.9F");
         peer.record(List.of("probe,,4.0,,"));
@@ -134,7 +134,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void aCopyOfACalibratedRowDoesNotGetTheOptionEither() throws IOException {
+    void exportedCalibratedRowDoesNotGetTheOffsetOptionWhenFedBackIn() throws IOException {
         run("calibrate", "old", "--offset", "-0.5");
         peer.record(List.of("old,,4.0,,"));
         peer.record(List.of(peer.get("/readings?format=json&from=2").substring("200 ".length()).strip()));
@@ -162,7 +162,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void theOnlyTemperatureIsCorrectedUnderAnyNameAndOnce() throws IOException {
+    void soleTemperatureWithACustomFieldNameIsCorrectedExactlyOnce() throws IOException {
         String reading = "DATA|%s|2026-03-01T%d:00:00Z||||co2_ppm=600|%s=4.0";
         peer.record(List.of(reading.formatted("c", 10, "probe_c"), reading.formatted("f", 10, "probe_f"),
                 reading.formatted("two", 10, "probe_c"), reading.formatted("two", 11, "probe_f")));
@@ -188,7 +188,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void mistakesChangeNothing() {
+    void invalidCalibrateArgumentsAreRejectedAndSetNoCalibration() {
         assertThat(run("calibrate", "olf", "--offset", "1")).matches("2 .*did you mean 'old'.*");
         for (String wrong : List.of("--offset=NaN", "--offset=1e9", "--offset=400", "--offset=1ppm", "--due=2027-02-30")) {
             assertTrue(run("calibrate", "old", wrong).startsWith("2 "), wrong);

@@ -66,7 +66,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void twoIdsHaveOneHistoryWithoutItsExcludedStretch() {
+    void idsWithTheSameNameShareOneHistoryThatOmitsExcludedPeriods() {
         assertEquals("0 old is now called Freezer <1>", run("name", "old", "Freezer <1>"));
         assertThat(run("name", "new", "Freezer <1>")).startsWith("0 ");
         assertThat(peer.get("/sensors?match=freezer")).matches("200 \\{\"matching\":1,.*\"id\":\"new\".*\"ids\":\\[\"old\",\"new\"].*");
@@ -89,7 +89,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void theNewestPlaceHoldsAndOutlastsANewNameAndANewId() {
+    void latestPlaceAssignmentWinsAndSurvivesRenameAndProbeReplacement() {
         assertEquals("null", placeOf("old"));
         assertEquals("0 * is in Room 2.14: new, old", run("place", "*", "Room 2.14"));
         assertEquals("0 old is in Basement", run("place", "old", "Basement"));
@@ -110,7 +110,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void whatToDoIsGivenLikeAPlaceAndStandsUnderTheOpenAlarm() throws IOException {
+    void instructionIsSetPerSensorOrPatternAndListedUnderTheOpenAlarm() throws IOException {
         run("place", "old", "Basement");
         assertEquals("0 Alarms of * end with 'Call Anna.': new, old", run("instruct", "*", "Call\nAnna."));
         assertEquals("0 Alarms of old end with '{name} $1'", run("instruct", "old", "{name} $1"));
@@ -145,7 +145,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void hiddenSensorsAreListedOnlyOnRequestAndStoppedOnesAreCounted() throws IOException {
+    void hiddenSensorIsListedOnlyOnRequestAndStopRecordingCountsDroppedReadings() throws IOException {
         assertEquals("0 o* is hidden and no longer recorded: old", run("hide", "o*", "--stop-recording"));
         assertThat(peer.get("/sensors")).doesNotContain("\"old\"");
         assertThat(peer.get("/status")).doesNotContain("\"old\"");
@@ -159,7 +159,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aChangeThatLeavesASensorUnwatchedSaysSo() {
+    void renameOrHideThatLeavesASensorUnmonitoredPrintsAWarning() {
         run("name", "new", "Freezer 1");
         assertThat(run("alarm", "add", "Freezer* above 30")).startsWith("0 ");
         assertEquals("0 Freezer 1 is now called Freezer 2", run("name", "new", "Freezer 2"));
@@ -178,7 +178,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aRuleIsShownWithThePresentNameOfItsSensor() {
+    void ruleIsShownWithTheCurrentNameOfItsSensor() {
         run("name", "new", "Freezer 1");
         run("alarm", "add", "\"Freezer 1\" above 30");
         run("name", "new", "Seeds");
@@ -191,7 +191,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aNameMayBeginWithAMinusAndAMisspeltOptionIsNoName() {
+    void sensorNameMayBeginWithAMinusButAMisspeltOptionIsRejected() {
         assertEquals("0 new is now called -80 freezer", run("name", "new", "-80 freezer"));
         assertThat(run("note", "-80 freezer", "-60 after defrost")).endsWith(": -60 after defrost");
         assertThat(run("alarm", "add", "-80*", "outside", "-85..90")).startsWith("0 ");
@@ -202,7 +202,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aNewIdThatIsANameContinuesThatSensor() throws IOException {
+    void newIdEqualToASensorsNameContinuesThatSensorsHistory() throws IOException {
         run("name", "old", "fridge");
         peer.record(List.of("fridge,2026-03-01T13:00:00Z,5,,"));
         Await.until("it is listed", () -> peer.get("/sensors?match=fridge").contains("\"id\":\"fridge\""));
@@ -213,7 +213,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aCalibrationGoesToThePresentProbeAndOnlyWhereItCorrectsSomething() throws IOException {
+    void calibrationAppliesToTheCurrentProbeAndAnOffsetRequiresATemperature() throws IOException {
         run("calibrate", "old", "--due", "2020-01-01");
         peer.record(List.of("new,2026-03-01T15:00:00Z,20,50,", "damp,2026-03-01T15:00:00Z,,50,"));
         Await.until("it is overdue", () -> peer.get("/findings").contains("calibration_overdue"));
@@ -226,7 +226,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void anAccentMayBeTypedInEitherForm() {
+    void sensorNameWithACombiningAccentWorksInRulesSnoozesAndExports() {
         run("name", "new", "Ku\u0308hler");
         assertThat(run("alarm", "add", "\"Ku\u0308hler\" above 30")).startsWith("0 ");
         assertThat(run("alarm", "snooze", "Ku\u0308hler", "1h")).startsWith("0 ");
@@ -235,7 +235,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aHiddenSensorAndAnIdThatWasReplacedAreNotQuietForPrometheus() throws IOException {
+    void metricsOmitTheValueOfAHiddenOrReplacedProbeAndDoNotFlagItAsQuiet() throws IOException {
         peer.record(List.of("old,2026-03-01T11:01:00Z,9,,", "old,2026-03-01T11:02:00Z,9,,"));
         Await.until("it is quiet", () -> peer.get("/metrics").contains("sensornet_sensor_quiet{sensor_id=\"old\"} 1"));
         run("hide", "old");
@@ -249,7 +249,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void aSensorThatNeverGaveAValueCanBeHiddenToo() throws IOException {
+    void sensorThatNeverReportedAValueCanBeHiddenByPattern() throws IOException {
         try (InProcessPeer other = InProcessPeer.ready(Files.createDirectory(dir.resolve("other")), "--sensor", "junk=exec:false")) {
             Await.until("it is silent", () -> other.get("/status").contains("\"silent_sensors\":[{"));
             assertThat(runAt(dir.resolve("other"), "hide", "junk")).contains("write 'junk*'");

@@ -50,7 +50,7 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @EnumSource
-    void itsDataOpensWholeAndItsRoutesAndCommandsAnswerAsBefore(OldRelease release) throws IOException {
+    void upgradeFromAnOldReleaseKeepsAllRowsAndRouteAndCommandOutput(OldRelease release) throws IOException {
         List<String> lines = new ArrayList<>(LINES);
         if (release != OldRelease.V0_1_0) {
             lines.add("DATA|hall|2024-01-01T00:00:05Z|21|||co2_ppm=612");
@@ -126,7 +126,7 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @EnumSource
-    void itsCommandsAndOptionsAreStillThere(OldRelease release) throws IOException {
+    void commandsAndOptionsOfAnOldReleaseAreStillListedInHelp(OldRelease release) throws IOException {
         List<String> commands = new ArrayList<>(List.of("", "status", "tail", "verify", "sensors"));
         if (release != OldRelease.V0_1_0) {
             commands.addAll(List.of("bridge mqtt", "bridge kafka"));
@@ -149,7 +149,7 @@ class CompatibilityIT {
     /** Also the options of 0.1.0's unit file, which named no sensor. */
     @ParameterizedTest
     @EnumSource
-    void itsCommandLinesAreStillAccepted(OldRelease release) throws IOException {
+    void commandLinesOfAnOldReleaseAreStillAccepted(OldRelease release) throws IOException {
         List<String> lines = new ArrayList<>(List.of("--peer-id p --group g --bind 127.0.0.1 --port 4711 --broadcast-port 4712"
                 + " --broadcast-address 127.255.255.255 --seed 127.0.0.1:4713 --heartbeat-interval 1.5s --heartbeat-timeout 2m"
                 + " --election-timeout 3 --join-timeout 500ms --sensor a=mock --sensor stdin --sensor b=exec:true --sensor c=iio"
@@ -168,7 +168,7 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @EnumSource
-    void itFormsAGroupWithThisOneWhoeverLeads(OldRelease release) throws IOException {
+    void oldAndCurrentReleaseReplicateInOneGroupWithEitherAsLeader(OldRelease release) throws IOException {
         PeerProcess first = start("p1", release.launch());
         Peers.awaitOneGroup(List.of(first));
         PeerProcess present = start("p2", PeerProcess.Launch.PLAIN);
@@ -191,11 +191,11 @@ class CompatibilityIT {
     @Test
     void aGroupIsDowngradedToTheLastReleaseHostByHost() throws IOException {
         OldRelease[] releases = OldRelease.values();
-        new RollingDowngrade(peers, this::start).checkAgainst(releases[releases.length - 1].launch());
+        new RollingDowngrade(peers, this::start).assertDowngradeKeepsState(releases[releases.length - 1].launch());
     }
 
     @Test
-    void responsesTablesAndMessagesKeepTheirFixedParts() throws IOException {
+    void scriptRelevantPartsOfOutputAndNotificationsMatchAnOldRelease() throws IOException {
         List<String> before = ScriptedPeer.play(peers, OldRelease.V0_10_0.launch());
         List<String> now = new ArrayList<>(ScriptedPeer.play(peers, PeerProcess.Launch.PLAIN));
         for (String part : List.of(FixedParts.WARNING, "status: exit 3", "status: ! ALARM", "ntfy title", "log: INFO Alarm raised")) {
@@ -206,7 +206,7 @@ class CompatibilityIT {
     }
 
     @Test
-    void answersToSetupSelectTheSameThings() throws IOException {
+    void sameSetupAnswersProduceTheSameConfigurationAsInAnOldRelease() throws IOException {
         assertSameParts(ScriptedSetup.play(peers, OldRelease.V0_10_0.launch()), ScriptedSetup.play(peers, PeerProcess.Launch.PLAIN));
     }
 
@@ -217,7 +217,7 @@ class CompatibilityIT {
     }
 
     @Test
-    void logStatementsKeepTheirWords() throws IOException {
+    void logMessageTextsOfAnOldReleaseStillExistInTheSources() throws IOException {
         String commit = OldRelease.V0_10_0.commit;
         Commands.assumeWorks("git", "cat-file", "-e", commit + "^{commit}");
         Commands.run("sh", "-c", "git archive " + commit + " src/main/java | tar -x -C \"$0\"", peers.dir().toString());
@@ -229,7 +229,7 @@ class CompatibilityIT {
     }
 
     @Test
-    void contributingNamesTheReleases() throws IOException {
+    void contributingGuideListsTheCommitOfEveryOldRelease() throws IOException {
         String text = Files.readString(Path.of("CONTRIBUTING.md"));
         assertEquals(Stream.of(OldRelease.values()).map(release -> release.commit).collect(Collectors.toSet()),
                 find("(?<=`)[0-9a-f]{7,8}(?=`)", text));

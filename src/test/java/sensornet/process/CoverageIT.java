@@ -49,7 +49,7 @@ class CoverageIT {
     }
 
     @Test
-    void aRetiredProbeStaysOutUnlessAnOlderMemberMonitorsIt() throws IOException {
+    void retiredProbeRaisesAnAlarmOnlyWhileAMemberRunsAnOldRelease() throws IOException {
         run(lab1, "retire", "Freezer 1");
         run(lab1, "name", "lab1-3", "Freezer 1");
         reads("lab1", 21);
@@ -69,7 +69,7 @@ class CoverageIT {
     }
 
     @Test
-    void aSnoozeWarnsOfAMemberThatAppliesItToTheHost() throws IOException {
+    void snoozingASensorWithItsHostsIdWarnsIfAMemberRunsAnOldRelease() throws IOException {
         PeerProcess old = start("lab2", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
         assertThat(run(lab1, "alarm", "snooze", "Freezer 1", "2h")).contains("Warning: upgrade lab2.");
@@ -79,7 +79,7 @@ class CoverageIT {
     }
 
     @Test
-    void theDashboardChangesOneLimitAndKeepsItsWarning() throws IOException {
+    void dashboardChangesLimitForOneSensorOfAPatternAndWarnsUntilDismissed() throws IOException {
         String link = run(lab1, "link", "--change");
         try (Browser opened = new Browser(390, 844)) {
             browser = opened;

@@ -40,7 +40,7 @@ class DailyBackupIT {
     }
 
     @Test
-    void neitherHalfOfTheOptionsNorAnUnreadableFileIsASuccess() {
+    void backupFailsWithAMissingResticSettingOrAnUnreadableFile() {
         assertFails("RESTIC_PASSWORD= " + BACKUP, "set RESTIC_PASSWORD in etc/backup.conf");
         assertFails("RESTIC_REPOSITORY= " + BACKUP, "set RESTIC_REPOSITORY in etc/backup.conf");
         assertFalse(Files.exists(dir.resolve("disk")));
@@ -50,7 +50,7 @@ class DailyBackupIT {
     }
 
     @Test
-    void aRepositoryThatHasGoneIsMadeAgainOnlyAfterAChangeOfTheOptions() throws IOException {
+    void missingRepositoryIsRecreatedOnlyAfterTheConfigFileChanges() throws IOException {
         assertThat(run(BACKUP)).endsWith("exit 0");
         FileTime succeeded = Files.getLastModifiedTime(dir.resolve("succeeded"));
 
@@ -63,7 +63,7 @@ class DailyBackupIT {
     }
 
     @Test
-    void aPathThatDoesNotExistIsNoSuccessButTheOthersAreSaved() {
+    void missingPathFailsTheBackupButTheOtherPathsAreSaved() {
         assertFails(BACKUP + " archive", "archive does not exist");
         assertFalse(Files.exists(dir.resolve("succeeded")));
         assertThat(run("restic ls latest")).contains("/etc/backup.conf");
@@ -80,7 +80,7 @@ class DailyBackupIT {
     }
 
     @Test
-    void onlyItsOwnOldBackupsAreDeleted() {
+    void backupScriptDeletesOnlyItsOwnOldSnapshots() {
         String other = "restic backup etc && ";
         String listed = run("restic init && " + other + other + BACKUP + " && " + BACKUP + " && " + BACKUP + " && restic snapshots --json");
         assertTrue(listed.endsWith("exit 0"), listed);

@@ -39,7 +39,7 @@ class DamagedLogbookIT {
     }
 
     @Test
-    void aThawIsToldThoughTheHostWithTheTurnIsCutOffAndANewHostGetsTheRules() throws IOException {
+    void alarmIsSentAndNewHostGetsTheRulesDespiteTheLeadersUnrepairableLogbook() throws IOException {
         try (StandIn webhook = new StandIn()) {
             String[] options = {"--keep-data", "--notify", "http://" + webhook.address() + "/"};
             PeerProcess sender = peers.start("a", options);

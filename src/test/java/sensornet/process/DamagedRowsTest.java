@@ -86,7 +86,7 @@ class DamagedRowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {REPORT, "/series?sensor=freezer&all", "/query?sensor=freezer&points=1000"})
-    void oneBitIsRefusedRepairedAndToldOnce(String path) throws IOException {
+    void flippedBitInACsvFileGives503UntilRebuiltAndIsLoggedOnce(String path) throws IOException {
         try (LogLines told = new LogLines(CsvFiles.class); LogLines watch = new LogLines(FileWatch.class);
                 InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2025-01-01", ROWS));
@@ -109,7 +109,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void aSortedFileIsNoWornCardAndNothingIsToBeRecordedAgain() throws IOException {
+    void csvFileSortedByAUserIsRebuiltWithoutADiskFindingOrOrphanedRows() throws IOException {
         String right;
         try (LogLines told = new LogLines(CsvFiles.class); InProcessPeer peer = InProcessPeer.ready(dir, "--keep-data")) {
             peer.record(rows("freezer", "2025-01-01", 213));
@@ -130,7 +130,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void aFileThatWasSavedWithSemicolonsIsNoWornCard() throws IOException {
+    void csvFileSavedWithSemicolonsIsRebuiltWithoutADiskDamageFinding() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2025-01-01", 213));
             String right = peer.get(EXPORT);
@@ -141,7 +141,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void zerosLateInALongExportAreRefusedBeforeItBegins() throws IOException {
+    void zeroedBlockLateInACsvFileGives503InsteadOfAPartialExport() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2025-01-01", ROWS));
             String right = peer.get(EXPORT);
@@ -152,7 +152,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void theNewestRowOfAFileWithoutAnIndexIsCheckedToo() throws IOException {
+    void damageInTheNewestRowOfAnUnindexedCsvFileIsDetectedAndRepaired() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2025-01-01", 3));
             String right = peer.get("/series?sensor=freezer");
@@ -164,7 +164,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void theHashOfAReportIsNotMadeOfDamagedRowsOfAnotherSensor() throws IOException {
+    void reportGives503WhileAnotherSensorsFileIsDamagedAndThenHasTheSameHash() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2024-01-01", 3_000));
             peer.record(rows("hall", "2025-01-01", 3));
@@ -179,7 +179,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void damageWhileStoppedIsRepairedByTheStartAndLaterDamageIsStillFound() throws IOException {
+    void damageWhileStoppedIsRepairedAtStartupAndLaterDamageIsStillDetected() throws IOException {
         String right;
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--keep-data")) {
             peer.record(rows("freezer", "2025-01-01", ROWS));

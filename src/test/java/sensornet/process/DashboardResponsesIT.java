@@ -37,9 +37,9 @@ class DashboardResponsesIT {
             browser.press("#done .warning", "×");
             browser.awaitText("#done", "^$");
             assertEquals(List.of(), browser.errors());
-            checkUndo();
-            checkRepeatedWarning();
-            checkRepeatedError();
+            assertUndoRemovesOnlyItsOwnWarning();
+            assertRepeatedWarningIsMerged();
+            assertRepeatedErrorIsShownOnce();
         }
     }
 
@@ -52,7 +52,7 @@ class DashboardResponsesIT {
     }
 
     /** Undo removes the warning of its own change, unless an earlier change had the same warning. */
-    private void checkUndo() {
+    private void assertUndoRemovesOnlyItsOwnWarning() {
         for (String warning : List.of("first", "second", "first")) {
             boolean isUndone = !browser.evaluate("document.getElementById('done').textContent").equals("");
             browser.evaluate("import('./responses.js').then(module => module.showResponse('Done.\\nWarning: " + warning + "', () => {}))");
@@ -64,7 +64,7 @@ class DashboardResponsesIT {
     }
 
     /** A warning that several changes share stays on top, and the earlier changes are folded. */
-    private void checkRepeatedWarning() {
+    private void assertRepeatedWarningIsMerged() {
         for (String sensor : List.of("f1", "f2", "f3")) {
             browser.evaluate("import('./responses.js').then(module => module.showResponse('Added " + sensor + ".\\nWarning: same'))");
         }
@@ -73,7 +73,7 @@ class DashboardResponsesIT {
         browser.press("#done .warning", "×");
     }
 
-    private void checkRepeatedError() {
+    private void assertRepeatedErrorIsShownOnce() {
         for (int i = 0; i < 2; i++) {
             browser.evaluate("import('./dialog.js').then(dialog => dialog.act('Add', 'alarms/add', {rule: 'f1 above'}))");
             assertEquals(1L, browser.evaluate("document.querySelectorAll('#done .warning').length"));

@@ -57,7 +57,7 @@ class DashboardViewsIT {
     }
 
     @Test
-    void pastAlarmsSayHowTheyEndedWithTheNewestFirst() throws IOException {
+    void pastAlarmsAreListedNewestFirstWithHowTheyEnded() throws IOException {
         feedFreezers(1, -9);
         browser.view("Alarms");
         awaitRaised(1);
@@ -84,7 +84,7 @@ class DashboardViewsIT {
     }
 
     @Test
-    void oneTapBesideTheTitleChartsAnotherPlace() {
+    void tappingAPlaceBesideTheChartTitleShowsThatPlacesSensors() {
         command("place", "f1", "Attic");
         command("place", "f2", "Cellar");
         browser.view("Charts");

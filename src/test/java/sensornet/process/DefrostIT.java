@@ -53,7 +53,7 @@ class DefrostIT {
     }
 
     @Test
-    void itOutlastsAllHostsEndsQuietlyAndStandsInTheReport() throws IOException {
+    void maintenanceSurvivesAFullRestartEndsOnRecoveryAndAppearsInTheReport() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000"); StandIn siren = new StandIn()) {
             String[] channels = {"--notify", "anna=ntfy://" + ntfy.address() + "/lab", "--notify", "siren=http://" + siren.address() + "/"};
             Instant begin = Instant.now().minusSeconds(60);
@@ -89,7 +89,7 @@ class DefrostIT {
     }
 
     @Test
-    void thePageBeginsAndEndsItAndSaysWhatToDo() throws IOException {
+    void dashboardStartsAndEndsMaintenanceAndShowsAlarmInstructions() throws IOException {
         PeerProcess peer = start("a", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(peer));
         peer.feed(Stream.of("fridge", "incubator", "room").map(id -> "{\"sensor\":\"" + id + "\",\"temperature\":4}").toList());
@@ -135,7 +135,7 @@ class DefrostIT {
     }
 
     @Test
-    void twoDefrostsAreNoAlarmsAndHideNoRealOne() throws IOException {
+    void sensorsInMaintenanceAreNotDisplayedAsAlarmsAndDoNotHideARealAlarm() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000");
                 Browser browser = new Browser(1440, 844)) {
             PeerProcess peer = start("a", PeerProcess.Launch.PLAIN, "--notify", "anna=ntfy://" + ntfy.address() + "/lab?reply=yes");
@@ -225,7 +225,7 @@ class DefrostIT {
     }
 
     @Test
-    void anUpgradedHostEndsItForAnOlderLeaderWithoutReportingAStall() throws IOException {
+    void upgradedHostEndsMaintenanceForAnOldLeaderWithoutReportingAStall() throws IOException {
         try (StandIn siren = new StandIn()) {
             String[] channel = {"--notify", "siren=http://" + siren.address() + "/"};
             PeerProcess leader = start("b", OldRelease.V0_9_0.launch(), channel);
@@ -248,7 +248,7 @@ class DefrostIT {
     }
 
     @Test
-    void theLastReleaseOpensTheDirectoryAndWhileItRunsNoDefrostBegins() throws IOException {
+    void oldReleaseReadsMaintenanceAsASnoozeAndBlocksNewMaintenanceWhileRunning() throws IOException {
         PeerProcess present = start("a", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(present));
         reads(present, -20);

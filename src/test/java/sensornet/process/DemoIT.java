@@ -47,7 +47,7 @@ class DemoIT {
     }
 
     @Test
-    void oneMessageComesThoughTheLeaderIsKilledAndCtrlCLeavesNothingBehind() throws IOException {
+    void demoSendsOneAlarmDespiteAKilledLeaderAndCleansUpOnCtrlC() throws IOException {
         start();
         awaitWords("The lab runs until Ctrl-C");
         assertTrue(said().indexOf("Open this address") < said().indexOf("peer import"), "the link comes before the lab is filled");
@@ -69,7 +69,7 @@ class DemoIT {
     }
 
     @Test
-    void aTakenPortIsLeftForAnotherAndCtrlCInTheMiddleOfACommandLeavesNothingBehind() throws IOException {
+    void demoStartsDespiteAPortInUseAndCleansUpOnCtrlCDuringACommand() throws IOException {
         try (DatagramSocket taken = new DatagramSocket(peers.broadcastPort())) {
             start();
             awaitWords("peer import");

@@ -56,23 +56,23 @@ class DialogsIT {
     @Test
     void sensorDialogsFitWithoutScrolling() throws IOException {
         browser.press(FREEZER, "⋯");
-        checkFit("Menu");
+        assertSoftlyThatDialogFits("Menu");
         for (String job : List.of("Snooze", "Add a note", "What to do", "Rename", "Add a rule", "Suggest a limit", "Place", "Calibrate",
                 "Hide", "Retire", "Change the limit")) {
             choose(FREEZER, job);
-            checkFit(job);
+            assertSoftlyThatDialogFits(job);
         }
         browser.fill("scope", "freezer1");
         browser.fill("appliance", "defrosting");
-        checkFit("One sensor of a pattern");
+        assertSoftlyThatDialogFits("One sensor of a pattern");
         browser.press("dialog", "Remove the rule");
-        checkFit("Remove the rule");
+        assertSoftlyThatDialogFits("Remove the rule");
         choose("[data-sensor=logger]", "Set a limit");
         browser.fill("appliance", "defrosting");
-        checkFit("Two temperatures");
+        assertSoftlyThatDialogFits("Two temperatures");
         feed("freezer1", 5);
         browser.press("#alarms", "Acknowledge");
-        checkFit("Acknowledge");
+        assertSoftlyThatDialogFits("Acknowledge");
     }
 
     @Test
@@ -80,16 +80,16 @@ class DialogsIT {
         browser.view("Charts");
         browser.await("a chart is drawn", "document.querySelector('#history canvas') !== null");
         browser.press("#charted", "Add a sensor");
-        checkFit("Add to the charts");
+        assertSoftlyThatDialogFits("Add to the charts");
         for (String id : List.of("save-table", "report", "settings", "share", "other-device", "home-screen", "check", "add-summary", "test",
                 "lock")) {
             click(id);
-            checkFit(id);
+            assertSoftlyThatDialogFits(id);
         }
         browser.press("dialog", "Stop");
         browser.view("Sensors");
         choose(FREEZER, "Start maintenance");
-        checkFit("Read-only");
+        assertSoftlyThatDialogFits("Read-only");
     }
 
     @Test
@@ -115,7 +115,7 @@ class DialogsIT {
     }
 
     @Test
-    void editedRuleAndLeakSensorKeepTheirDelays() {
+    void ruleDialogAppliesNoApplianceDelayToAnEditedRuleOrALeakSensor() {
         choose(FREEZER, "Change the limit");
         assertRuleAfter("high", "-12", "freezer* above -12");
         choose("[data-sensor=spare]", "Set a limit");
@@ -134,39 +134,39 @@ class DialogsIT {
         browser.awaitText(FREEZER + ".maintenance .big", "^12");
         browser.press(FREEZER, "End maintenance");
         browser.awaitText("dialog[open]", "still out of range, so ending maintenance now raises an alarm");
-        checkFit("End maintenance");
+        assertSoftlyThatDialogFits("End maintenance");
         assertThat(HttpIT.get(host, "/alarms")).contains("\"until_recovered\":true");
         browser.press("dialog", "End anyway");
         browser.awaitText("#health.bad #head", "^Alarm: freezer1");
     }
 
     @Test
-    void newPersonSeesOnlyTheStepsForHerPhone() throws IOException {
+    void addPersonDialogShowsOnlyTheStepsForTheSelectedPhoneType() throws IOException {
         click("add-person");
         browser.fill("name", "Anna");
-        checkFit("Add a person");
+        assertSoftlyThatDialogFits("Add a person");
         browser.press("dialog", "Add");
         browser.awaitText("dialog .outcome", "^A test message was sent");
         assertThat(ntfy.requests()).anyMatch(request -> request.body().contains("This is a test by a dashboard user at 127."));
         browser.awaitText("dialog .caution", "Instant delivery.*from home.*The site is dark");
         assertThat(visibleText()).doesNotContain("muted");
-        checkFit("Android");
+        assertSoftlyThatDialogFits("Android");
         browser.press("dialog", "iPhone");
         browser.awaitText("dialog .caution", "muted iPhone.*from home.*upstream-base-url.*The site is dark");
         assertThat(visibleText()).doesNotContain("Instant delivery");
-        checkFit("iPhone");
+        assertSoftlyThatDialogFits("iPhone");
         for (String job : List.of("Change the delay", "New code", "Remove")) {
             browser.evaluate("import('./people.js').then(people => people.edit('Anna', 0))");
             browser.press("dialog", job);
-            checkFit(job);
+            assertSoftlyThatDialogFits(job);
         }
         browser.view("Alarms");
         browser.press("#drill", "Set a drill");
-        checkFit("Drill");
+        assertSoftlyThatDialogFits("Drill");
     }
 
     @Test
-    void warningAboutANewPersonIsNotFolded() {
+    void warningAfterAddingAPersonIsVisibleInTheDialog() {
         // Only topics on ntfy.sh get the quota warning, so the test adds a warning to the peer's response.
         browser.evaluate("""
                 const realFetch = fetch;
@@ -184,7 +184,7 @@ class DialogsIT {
 
     private void startMaintenance() throws IOException {
         choose(FREEZER, "Start maintenance");
-        checkFit("Start maintenance");
+        assertSoftlyThatDialogFits("Start maintenance");
         browser.fill("comment", "Defrost");
         browser.fill("length", "8h");
         browser.fill("author", "Maria");
@@ -219,7 +219,7 @@ class DialogsIT {
     }
 
     /** Records the open dialog if it needs scrolling, and takes its pictures. */
-    private void checkFit(String name) throws IOException {
+    private void assertSoftlyThatDialogFits(String name) throws IOException {
         browser.await(name + " is open", DIALOG + ".open && !" + DIALOG + ".innerText.includes('Loading')");
         Object excess = browser.evaluate(DIALOG + ".scrollHeight - " + DIALOG + ".clientHeight");
         if (!excess.equals(0L)) {

@@ -59,7 +59,7 @@ class DifferentialIT {
     }
 
     @Test
-    void everyDifferenceStandsInTheTableWithItsReason() throws IOException {
+    void everyInputParsingDifferenceBetweenReleasesIsListedInTheExpectedTable() throws IOException {
         List<String> table = Files.readAllLines(TABLE);
         List<String> inputs = table.stream().filter(line -> line.startsWith(">")).toList();
         assertTrue(inputs.size() > 300, "only " + inputs.size());

@@ -63,7 +63,7 @@ class DrillIT {
     }
 
     @Test
-    void oneOfThreeAnswersWhileHostsDie() throws IOException {
+    void drillReachesAllPhonesDespiteHostFailuresAndUnansweredPhonesBecomeFindings() throws IOException {
         browser = new Browser(390, 844);
         browser.size(390, 844, true);
         // On the day of the drill, since a host that is killed while it rotates its log leaves one that cannot be read.
@@ -85,16 +85,16 @@ class DrillIT {
                 List.of(drill.get("message"), drill.get("priority")));
         Stream.of("lab", ben).forEach(this::awaitDrill);
         Await.until("all are asked", () -> Stream.of("Anna", "Ben", "maria").allMatch(name -> phone(name).get("asked") != null));
-        sheTapsWhileNoHostListens(drill);
+        assertTapCountsAfterFullRestart(drill);
         clock.set(Duration.between(Instant.now(), due.plus(Duration.ofDays(3)).plusSeconds(7_200)).toSeconds());
-        theOthersAreAFinding();
+        assertUnansweredPhonesAreReported();
         ask("person", "set", "Ben", "--new-code");
         Await.until("the new code ends it", () -> !findings().contains("may not reach Ben"));
         assertNull(phone("Ben").get("asked"));
         ask("person", "remove", "Anna");
         Await.until("nobody is left who has answered", () -> findings().contains("\"phone_unanswered\",\"severity\":\"trouble\""));
         Await.until("status keeps its exit code", () -> peers.ask(host(), "status").code() == 0);
-        theReportHasIt(due);
+        assertReportListsDrill(due);
         ask("alarm", "test");
         ntfy.tap(ntfy.titled("Test").get(0), HEARD);
         Await.until("a tap ends it", () -> !findings().contains("phone_unanswered"));
@@ -141,7 +141,7 @@ class DrillIT {
         start("c"); // Otherwise its alarm would interrupt the drill before the third phone.
     }
 
-    private void sheTapsWhileNoHostListens(Map<?, ?> drill) throws IOException {
+    private void assertTapCountsAfterFullRestart(Map<?, ?> drill) throws IOException {
         kill("a", "b", "c");
         ntfy.tap(drill, HEARD);
         start("a", "b", "c");
@@ -149,7 +149,7 @@ class DrillIT {
         assertNull(phone("Ben").get("answered"));
     }
 
-    private void theOthersAreAFinding() throws IOException {
+    private void assertUnansweredPhonesAreReported() throws IOException {
         Await.until("both are advice", () -> findings().split("\"phone_unanswered\",\"severity\":\"advice\"").length == 3);
         assertThat(findings()).doesNotContain("may not reach Anna");
         assertThat(ask("summary", "show")).contains("may not reach Ben");
@@ -163,7 +163,7 @@ class DrillIT {
         browser.awaitText("#drill", "^No drill");
     }
 
-    private void theReportHasIt(Instant due) throws IOException {
+    private void assertReportListsDrill(Instant due) throws IOException {
         String month = YearMonth.from(due.atZone(ZoneOffset.UTC)).toString();
         browser.size(1000, 1100, false);
         browser.open("http://" + host().httpAddress() + "/report?month=" + month + "&time-zone=UTC");
@@ -172,7 +172,7 @@ class DrillIT {
     }
 
     @Test
-    void itWaitsForAHostOfTheLastReleaseWhichOpensItsEntries() throws IOException {
+    void drillsPauseWhileAHostRunsAnOldReleaseAndTheirStateSurvivesTheDowngrade() throws IOException {
         start("a", "b");
         ask("alarm", "test");
         ntfy.tap(ntfy.titled("Test").get(0), HEARD);

@@ -79,7 +79,7 @@ class FastPathsTest {
     }
 
     @Test
-    void anExportOfDaysHasTheFiguresOfTheRows() {
+    void dailyExportStatisticsMatchThoseComputedFromTheRawRows() {
         for (int round = 0; round < 15; round++) {
             ZoneId zone = ZoneId.of(ZONES.get(round % ZONES.size()));
             int days = round % 3 == 2 ? 2 : 1;
@@ -105,7 +105,7 @@ class FastPathsTest {
 
     /** No index knows how long a value stood. This also covers two probes at a time, and what is worked out from a row. */
     @Test
-    void askingForTheTimeMeanChangesNoOtherCell() {
+    void addingTheTimeWeightedMeanToAnExportChangesNoOtherCell() {
         for (String sensor : List.of("plain", "noted", "Replaced", "Twice", "spare", "undone", "late")) {
             assertSameWithTimeMean(sensor, "temperature_c");
             assertSameWithTimeMean(sensor, "dew_point_c");
@@ -124,7 +124,7 @@ class FastPathsTest {
     }
 
     @Test
-    void aChartHasTheFiguresOfTheRows() {
+    void chartStatisticsMatchThoseComputedFromTheRawRows() {
         for (int round = 0; round < 12; round++) {
             for (String id : record.counted.keySet()) {
                 int points = 1 + random.nextInt(30);
@@ -167,7 +167,7 @@ class FastPathsTest {
 
     /** The record is long enough for the indexes to be asked where the readings are. */
     @Test
-    void readingsOfATimeAreThoseThatAFilterOfAllWouldGive() {
+    void timeRangeQueryReturnsTheSameRowsAsFilteringAllReadings() {
         List<List<String>> all = table("/readings?format=csv&from=1");
         for (int round = 0; round < 12; round++) {
             long since = timeBetween(round % 3 == 0 ? STEPS - 200 : 0, STEPS - 50);

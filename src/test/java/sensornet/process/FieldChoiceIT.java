@@ -41,7 +41,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void aSuggestedLimitAsksForTheFieldAndCalibrationWarns() throws IOException {
+    void suggestedLimitAsksWhichTemperatureToMonitorAndCalibratingTheOtherWarns() throws IOException {
         Instant now = Instant.now();
         host.feed(IntStream.rangeClosed(-72, 0).mapToObj(hour -> "{\"sensor_id\":\"box\",\"time\":\"" + now.plusSeconds(3600L * hour)
                 + "\",\"room_temp\":21.5,\"temperature_2_c\":4.5}").toList());
@@ -80,7 +80,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void theBannerOpensTheDialogAndEitherAnswerSettlesTheDoubt() throws IOException {
+    void ambiguousTemperatureWarningIsResolvedByChoosingEitherFieldInTheDialog() throws IOException {
         sendThermostat("barn");
         sendThermostat("hall");
         sendThermostat("shed");
@@ -97,7 +97,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void inFahrenheitAllTemperaturesAreConvertedAndTheLimitMovesWithTheChoice() throws IOException {
+    void fieldDialogShowsFahrenheitAndMovesTheLimitToTheChosenField() throws IOException {
         sendThermostat("hall");
         run("alarm", "add", "hall above 30");
         openDashboard();
@@ -117,7 +117,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void theDialogSaysWhyItEmptiesTheLimitsForAColumnInAnotherUnit() throws IOException {
+    void choosingAFieldInAnotherUnitClearsTheLimitAndExplainsWhy() throws IOException {
         host.feed(List.of("DATA|box|" + Instant.now() + "|9|||probe_f=40"));
         Peers.awaitSameRows(1, List.of(host));
         run("alarm", "add", "box above 30");
@@ -133,7 +133,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void oneFridgeOfAPatternGetsItsProbeDuringItsFalseAlarm() throws IOException {
+    void movingOneFridgesPatternLimitToAnotherFieldEndsItsFalseAlarm() throws IOException {
         String values = "{\"room_temp\":22.4,\"humidity\":40,\"pressure\":990,\"co2_ppm\":500,\"temperature_2_c\":4.5}";
         reader.post("/in/lab1", values);
         reader.post("/in/lab1-2", "{\"temperature\":5}");
@@ -166,7 +166,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void onlyALimitThatNamesACandidateSettlesADoubtAndNeverOneAboutAUnit() {
+    void limitNamingTheFieldResolvesAnAmbiguousFieldButNotAnAmbiguousUnit() {
         reader.post("/in/yard", "{\"temp_ws2902f\":70}");
         sendThermostat("hall");
         List.of("yard temp_ws2902f above 90", "hall below 1", "hall humidity above 90", "hall current_temperature silent",
@@ -179,7 +179,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void theViewAndTheCalibrationNameAMappedField() throws IOException {
+    void sensorViewAndCalibrateCommandShowTheMappedDeviceField() throws IOException {
         reader.post("/in/tank", "{\"temperature_C\":21,\"temperature_2_C\":4}");
         Peers.awaitSameRows(1, List.of(host));
         assertThat(run("calibrate", "tank", "--offset", "1")).contains("(device field temperature_2_c)");
@@ -191,7 +191,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void aSubstituteIsNamedUntilTheMeasuredFieldReturns() {
+    void sensorsRouteShowsAFallbackSourceFieldUntilTheOriginalFieldReturns() {
         for (String field : List.of("temp_current", "temp", "temp_current")) {
             reader.post("/in/hall", "{\"" + field + "\":1}");
             String source = "\"temperature_c\":{\"field\":\"" + field + "\",\"alias\":\"temp_current\"";
@@ -200,7 +200,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void aDoubtAboutTheHumidityOutlastsAnOrdinaryLimitAndLeavesTheTemperatureLimit() throws IOException {
+    void ambiguousHumidityIsResolvedByAFieldRuleThatKeepsTheTemperatureLimit() throws IOException {
         reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"time\":\"" + Instant.now().minusSeconds(600) + "\"}");
         reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"current_humidity\":70}");
         Await.until("hall is in doubt", () -> isInDoubt("hall"));
@@ -220,7 +220,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void namingTheFieldKeepsAnOpenAlarmAndFollowsALaterRename() {
+    void openAlarmSurvivesAddingTheFieldToItsRuleAndRenamingTheSensor() {
         sendThermostat("hall");
         run("alarm", "add", "hall below 10 until 12");
         Await.until("the alarm is open", () -> run("alarm", "list").contains("ALARM: hall"));

@@ -127,7 +127,7 @@ class FindingsIT {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void allViewsSayTheSame(Row row) throws IOException {
+    void statusDoctorSummaryPhoneAndDashboardReportTheSameFinding(Row row) throws IOException {
         row.fault().on(this);
         Await.until("both hosts have one list with " + row.kind(), () -> {
             FindingList list = findings(hosts.get(0));

@@ -30,7 +30,7 @@ class FirstChoicesIT {
     final Peers peers = new Peers();
 
     @Test
-    void aRuleOfAnEarlierReleaseMeetsABoardThatIsAddedLaterAndNoOtherThermometer() throws IOException {
+    void fieldRuleFromAnOldReleaseCoversNewDevicesOnlyIfTheyHaveThatField() throws IOException {
         DevicePort old = start("a", "data", OldRelease.V0_3_0.launch());
         send(old, "fz1", COLD);
         addRule(old, "fz* freezer_temp above -15");
@@ -53,7 +53,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void aHostThatStartsEmptyKeepsTheColumnOfTheGroup() throws IOException {
+    void hostWithoutDataStoresAFieldInTheColumnThatTheGroupAlreadyUses() throws IOException {
         DevicePort old = start("z", "data", OldRelease.V0_3_0.launch());
         send(old, "fz1", COLD);
         old.peer().terminate();
@@ -72,7 +72,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void aRuleWatchesTheSecondOfTwoTemperaturesAlsoAfterARestart() throws IOException {
+    void ruleAlsoMonitorsASecondTemperatureFieldThatAppearsAfterARestart() throws IOException {
         DevicePort port = start("a", "data", PeerProcess.Launch.PLAIN);
         send(port, "frame", "Box temp: 16.5 C");
         addRule(port, "frame below 0");
@@ -96,7 +96,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void aRuleWatchesATitleThatHasLostItsColumn() throws IOException {
+    void ruleStillMonitorsAFieldDisplacedFromTheMainTemperatureColumn() throws IOException {
         DevicePort port = start("a", "data", PeerProcess.Launch.PLAIN);
         send(port, "fz1", COLD);
         addRule(port, "fz* above -15");
@@ -106,7 +106,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void anUpgradeKeepsAGuessedUnitAndAsksUntilTheOwnerSaysWhich() throws IOException {
+    void upgradeKeepsAGuessedUnitAndShowsAFindingUntilTheFieldIsMapped() throws IOException {
         DevicePort old = start("a", "data", OldRelease.V0_6_0.launch());
         send(old, "bed", "{\"temp_bed1F\":41}");
         send(old, "shed", "{\"temp_bed1F\":41}");
@@ -137,7 +137,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void aThermostatOfAnEarlierReleaseAsksAndANewOneDoesNot() throws IOException {
+    void onlyAThermostatRecordedBeforeTheUpgradeGetsAFieldMappingFinding() throws IOException {
         String both = "{\"temperature\":9,\"current_temperature\":1.25}";
         DevicePort old = start("a", "data", OldRelease.V0_8_0.launch());
         send(old, "hall", both);
@@ -163,7 +163,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void anUpgradeKeepsExtraColumnsAndSplitSensorsAndAsksAboutAMissingField() throws IOException {
+    void upgradeKeepsExistingColumnsAndSensorIdsAndReportsMissingFields() throws IOException {
         String[] map = {"--sensor-option", "map=bed_temperature:temperature_c"};
         long now = System.currentTimeMillis() / 1000;
         String backlog = "{'readings':[{'ts':%d,'temp':-20,'label':'normal'},{'ts':%d,'temp':%d,'label':'normal'}]}".replace('\'', '"');
@@ -195,7 +195,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void anUpgradeAsksAboutLabelsAndNewFieldsAndTheAnswersRaiseTheAlarms() throws IOException {
+    void upgradeSuggestsMappingsForAmbiguousFieldsAndAlarmsWorkOnceTheyAreSet() throws IOException {
         long now = Instant.now().getEpochSecond();
         String item = "{\"ts\":%d,\"label\":\"%s\",\"temp\":%d}";
         IntFunction<String> batch = age -> "{\"readings\":[" + item.formatted(now - age, "Chest", -3) + ','

@@ -36,7 +36,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void hostsThatHaveMetMeetAgainWithoutBroadcasts() throws IOException {
+    void previouslyConnectedHostsReconnectAfterRestartWithoutBroadcasts() throws IOException {
         List<PeerProcess> first = meet(3);
         first.get(0).feed(Readings.lines("s", 1, 5));
         Peers.awaitSameRows(5, first);
@@ -55,7 +55,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void aHostThatStartsAgainJoinsAtOnceAndAnEarlierReleaseOpensItsData() throws IOException {
+    void restartedHostJoinsAKnownDowngradedHostWithoutBroadcasts() throws IOException {
         List<PeerProcess> first = meet(2);
         first.get(0).feed(Readings.lines("s", 1, 5));
         Peers.awaitSameRows(5, first);
@@ -73,7 +73,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void aRetiredHostIsForgotten() {
+    void retiredHostIsRemovedFromTheKnownHostsFiles() {
         List<PeerProcess> all = meet(3);
         all.get(2).kill9();
         Peers.awaitOneGroup(all.subList(0, 2));
@@ -82,7 +82,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void onlyTheNewestHostsOfThisGroupAreKept() throws IOException {
+    void knownHostsFileKeepsOnlyTheNewestHostsOfTheCurrentGroup() throws IOException {
         lan = new Lan(2);
         for (int host = 1; host <= 2; host++) {
             Files.createDirectories(file(host).getParent());
@@ -96,7 +96,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void hostsThatHaveNeverMetAreToldOfSeedsAndMeetByOne() {
+    void withoutBroadcastsDoctorSuggestsASeedAddressThatConnectsNewHosts() {
         lan = new Lan(2);
         dropBroadcasts(2);
         PeerProcess one = start(1);
@@ -107,7 +107,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void aHostWithoutItsCableNamesTheWifiAndWaits() {
+    void hostWithAnUnpluggedCableSuggestsWifiButDoesNotSwitchToIt() {
         lan = new Lan(1);
         addInterface("docker0", "172.17.0.1");
         lan.pullCable(1);
@@ -146,7 +146,7 @@ class HomeNetworkIT {
     }
 
     @Test
-    void doctorFindsAZoneThatTimedatectlHasLeftBehind() throws IOException {
+    void doctorReportsAStaleEtcTimezoneThatDiffersFromTheSystemZone() throws IOException {
         Path etc = Files.createDirectories(peers.dir().resolve("etc")).toAbsolutePath();
         Files.createSymbolicLink(etc.resolve("localtime"), Path.of("../usr/share/zoneinfo/America/Chicago"));
         Files.writeString(etc.resolve("timezone"), "Europe/London\n");

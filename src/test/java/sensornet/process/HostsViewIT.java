@@ -32,7 +32,7 @@ class HostsViewIT {
     final Peers peers = new Peers();
 
     @Test
-    void theDiagramHasTheMessagesThatItsHostLogged() throws IOException {
+    void electionDiagramShowsExactlyTheMessagesThatItsHostLogged() throws IOException {
         try (Browser browser = new Browser(1440, 1300)) {
             List<PeerProcess> three = Stream.of("peer1", "peer2", "peer3").map(id -> peers.start(id, "--show-election")).toList();
             PeerProcess leader = Peers.awaitOneGroup(three);
@@ -77,7 +77,7 @@ class HostsViewIT {
     }
 
     @Test
-    void afterAMergeBothHostsShowTheNewNumbers() throws IOException {
+    void afterAMergeBothHostsShowTheNewSequenceNumbers() throws IOException {
         try (Browser browser = new Browser(390, 844)) {
             PeerProcess cellar = peers.start("cellar");
             PeerProcess apart = peers.startAt(peers.dir().resolve("data"), "attic",
@@ -103,7 +103,7 @@ class HostsViewIT {
     }
 
     @Test
-    void hungLeaderTurnsAmberAndItsElectionOpensUnlessFolded() throws IOException {
+    void hungLeaderIsMarkedOverdueAndElectionPanelOpensUnlessTheUserClosedIt() throws IOException {
         try (Browser browser = new Browser(1440, 900)) {
             browser.size(1440, 900, false);
             List<PeerProcess> three = Stream.of("peer1", "peer2", "peer3")

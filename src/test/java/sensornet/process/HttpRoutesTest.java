@@ -39,7 +39,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void readingsComeFromAnyNumberOnEachOnceAndAsTheyAreDelivered() throws IOException {
+    void readingsRouteStartsAtAGivenSequenceNumberAndStreamsNewRowsOnce() throws IOException {
         peer.record(Readings.lines("s", 1, 10));
         String rows = peer.get("/readings").substring(4);
         assertEquals(11, rows.lines().count(), rows);
@@ -67,7 +67,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void furtherQuantitiesComeInEveryFormatAndWhatIsAskedForIsSelected() throws IOException {
+    void readingsRouteReturnsExtraFieldsInEveryFormatAndAppliesFilters() throws IOException {
         peer.record(List.of("DATA|attic|2026-01-01T00:00:00Z|20.10|40|", "DATA|hall|2026-01-02T00:00:00Z|21.0|||co2_ppm=612|light_lux=7",
                 "DATA|attic|2026-01-03T00:00:00Z|20.30||"));
         Await.until("three readings", () -> peer.get("/readings?from=3").length() > 4);
@@ -87,7 +87,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void aParameterThatIsUnknownOrMalformedIsNamed() throws IOException {
+    void unknownOrMalformedParameterGives400WithAOneLineMessage() throws IOException {
         assertEquals("400 unknown parameter sensr: valid parameters are from, after, identity, limit, follow, format, sensor, "
                 + "since, until, quantity\n",
                 peer.get("/readings?sensr=attic"));
@@ -104,7 +104,7 @@ class HttpRoutesTest {
 
     @Test
     @Tag("long")
-    void theLinesOfSeveralSensorsComeInOneAnswerAndBeginWhenClocksWereSet() throws IOException {
+    void historyRouteReturnsSeveralSensorsAndSkipsReadingsFromAnUnsetClock() throws IOException {
         peer.record(List.of("DATA|attic|1970-01-01T00:00:07Z|99||", "DATA|attic|2026-01-01T00:00:00Z|20.1||",
                 "DATA|attic|2026-01-01T00:00:10Z|20.3||",
                 "DATA|hall|2026-01-01T00:00:30Z|21|40|"));
@@ -120,7 +120,7 @@ class HttpRoutesTest {
 
     @Test
     @Tag("long")
-    void sensorsAreSortedAndThoseThatAreWantedComeFirst() throws IOException {
+    void sensorsRouteSortsAsRequestedAndPutsPinnedSensorsFirst() throws IOException {
         peer.record(List.of("DATA|s1|2026-01-01T00:00:03Z||40|", "DATA|s2|2026-01-01T00:00:01Z|50||", "DATA|s3|2026-01-01T00:00:02Z||45|",
                 "DATA|t|2026-01-01T00:00:02Z|1||"));
         Await.until("four sensors", () -> peer.get("/sensors?limit=0").contains("\"matching\":4"));
@@ -138,7 +138,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void onlyGetByAddressIsAnsweredAndRubbishHarmsNobody() throws IOException {
+    void badHostMethodOrPathIsRejectedAndTheServerSurvivesAMalformedRequest() throws IOException {
         assertThat(raw("GET /status HTTP/1.1\r\nHost: peer.example\r\n\r\n")).startsWith("HTTP/1.1 403");
         assertThat(raw("GET /status HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 403");
         assertThat(raw("POST /status HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 405");
@@ -152,7 +152,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void theHistoryOfASensorComesInEqualPartsOfTime() throws IOException {
+    void queryRouteAggregatesReadingsIntoEqualTimeBuckets() throws IOException {
         peer.record(List.of("s,2026-03-01T10:00:00Z,20.0,,", "s,2026-03-01T10:00:30Z,21.5,,", "s,2026-03-01T10:03:00Z,,50,",
                 "s,2026-03-01T10:02:59.9Z,19,,"));
         String asked = "/query?sensor=s&quantity=temperature_c&from=2026-03-01T10:00Z&to=2026-03-01T10:03:00Z&points=3";
@@ -172,14 +172,14 @@ class HttpRoutesTest {
     }
 
     @Test
-    void aPathIsAnsweredAndNotWhatBeginsLikeIt() throws IOException {
+    void pathThatOnlyResemblesARouteGives404() throws IOException {
         for (String path : List.of("/statusfoo", "/status/foo", "/healthzz", "/metrics.txt", "/readingsx?from=1", "/STATUS")) {
             assertTrue(peer.get(path).startsWith("404 not found: valid paths are /, /status"), path);
         }
     }
 
     @Test
-    void thisMachineMayBeNamedInEverySpelling() throws IOException {
+    void hostHeaderAcceptsLocalhostVariantsAndIpAddressesButNotLookalikes() throws IOException {
         for (String host : List.of("LOCALHOST", "LocalHost:80", "localhost.", "localhost.:8080", "127.0.0.1", "[::1]", "[::1]:80",
                 "[FE80::1]", "localhost:")) {
             assertTrue(raw("GET /healthz HTTP/1.1\r\nHost: " + host + "\r\n\r\n").startsWith("HTTP/1.1 200"), host);

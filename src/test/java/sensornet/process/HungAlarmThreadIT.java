@@ -43,7 +43,7 @@ class HungAlarmThreadIT {
     private PeerProcess host;
 
     @Test
-    void floodedHostRefusesAlarmRoutesAndServesTheOthers() throws Exception {
+    void hungAlarmThreadGives503OnAlarmRoutesWhileOtherRoutesStillRespond() throws Exception {
         start();
         VirtualMachine debugger = hang();
         List<CompletableFuture<Integer>> flood = Stream.generate(() -> status("/metrics")).limit(30).toList();
@@ -63,7 +63,7 @@ class HungAlarmThreadIT {
     }
 
     @Test
-    void renameAndTapSurviveAStall() throws Exception {
+    void renameWorksWhileAlarmThreadHangsAndAPhoneAcknowledgementAppliesAfterwards() throws Exception {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             start("--notify", "anna=ntfy://" + ntfy.address() + "/lab?reply=yes");
             Await.until("the alarm is sent", () -> !ntfy.titled("Alarm: freezer").isEmpty());

@@ -31,7 +31,7 @@ class ImportIT {
     }
 
     @Test
-    void freshRowsRaiseNoAlarmReplaceNoValueAndAreRecordedOnce() throws IOException {
+    void importedRowsRaiseNoAlarmKeepTheCurrentValueAndAreRecordedOnce() throws IOException {
         List<PeerProcess> all = List.of(peers.start("a"), peers.start("b"));
         PeerProcess leader = Peers.awaitOneGroup(all);
         PeerProcess other = Peers.without(all, leader).get(0);

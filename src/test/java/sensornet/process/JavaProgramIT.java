@@ -44,7 +44,7 @@ class JavaProgramIT {
     }
 
     @Test
-    void aProgramKeepsItsOwnLogLines() throws IOException {
+    void jarOnTheClassPathDoesNotSuppressAnotherProgramsLogOutput() throws IOException {
         start("""
                 class Program {
                     public static void main(String[] args) {
@@ -56,7 +56,7 @@ class JavaProgramIT {
     }
 
     @Test
-    void aCommandShowsOnlyWhatALibraryCallsAnErrorAndNothingOfKafka() throws IOException {
+    void commandPrintsLibraryErrorsButHidesLibraryWarningsAndKafkaErrors() throws IOException {
         start("""
                 import org.slf4j.LoggerFactory;
                 class Program {
@@ -75,7 +75,7 @@ class JavaProgramIT {
 
     /** The program's hook ends only after that of the peer, which would have halted the process by then. */
     @Test
-    void afterSigtermThePeerLeavesAndTheHookOfTheProgramRunsToItsEnd() throws IOException {
+    void onSigtermEmbeddedPeerLeavesAndTheProgramsShutdownHookCompletes() throws IOException {
         start("""
                 import java.util.*;
                 class Program {

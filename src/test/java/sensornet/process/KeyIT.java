@@ -25,7 +25,7 @@ class KeyIT {
     }
 
     @Test
-    void oneKeyMakesAGroupAndKeepsAnotherOut() throws IOException {
+    void peersWithTheSameKeyFormAGroupAndRejectAPeerWithAnotherKey() throws IOException {
         String key = key("group.key");
         List<PeerProcess> group = List.of(peers.start("a", "--key-file", key), peers.start("b", "--key-file", key));
         Peers.awaitOneGroup(group);
@@ -68,7 +68,7 @@ class KeyIT {
     }
 
     @Test
-    void theGroupsNamePassesToALivingHost() throws IOException {
+    void groupsMdnsNameMovesToAnotherHostWhenTheLeaderIsKilled() throws IOException {
         try (Lan lan = new Lan(3); Avahi phone = new Avahi(lan, 3, peers.dir())) {
             List<PeerProcess> hosts = new ArrayList<>();
             for (int i = 1; i <= 2; i++) {

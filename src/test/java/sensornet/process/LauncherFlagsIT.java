@@ -31,7 +31,7 @@ class LauncherFlagsIT {
         "1, --keep-data, '', 5000 1",
         "4, status, -XX:TieredStopAtLevel=4, 5000 4",
         "4, --keep-data, -XX:+TieredCompilation, 5000 4"})
-    void theCompilersFitTheWorkUnlessTheUserChooses(int cores, String word, String options, String thresholdAndLevel) {
+    void jitFlagsDependOnCommandAndCoreCountUnlessJavaOptsOverridesThem(int cores, String word, String options, String thresholdAndLevel) {
         String said = shell("echo 'echo " + cores + "' >$0/getconf; chmod +x $0/getconf; PATH=$0:$PATH"
                 + " JAVA_OPTS='" + options + " -XX:+PrintFlagsFinal -version' scripts/peer " + word + " 2>&1"
                 + " | awk '/ (Tier4InvocationThreshold|TieredStopAtLevel) / { print $4 }' | xargs");
@@ -39,13 +39,13 @@ class LauncherFlagsIT {
     }
 
     @Test
-    void theArchiveOfAPeerWithAKeyHasTheClassesOfAHandshakeAndOfARow() {
+    void classDataArchiveOfAPeerWithAKeyIncludesTlsAndCsvClasses() {
         String archived = shell("PEER_KEY_FILE=group.key " + ARCHIVED);
         assertTrue(archived.contains("Finished") && archived.contains("PendingRows"), archived);
     }
 
     @Test
-    void rootLoadsNoArchiveFromTheDirectoryOfAnotherUser() {
+    void rootLoadsNoClassDataArchiveFromAnotherUsersDirectory() {
         assumeTrue(shell("id -u").equals("0"), "needs root");
         String own = shell(ARCHIVED);
         assertTrue(own.contains("PendingRows"), own);

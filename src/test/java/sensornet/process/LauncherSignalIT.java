@@ -24,7 +24,7 @@ class LauncherSignalIT {
     Path root;
 
     @Test
-    void aSignalWhileTheLauncherLooksAtItsPeersStopsThem() throws Exception {
+    void launcherStopsCleanlyOnSigtermWhileItPollsItsPeers() throws Exception {
         Path launcher = script("scripts/start-peers.sh", Files.readString(Path.of("scripts/start-peers.sh")));
         script("scripts/peer", "#!/bin/sh\n: >'" + launcher + ".started'\nexec sleep 300\n");
         script("scripts/build-jar.sh", "#!/bin/sh\n");

@@ -12,7 +12,7 @@ class LeaderElectionIT {
     final Peers peers = Peers.forLesson();
 
     @Test
-    void theHighestOfThoseLeftLeadsWhenTheLeaderIsKilled() {
+    void survivorWithTheHighestIdLeadsWhenTheLeaderIsKilled() {
         // Each peer is a process of its own: java -jar peer.jar.
         List<PeerProcess> three = peers.startAll("peer1", "peer2", "peer3");
         PeerProcess leader = Peers.awaitOneGroup(three);

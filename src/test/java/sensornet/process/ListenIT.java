@@ -81,7 +81,7 @@ class ListenIT {
     }
 
     @Test
-    void successMeansThatEveryMemberHasItAndARepeatAtAnotherHostIsRecordedOnce() throws Exception {
+    void postSucceedsOnlyOnceReplicatedAndARetryAtAnotherHostIsRecordedOnce() throws Exception {
         int[] ports = {Peers.freeTcpPort(), Peers.freeTcpPort()};
         List<PeerProcess> both = List.of(listener("p1", ports[0]), listener("p2", ports[1]));
         Peers.awaitOneGroup(both);
@@ -113,7 +113,7 @@ class ListenIT {
     }
 
     @Test
-    void aDeviceThatPostsToTwoSharedPortsIsRecordedOnceAndSuccessKeepsItsMeaning() throws Exception {
+    void readingPostedToTwoSharedPortsIsRecordedOnceBeforeSuccessIsReturned() throws Exception {
         int[] ports = {Peers.freeTcpPort(), Peers.freeTcpPort()};
         List<PeerProcess> both = List.of(listener("p1", ports[0], "--sensor-option=shared=true"),
                 listener("p2", ports[1], "--sensor-option=shared=true"));
@@ -166,7 +166,7 @@ class ListenIT {
     }
 
     @Test
-    void aPortInUseEndsTheStartWithOneLine() throws IOException {
+    void listenPortInUseFailsStartupWithAdviceToChooseAnotherPort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             PeerProcess peer = peers.startQuick("p1", List.of("--sensor", "listen:" + taken.getLocalPort()));
             assertEquals(1, peer.exitCode());

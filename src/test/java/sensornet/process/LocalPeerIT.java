@@ -66,7 +66,7 @@ class LocalPeerIT {
     }
 
     @Test
-    void peerOptionIsObeyedIfItHasThePortOfTheLocalPeer() {
+    void peerOptionIsObeyedEvenIfItHasTheSamePortAsTheLocalPeer() {
         PeerProcess b = start("b");
         awaitReady(b);
         String absentHost = b.httpAddress().replace("127.0.0.1", "127.0.0.2");
@@ -83,7 +83,7 @@ class LocalPeerIT {
     }
 
     @Test
-    void commandsSearchIfTheLocalPeerIsPausedOrHasNoDashboard() throws IOException {
+    void commandsUseAnotherHostIfTheLocalPeerIsPausedOrHasNoHttpPort() throws IOException {
         PeerProcess a = start("a");
         PeerProcess b = start("b");
         awaitReady(a, b);
@@ -97,7 +97,7 @@ class LocalPeerIT {
     }
 
     @Test
-    void peerThatCannotReachItsGroupIsNotReadyButRemainsTheLastResort() throws IOException {
+    void isolatedLocalPeerReportsNotReadyButCommandsStillFallBackToIt() throws IOException {
         PeerProcess a = start("a");
         PeerProcess b = start("b");
         awaitReady(a, b);

@@ -15,7 +15,7 @@ class LockedPageIT {
     final Peers peers = new Peers();
 
     @Test
-    void sheIsToldWhomToAskAndAPastedLinkLeadsToTheSensor() throws IOException {
+    void lockedDashboardShowsWhomToAskAndAPastedTokenLinkOpensTheSensor() throws IOException {
         Path keyFile = peers.dir().resolve("group.key");
         assertEquals(0, Jar.run("key", "--output", keyFile.toString()).code());
         GroupKey key = GroupKey.read(keyFile).get(0);

@@ -63,7 +63,7 @@ class LogbookIT {
     }
 
     @Test
-    void peersOfTheReleaseBeforeRecordOnAsLeaderAndAsMember() throws IOException {
+    void oldPeersWithoutALogbookKeepRecordingAsLeaderAndMemberOfAMixedGroup() throws IOException {
         plant("p1", 1, 3);
         plant("p2", 2, 2);
         PeerProcess leader = start("p4", OldRelease.V0_2_0.launch());
@@ -83,7 +83,7 @@ class LogbookIT {
     }
 
     @Test
-    void verifyFindsDamageInABackupAndTheNextStartFetchesWhatItCost() throws IOException {
+    void verifyDetectsADamagedLogbookLineAndStartupRefetchesItFromAPeer() throws IOException {
         plant("p1", 1, 3);
         plant("p2", 1, 3);
         PeerProcess sound = start("p1", PRESENT);
@@ -104,7 +104,7 @@ class LogbookIT {
     }
 
     @Test
-    void aThawIsToldAndAnImportUndoneThoughImportsAndStartsHadFilledTheLogbook() throws IOException {
+    void alarmsAndImportUndoStillWorkAfterImportsAndRestartsFilledTheLogbook() throws IOException {
         List<Edit> edits = new ArrayList<>();
         for (int i = 0; i < 3_600; i++) {
             String id = Integer.toHexString(0x1000_0000 + i);
@@ -137,7 +137,7 @@ class LogbookIT {
 
     /** As objects, these events would take twice the heap. {@code -Dlogbook.events=1000000} for more. */
     @Test
-    void aLongHistoryIsLoadedAndFetchedWith64Megabytes() throws IOException {
+    void largeLogbookIsLoadedAndReplicatedWithA64MegabyteHeap() throws IOException {
         plant("p2", 1, Integer.getInteger("logbook.events", 200_000));
         long planted = size("p2");
         List<PeerProcess> group = List.of(start("p2", PRESENT), start("p1", PRESENT));

@@ -42,7 +42,7 @@ class LookingCommandsTest {
     }
 
     @Test
-    void theOptionThatAddsARuleAlsoListsIt() throws IOException {
+    void dataDirOptionFindsANonDefaultGroupForBothAlarmAddAndAlarmList() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--group", "lab")) {
             peer.record(List.of("freezer,2026-03-01T10:00:00Z,-20,,"));
             assertSays("0 ", "freezer", run("alarm", "add", "freezer above -15"));
@@ -52,7 +52,7 @@ class LookingCommandsTest {
     }
 
     @Test
-    void aDurationInPlaceOfATimeMeansSoLongAgo() throws IOException {
+    void durationGivenAsATimeOptionMeansThatLongBeforeNow() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             Instant now = Instant.now();
             peer.record(List.of("f," + now.minus(Duration.ofDays(9)) + ",-21.5,,", "f," + now.minus(Duration.ofDays(5)) + ",-22.5,,",
@@ -69,7 +69,7 @@ class LookingCommandsTest {
     }
 
     @Test
-    void aCommandThatFollowsTheRecordIsToldTheOptions() throws IOException {
+    void tailWithTheWrongGroupFailsAndSuggestsTheLocalPeersOptions() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--group", "lab")) {
             String port = "" + ChangeAccess.read(dir.resolve("data/a")).broadcastPort();
             assertSays("1 ", "add --group lab --broadcast-port " + port, run("tail", "--broadcast-port", port));
@@ -77,7 +77,7 @@ class LookingCommandsTest {
     }
 
     @Test
-    void statusNamesAPortThatRefusesAllThatItGets() throws IOException {
+    void statusReportsNoValueForAListenPortThatRejectedEveryRequest() throws IOException {
         int port = Peers.freeTcpPort();
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--sensor", "listen:" + port)) {
             HttpURLConnection device = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + "/in/a?temp=warm").toURL()

@@ -41,7 +41,7 @@ class LostRuleIT {
     }
 
     @Test
-    void itRingsAfterAKillAndThoughANewHostComesUntilItIsAcknowledged() throws IOException {
+    void lostRuleAlarmSurvivesARestartAndANewHostUntilAcknowledged() throws IOException {
         try (StandIn webhook = new StandIn()) {
             String[] options = {"--keep-data", "--notify", "http://" + webhook.address() + "/"};
             loseTheRule(peers.start("a", options));
@@ -59,7 +59,7 @@ class LostRuleIT {
     }
 
     @Test
-    void aRuleThatAnotherHostHasIsNoLoss() throws IOException {
+    void damagedRuleIsRestoredFromAnotherHostWithoutALossAlarm() throws IOException {
         List<PeerProcess> both = List.of(peers.start("a", "--keep-data"), peers.start("b", "--keep-data"));
         Peers.awaitOneGroup(both);
         loseTheRule(both.get(0));

@@ -21,21 +21,21 @@ class NetworkOutageIT extends WalkSite {
     private Lan lan;
 
     @Test
-    void anOutageOfTheNetworkIsOneEvent() throws IOException {
+    void networkOutageIsReportedAsOneEventOnThePhoneAndTheDashboard() throws IOException {
         Commands.assumeWorks("ntfy", "--help");
         try (Lan own = new Lan(COMPUTER)) {
             lan = own;
             Process ntfy = startNtfy(lan);
             try {
                 setUp();
-                theRouterIsOff();
-                oneHostLosesItsWifi();
-                aRealDeathRings();
+                assertRouterOutageIsNotified();
+                assertWifiLossSendsAlarmAndAllClear();
+                assertKilledHostRaisesAlarm();
             } finally {
                 ntfy.destroyForcibly().onExit().join();
             }
         }
-        thePageTellsEachOnce();
+        assertDashboardListsEachOutageOnce();
     }
 
     private void setUp() {
@@ -71,7 +71,7 @@ class NetworkOutageIT extends WalkSite {
                 .matches("(?s).*\"waiting\":[1-9]\\d*,\"problem\":\".*"));
     }
 
-    private void theRouterIsOff() {
+    private void assertRouterOutageIsNotified() {
         IntStream.rangeClosed(1, 3).forEach(lan::pullCable);
         IntStream.rangeClosed(1, 3).forEach(this::awaitFailedMessage);
         IntStream.rangeClosed(1, 3).forEach(lan::plugIn);
@@ -80,7 +80,7 @@ class NetworkOutageIT extends WalkSite {
     }
 
     /** It loses its address too. */
-    private void oneHostLosesItsWifi() {
+    private void assertWifiLossSendsAlarmAndAllClear() {
         lan.ip(3, "addr del " + Lan.address(3) + "/24 dev $");
         assertTrue(awaitMessage(2).startsWith("5 Alarm: lab3\nHost lab3 has been missing"), phone()::toString);
         awaitFailedMessage(3);
@@ -89,7 +89,7 @@ class NetworkOutageIT extends WalkSite {
         assertTrue(message.matches("3 All clear: lab3\nHost lab3 is back after .*\nlab3 and the other hosts" + OUTAGE), message);
     }
 
-    private void aRealDeathRings() {
+    private void assertKilledHostRaisesAlarm() {
         hosts.get(0).kill9();
         assertTrue(awaitMessage(4).startsWith("5 Alarm: lab1\nHost lab1 has been missing"), phone()::toString);
         hosts.subList(1, 3).forEach(PeerProcess::kill9);
@@ -98,7 +98,7 @@ class NetworkOutageIT extends WalkSite {
     }
 
     /** The browser cannot reach that network, so a host is started outside it. */
-    private void thePageTellsEachOnce() throws IOException {
+    private void assertDashboardListsEachOutageOnce() throws IOException {
         PeerProcess host = peers.start("lab2", "--keep-data");
         String page = "http://" + host.httpAddress() + "/";
         try (Browser browser = new Browser(390, 844)) {

@@ -61,7 +61,7 @@ class NtfyBanIT {
     }
 
     @Test
-    void twelvePeopleGetSixAlarms() throws IOException {
+    void sixAlarmsReachTwelvePeopleWithoutRiskingAnNtfyBan() throws IOException {
         start(12);
         hosts.get(0).feed(List.of("DATA|f0|" + Instant.now() + "|-20||"));
         Await.until("the rule finds its sensor", () -> ask("alarm", "add", "f* above -15").code() == 0);
@@ -76,7 +76,7 @@ class NtfyBanIT {
     }
 
     @Test
-    void eightPeopleAreTestedTwice() throws IOException {
+    void twoAlarmTestsForEightPeopleDoNotRiskAnNtfyBan() throws IOException {
         start(8);
         List<Jar.Ended> tests = List.of(ask("alarm", "test"), ask("alarm", "test"));
         Await.until("no message waits", Duration.ofMinutes(3), () -> !alarms().matches("(?s).*\"waiting\":[1-9].*"));

@@ -51,7 +51,7 @@ class OldSpellingsIT {
     }
 
     @Test
-    void everyOldSpellingKeepsItsMeaning() throws IOException, ReflectiveOperationException {
+    void timesDurationsAndZonesAcceptedByAnOldReleaseParseToTheSameValues() throws IOException, ReflectiveOperationException {
         URL[] path = {OldRelease.V0_3_0.classes().toUri().toURL()};
         List<String> texts = TimeFuzz.mistyped(20_000);
         List<String> changed = new ArrayList<>();

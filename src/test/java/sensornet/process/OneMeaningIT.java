@@ -102,7 +102,7 @@ class OneMeaningIT {
     }
 
     @Test
-    void everyInputGivesTheSameAtEveryOutput() throws IOException {
+    void pipedPostedAndImportedReadingsGiveTheSameUnitsAndStatistics() throws IOException {
         int rows = 0;
         for (Course course : COURSES) {
             peer.feed(course.rows(course.json("piped")));
@@ -112,10 +112,11 @@ class OneMeaningIT {
         }
         Peers.awaitSameRows(rows, List.of(peer));
         String published = bridge();
-        assertAll(COURSES.stream().flatMap(course -> WAYS.stream().map(way -> () -> check(course, course.id(way), published))));
+        assertAll(COURSES.stream()
+                .flatMap(course -> WAYS.stream().map(way -> () -> assertOutputsAgree(course, course.id(way), published))));
     }
 
-    private void check(Course course, String id, String published) {
+    private void assertOutputsAgree(Course course, String id, String published) {
         Object sensors = JsonReader.read(get("/sensors?match=" + id));
         assertEquals(List.of(course.column), at(sensors, "sensors", 0, "quantities"), id);
         Object line = at(JsonReader.read(get("/history?about&points=720&sensor=" + id + "&quantity=" + course.column + SPAN)),
@@ -140,7 +141,7 @@ class OneMeaningIT {
     }
 
     @Test
-    void aMessageHasTheSameUnit() throws IOException {
+    void alarmMessageHasTheNormalizedValueAndUnitForPipedAndPostedReadings() throws IOException {
         Path messages = Files.createFile(peers.dir().resolve("messages"));
         for (Course course : COURSES.stream().filter(each -> each.kind.equals("gauge") && !each.name.equals("pace")).toList()) {
             post(now(course, "posted"));
@@ -157,7 +158,7 @@ class OneMeaningIT {
     }
 
     @Test
-    void anImportReplacesThePresentValueNowhere() throws IOException {
+    void importDoesNotReplaceTheCurrentValueInTheSensorListOrMqtt() throws IOException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         post("fridge," + now.minusSeconds(30) + ",4,,");
         assertThat(get("/sensors")).contains("fridge");

@@ -98,7 +98,7 @@ class OtherToolsIT {
     }
 
     @Test
-    void anAlarmCallsAndGoodNewsDoesNot() throws IOException {
+    void documentedPhoneScriptCallsForAlarmsButNotForAcknowledgementsOrAllClears() throws IOException {
         Commands.assumeWorks("curl", "--version");
         HttpServer twilio = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         twilio.createContext("/2010-04-01/Accounts/SID/Calls.json", this::takeCall);
@@ -138,7 +138,7 @@ class OtherToolsIT {
 
     /** A server that has never saved its vessel's id draws a new one at each start. */
     @Test
-    void aBoatKeepsItsSensorsWhenSignalKStartsAgain() throws IOException {
+    void sensorIdStaysTheSameWhenSignalKRestartsWithANewVesselId() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) Await.PATIENCE.toMillis());
             Path script = save("read-signalk", script("guide/sensors.md", "read-signalk").replace("8375", "" + server.getLocalPort()));

@@ -39,7 +39,7 @@ class OwnersPageIT {
     }
 
     @Test
-    void sheWidensALimitAndFindsThatInTheLogbook() throws IOException {
+    void wideningALimitOnTheDashboardEndsTheAlarmAndShowsInTheLogbook() throws IOException {
         run("note", "Fridge-2", "Restocked");
         browser.open(changeLink());
         browser.await("four tiles fill the screen in two columns", "new Set(" + TILES + ".map(box => box.left)).size === 2 && "
@@ -63,13 +63,13 @@ class OwnersPageIT {
         browser.press("dialog", "Above 7 °C, after 1 h");
         browser.awaitText("dialog .caution", "^Fridge-3 has another limit, which still raises alarms: below 2 °C or above 10 °C.$");
         browser.press("dialog", "Cancel");
-        theLogbook();
+        assertLogbookFiltersWork();
         browser.press("#menu", "Help");
         browser.awaitText("dialog[open]", "When you get an alarm[^]*Colours[^]*Limit and delay[^]*Acknowledge and snooze");
         assertEquals(List.of(), browser.errors());
     }
 
-    private void theLogbook() {
+    private void assertLogbookFiltersWork() {
         choose("Fridge-2", "Show in the logbook");
         awaitKinds("note,rule");
         assertEquals(false, browser.evaluate("/\\dT\\d/.test(document.getElementById('story').textContent)"), "no ISO time");
@@ -86,7 +86,7 @@ class OwnersPageIT {
     }
 
     @Test
-    void anIPhoneCarriesTheLinkToItsIcon() {
+    void linkPastedIntoTheIphoneHomeScreenAppGrantsWriteAccess() {
         browser.size(390, 844, true);
         browser.prepare("Object.defineProperty(navigator, 'maxTouchPoints', {value: 5}); navigator.standalone = false");
         browser.open(changeLink());
@@ -115,7 +115,7 @@ class OwnersPageIT {
     }
 
     @Test
-    void safari15ShowsTheWallAndAnOlderBrowserIsTold() {
+    void safari15ShowsTheWallDisplayAndAnOlderBrowserGetsATooOldNotice() {
         browser.prepare("delete AbortSignal.timeout");
         browser.open(page() + "?wall");
         browser.awaitText("#wall li", "^Fridge-15.0 °C");

@@ -44,7 +44,7 @@ class PeopleIT {
     }
 
     @Test
-    void theOwnerAddsAndRemovesColleaguesOnThePage() throws IOException {
+    void personAddedOnTheDashboardGetsAlarmsUntilRemoved() throws IOException {
         Commands.assumeWorks("zbarimg", "--version");
         browser = new Browser(390, 844);
         browser.size(390, 844, true);
@@ -53,7 +53,7 @@ class PeopleIT {
         start("a", "b");
         watch("f* above -15");
         thaw("f1", base);
-        aReaderIsSentToHerPhone();
+        assertReadOnlyUserIsReferredToNtfy();
         openPage();
         String topic = addOnThePage(PRIYA);
         sheBecomesTheDeputy(topic);
@@ -61,7 +61,7 @@ class PeopleIT {
         Map<?, ?> alarm = thaw("f2", topic);
         String ben = changeDuringASlowSend();
         start("c");
-        sheGetsNothingAndHerButtonsDoNothing(topic, alarm, ben);
+        assertRemovedPersonHasNoAlarmsOrButtons(topic, alarm, ben);
         assertEquals(List.of(), browser.errors());
         kill("a", "b", "c");
         start("a", "b", "c");
@@ -69,7 +69,7 @@ class PeopleIT {
         theBaseIsReplaced(ben);
     }
 
-    private void aReaderIsSentToHerPhone() throws IOException {
+    private void assertReadOnlyUserIsReferredToNtfy() throws IOException {
         browser.open("http://" + host().httpAddress() + "/");
         browser.press("#alarms", "Acknowledge");
         browser.awaitText("dialog", "^Acknowledge in the ntfy message");
@@ -163,7 +163,7 @@ class PeopleIT {
         return ben;
     }
 
-    private void sheGetsNothingAndHerButtonsDoNothing(String topic, Map<?, ?> old, String ben) throws IOException {
+    private void assertRemovedPersonHasNoAlarmsOrButtons(String topic, Map<?, ?> old, String ben) throws IOException {
         ntfy.tap(old, "Acknowledge");
         thaw("f4", ben);
         ntfy.tap(awaitMessage(ben, "f2 is at"), "Acknowledge");
@@ -189,7 +189,7 @@ class PeopleIT {
 
     /** The two sides run one after the other, and so know as little of each other as in a cut. */
     @Test
-    void oneNameThatTwoSidesHaveAddedRingsBothPhones() throws IOException {
+    void personAddedOnBothSidesOfAPartitionIsNotifiedOnBothTopics() throws IOException {
         ntfy = new NtfyServer(peers.dir(), NO_LIMIT);
         start("a");
         String first = topicIn(ask("person", "add", "Anna", "--after", "0s"));
@@ -207,7 +207,7 @@ class PeopleIT {
     }
 
     @Test
-    void sheHasTheLoginOfHerBaseAndTheServersRefusalsAreShown() throws IOException {
+    void personUsesTheBaseChannelsNtfyLoginAndPermissionErrorsAreShown() throws IOException {
         ntfy = new NtfyServer(peers.dir(), NO_LIMIT + "auth-default-access: deny-all\nauth-file: " + peers.dir().resolve("users.db"));
         ntfy.administer("user", "add", "hosts");
         ntfy.administer("access", "hosts", "lab*", "rw");
@@ -225,7 +225,7 @@ class PeopleIT {
     }
 
     @Test
-    void theLastReleaseOpensTheDirectoryAndStopsChangesWhileItRuns() throws IOException {
+    void downgradedHostStillSendsAlarmsButBlocksRemovingAPerson() throws IOException {
         PeerProcess.Launch last = OldRelease.V0_7_0.launch();
         ntfy = new NtfyServer(peers.dir(), NO_LIMIT);
         start("a", "b");

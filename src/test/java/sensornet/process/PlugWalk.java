@@ -98,7 +98,7 @@ final class PlugWalk {
         }
     }
 
-    void beDone() throws IOException {
+    void assertSetupIsComplete() throws IOException {
         Await.until("nothing is found", () -> Commands.output(site.peer(lan, 1, "", "doctor --config-dir \"$0\" | cat"))
                 .startsWith("Nothing found"));
         assertThat(run(1, "alarm list")).doesNotContain("second host");

@@ -51,7 +51,7 @@ class PublicTypesIT {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
-    void nothingOfAReleaseBreaks(OldRelease release) throws IOException {
+    void publicApiStaysSourceAndBinaryCompatibleWithAnOldRelease(OldRelease release) throws IOException {
         assertEquals(List.of(), broken(release).stream().map(type -> type.getFullyQualifiedName() + ' ' + breaks(type)).toList());
     }
 
@@ -67,7 +67,7 @@ class PublicTypesIT {
     }
 
     @Test
-    void contributingListsWhatIsBrokenOfTheFirstRelease() throws IOException {
+    void contributingGuideListsExactlyTheTypesIncompatibleWithTheFirstRelease() throws IOException {
         String section = Files.readString(Path.of("CONTRIBUTING.md")).split("### API incompatibilities with 0.1.0")[1].split("\n#")[0];
         Set<String> listed = new TreeSet<>();
         Pattern.compile("(?m)^\\| `([a-z.]+)` \\| (.*?) \\|").matcher(section).results().forEach(row -> Pattern.compile("`(.*?)`")
@@ -76,7 +76,7 @@ class PublicTypesIT {
     }
 
     @Test
-    void whatIsNewAndPublicIsMarked() throws IOException {
+    void newPublicTypesAndMembersAreMarkedInternal() throws IOException {
         Set<String> added = api(JApiClass::getNewClass, LAST).keySet();
         for (OldRelease release : OldRelease.values()) {
             added.removeAll(api(JApiClass::getOldClass, release).keySet());
@@ -86,7 +86,7 @@ class PublicTypesIT {
 
     @ParameterizedTest
     @EnumSource
-    void nothingThatAReleaseOfferedIsMarked(OldRelease release) throws IOException {
+    void noReleasedPublicApiIsMarkedInternal(OldRelease release) throws IOException {
         Set<String> marked = new TreeSet<>();
         compared(release).stream().flatMap(type -> type.getNewClass().stream()).forEach(type -> {
             if (isInternal(type)) {
@@ -100,7 +100,7 @@ class PublicTypesIT {
 
     /** A program could not use such a member without the internal type. Those that a release had must stay, and so must their types. */
     @Test
-    void noFurtherMemberOfTheApiNamesAnInternalType() throws IOException {
+    void noAdditionalPublicSignatureExposesAnInternalType() throws IOException {
         Map<String, Set<String>> released = api(JApiClass::getOldClass, LAST);
         Set<String> internal = compared(LAST).stream().flatMap(type -> type.getNewClass().stream()).filter(PublicTypesIT::isInternal)
                 .map(CtClass::getName).collect(Collectors.toSet());
@@ -113,7 +113,7 @@ class PublicTypesIT {
 
     /** A program of the last release needs the internal types that its API names. CONTRIBUTING.md excepts the two adapters. */
     @Test
-    void theInternalTypesThatReleasedMembersNameKeepTheirMembers() throws IOException {
+    void internalTypesExposedByTheReleasedApiStayCompatible() throws IOException {
         Set<String> named = api(JApiClass::getOldClass, LAST).values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         assertEquals(List.of(), compared(LAST).stream().filter(type -> type.getFullyQualifiedName().startsWith("sensornet.internal.")
                 && named.contains(type.getFullyQualifiedName()) && !breaks(type).isEmpty())
@@ -147,7 +147,7 @@ class PublicTypesIT {
     }
 
     @Test
-    void aProgramOfTheFirstReleaseStartsAPeerAndReadsItsReadings() throws IOException, InterruptedException {
+    void programCompiledAgainstTheFirstReleaseRunsWithTheCurrentJar() throws IOException, InterruptedException {
         Path source = Files.copy(Path.of("src/test/resources/ProgramOfFirstRelease.txt"), dir.resolve("Program.java"));
         tool("javac", "-proc:none", "-cp", OldRelease.V0_1_0.classes().toString(), source.toString());
         Path output = dir.resolve("output");

@@ -24,7 +24,7 @@ class RepeatIT {
     final Peers peers = new Peers();
 
     @Test
-    void theRepeatRingsAndItsButtonAcknowledges() throws IOException {
+    void openAlarmIsRepeatedInAMixedReleaseGroupAndTheRepeatCanBeAcknowledged() throws IOException {
         Commands.assumeWorks("cc", "--version");
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000\n")) {
             WallClock clock = new WallClock(peers.dir().resolve("clock"), WallClock.library(peers.dir()));

@@ -27,7 +27,7 @@ class RestartLoopIT {
     }
 
     @Test
-    void aClonedCardIsToldOnce() throws IOException {
+    void repeatedStartupFailureFromADuplicatePeerIdIsNotifiedOnce() throws IOException {
         try (StandIn webhook = new StandIn()) {
             Peers.awaitOneGroup(List.of(start(peers.dir().resolve("data"), webhook, "500ms")));
             for (int i = 0; i < 2; i++) {
@@ -39,7 +39,7 @@ class RestartLoopIT {
     }
 
     @Test
-    void aDiskThatFillsAgainIsToldOnce() throws IOException {
+    void repeatedShutdownFromAFullDiskIsNotifiedOnce() throws IOException {
         try (SmallDisk disk = new SmallDisk(peers.dir().resolve("small")); StandIn webhook = new StandIn()) {
             for (int i = 0; i < 2; i++) {
                 PeerProcess peer = start(disk.dir(), webhook, "500ms");
@@ -54,7 +54,7 @@ class RestartLoopIT {
     }
 
     @Test
-    void thePauseGrowsUntilAStartLasts() throws IOException {
+    void restartDelayDoublesUpToACapAndResetsAfterALongRun() throws IOException {
         Commands.assumeWorks("test", "-r", "/proc/uptime");
         Path pauses = peers.dir().resolve("pauses");
         Path starts = peers.dir().resolve("starts");

@@ -31,7 +31,7 @@ final class RollingDowngrade {
         this.starter = starter;
     }
 
-    void checkAgainst(PeerProcess.Launch old) throws IOException {
+    void assertDowngradeKeepsState(PeerProcess.Launch old) throws IOException {
         Stream.of("p1", "p2", "p3").forEach(id -> group.add(starter.apply(id, PeerProcess.Launch.PLAIN)));
         PeerProcess leader = Peers.awaitOneGroup(group);
         List<Object> alarmIds = raiseAndAcknowledgeAlarm();

@@ -28,7 +28,7 @@ class SameFiguresIT {
     private final List<String> lines = new ArrayList<>();
 
     @Test
-    void theLastReleaseHasTheSameFigures() throws IOException {
+    void reportAndExportStatisticsAreUnchangedAfterAnUpgrade() throws IOException {
         probe("wired", 0, SECONDS, () -> 60);
         probe("outages", 0, SECONDS, () -> random.nextInt(300) == 0 ? random.nextInt(200, 20_000) : 120);
         probe("radio", 0, SECONDS, () -> 57 * (1 + (int) -Math.log(random.nextDouble())));

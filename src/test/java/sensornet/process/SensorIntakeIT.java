@@ -22,7 +22,7 @@ class SensorIntakeIT {
     final Peers peers = new Peers();
 
     @Test
-    void aJoinerCountsTheSensorsOfTheGroupAndSaysWhatItRefused() throws IOException {
+    void joiningPeerAppliesMaxSensorsToTheWholeGroupAndReportsRefusedReadings() throws IOException {
         PeerProcess first = peers.startPlain("p1", TEN);
         first.feed(IntStream.range(0, 9).mapToObj(i -> "s" + i + ",,1,,").toList());
         Peers.awaitSameRows(9, List.of(first));
@@ -38,7 +38,7 @@ class SensorIntakeIT {
     }
 
     @Test
-    void aPeerThatLeadsItsSessionOutlivesItsSerialDevice() throws IOException {
+    void peerRunAsUnixSessionLeaderSurvivesRepluggingItsSerialDevice() throws IOException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/setsid")), "skipped: needs setsid");
         Path port = peers.dir().resolve("usb-Uno");
         PeerProcess peer;

@@ -118,7 +118,7 @@ class SetupIT {
     }
 
     @Test
-    void eachPhoneHasANameAndOnlyItRings() throws IOException {
+    void addingAPersonInSetupSendsTestMessagesOnlyToThatPerson() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
             String first = setUpForMaria(ntfy);
             install("b");
@@ -143,11 +143,11 @@ class SetupIT {
             try (TerminalSession setup = setup("--no-start")) {
                 setup.answer("want to do", "14").await("2  Anna").answer("Whom to remove", "2").await("Alarms go to Maria.").awaitExit(0);
             }
-            withoutARunningPeerSheBecomesAnOption(ntfy);
+            assertPersonAddedOfflineIsALocalChannel(ntfy);
         }
     }
 
-    private void withoutARunningPeerSheBecomesAnOption(NtfyServer ntfy) throws IOException {
+    private void assertPersonAddedOfflineIsALocalChannel(NtfyServer ntfy) throws IOException {
         running.remove("a").kill9();
         try (TerminalSession setup = change("a", "")) {
             setup.answer("want to do", "13").answer("Name of the person", "Anna").answer("When to notify Anna", "30m");
@@ -185,7 +185,7 @@ class SetupIT {
     }
 
     @Test
-    void aNewCardIsToldWhatItLacksAndAnOldRowIsNoFirstValue() throws IOException {
+    void setupOnAReinstalledHostReportsMissingValuesSensorsAndChannels() throws IOException {
         String first;
         try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor 'follow:echo radio,,4.5,,; exec sleep 600'")) {
             first = finish("a", setup);
@@ -240,7 +240,7 @@ class SetupIT {
 
     /** Setup gives the first sensor its host's id, and {@code retire --undo} falls back to a sensor if no host is retired. */
     @Test
-    void aNewHostLeavesItsRetiredSensorAlone() throws IOException {
+    void reinstallingAHostDoesNotReactivateTheRetiredSensorWithItsId() throws IOException {
         String first;
         try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor mock")) {
             first = finish("a", setup);
@@ -271,7 +271,7 @@ class SetupIT {
     }
 
     @Test
-    void aFileInTheOwnersDirectoryIsRefusedWithWhereToPutIt() throws IOException {
+    void setupRejectsARelativeScriptPathAndSuggestsWhereToInstallTheScript() throws IOException {
         assertTrue(Files.writeString(etc.resolve("read.sh"), "echo temp=1").toFile().setExecutable(true));
         String before = Files.readString(etc.resolve("peer.env"));
         for (String option : List.of("--sensor exec:./read.sh", "--sensor 'f=follow:sh read.sh 1'", "--notify 'run:./read.sh?after=5m'")) {
@@ -287,7 +287,7 @@ class SetupIT {
     }
 
     @Test
-    void aFreezerWithAProbeOnEachOfTwoHostsStaysWatchedWhenOneDies() throws IOException {
+    void freezerWithProbesOnTwoHostsStillRaisesAnAlarmAfterOneHostFails() throws IOException {
         Path air = Files.writeString(etc.resolve("air"), "{\"temperature\": -20}");
         String options = "--bind 127.0.0.1 --sensor-interval 1s --sensor 'exec:cat " + air + "'";
         PeerProcess first;
@@ -315,7 +315,7 @@ class SetupIT {
     }
 
     @Test
-    void aRuleThatStaysComesWithTheCommandThatRemovesIt() throws IOException {
+    void setupPrintsAWorkingRemoveCommandForAnOlderRuleThatIsKept() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "")) {
             setUpForMaria(ntfy);
             try (TerminalSession setup = setup("")) {
@@ -331,7 +331,7 @@ class SetupIT {
     }
 
     @Test
-    void aFirstStartThatFailsShowsTheWayForward() throws IOException {
+    void failedFirstStartupPrintsTheJoinLineAndThatTheOptionsAreSaved() throws IOException {
         Files.createFile(etc.resolve("broken"));
         try (TerminalSession setup = setup("--yes --bind 127.0.0.1 --sensor mock")) {
             setup.await("tries again").await("sensornet-join:").await("the options are saved").awaitExit(1);
@@ -357,7 +357,7 @@ class SetupIT {
     }
 
     @Test
-    void aNewChannelRingsAloneAndAJoinLineRemovesOnlyWhatItsHostHasHad() throws IOException {
+    void setupTestsOnlyANewChannelAndJoiningRemovesOnlyChannelsTheOtherHostHad() throws IOException {
         firstSetup("--notify 'anna=run:touch " + etc.resolve("anna") + "' --notify ntfy://127.0.0.1:1/lab");
         Files.createFile(etc.resolve("restarting"));
         try (TerminalSession setup = setup("--yes --notify 'ben=run:touch " + etc.resolve("ben") + "'")) {

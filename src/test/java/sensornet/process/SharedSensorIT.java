@@ -26,7 +26,7 @@ class SharedSensorIT {
     final Peers peers = new Peers();
 
     @Test
-    void threeReceiversLoseNothingThroughAKillAndAStop() throws IOException {
+    void sharedSensorLosesNoReadingWhenOneReceiverIsKilledAndAnotherStops() throws IOException {
         List<PeerProcess> all = start(id -> List.of("--sensor", "stdin"));
         for (PeerProcess peer : all) {
             peer.feed(List.of(message(0, peer)));
@@ -53,7 +53,7 @@ class SharedSensorIT {
     }
 
     @Test
-    void thePollingMovesOnWhenAHostLosesTheDeviceAndWhenItIsKilled() throws IOException {
+    void anotherHostTakesOverPollingWhenThePollerLosesTheDeviceOrIsKilled() throws IOException {
         Path script = Files.writeString(peers.dir().resolve("poll.sh"), "test ! -e \"$0.$1\" && echo \",,$((0x$1)),,\"\n");
         List<PeerProcess> all = start(id -> List.of("--sensor", "tank=exec:sh " + script + " " + id, "--sensor-interval", "500ms"));
         all.forEach(peer -> awaitStatus(peer, "\"id\":\"tank\",\"kind\":\"polled\",\"hosts\":[\"a\",\"b\",\"c\"]"));

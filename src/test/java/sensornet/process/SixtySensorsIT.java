@@ -27,7 +27,7 @@ class SixtySensorsIT {
     private PeerProcess first;
 
     @Test
-    void theSecondMonth() throws Exception {
+    void dashboardViewsAndEverydayChangesWorkWithSixtySensors() throws Exception {
         try (Browser opened = new Browser(1920, 1080)) {
             browser = opened;
             Path keyFile = peers.dir().resolve("group.key");
@@ -38,14 +38,14 @@ class SixtySensorsIT {
             setUp(both);
             browser.size(1920, 1080, false);
             browser.open(link() + "#change=" + key.changeToken());
-            tilesAndList();
-            oneSensorOnAPhone();
-            rulesInFahrenheit();
-            calibrationAndImport();
-            checkAndShare();
-            aRowSnoozesItsOwnAlarm();
+            assertTilesAndListShowSensors();
+            assertSensorViewWorksOnAPhone();
+            assertRulesCanBeEditedInFahrenheit();
+            assertCalibrationAndImportAreShown();
+            assertDailyCheckAndSharingWork();
+            assertSnoozeAndAcknowledgeButtonsWork();
             assertEquals(List.of(), browser.errors());
-            wall(both.get(1));
+            assertWallDisplayFitsAndFailsOver(both.get(1));
         }
     }
 
@@ -63,7 +63,7 @@ class SixtySensorsIT {
                 "Incubator* outside 36..38.5 for 10m").forEach(rule -> run("alarm", "add", rule));
     }
 
-    private void tilesAndList() throws IOException {
+    private void assertTilesAndListShowSensors() throws IOException {
         browser.awaitText("#alarms", "^Fridge-3 .Pharmacy. is at 12.1 °C, above 8.0 °C"
                 + ".*Freezer-7 .Room 2.14.: battery low since");
         browser.awaitText("#coverage", "^46 within limits, .*12 without a rule");
@@ -94,7 +94,7 @@ class SixtySensorsIT {
         browser.await("five places again", all(".place") + ".length === 5");
     }
 
-    private void oneSensorOnAPhone() throws IOException {
+    private void assertSensorViewWorksOnAPhone() throws IOException {
         browser.evaluate("document.getElementById('done').replaceChildren()");
         browser.size(375, 740, true);
         picture("tiles-phone");
@@ -131,7 +131,7 @@ class SixtySensorsIT {
         browser.view("Alarms");
     }
 
-    private void rulesInFahrenheit() throws IOException {
+    private void assertRulesCanBeEditedInFahrenheit() throws IOException {
         setUnit("F");
         browser.press("#alarms", "Acknowledge");
         browser.fill("author", "Zoë");
@@ -155,7 +155,7 @@ class SixtySensorsIT {
         setUnit("C");
     }
 
-    private void calibrationAndImport() throws IOException {
+    private void assertCalibrationAndImportAreShown() throws IOException {
         first.feed(List.of("DATA|ULT-3|" + Instant.now() + "|-78||"));
         browser.awaitText("[data-sensor=ULT-3] .big", "^-78.5 °C");
         browser.press("[data-sensor=ULT-3]", "ULT-3");
@@ -181,7 +181,7 @@ class SixtySensorsIT {
         browser.awaitText("#summaries", "^$");
     }
 
-    private void checkAndShare() throws IOException {
+    private void assertDailyCheckAndSharingWork() throws IOException {
         browser.press("main", "The last 24 hours");
         browser.awaitText("dialog .figures th", "^(Fridge-3|Freezer-7)$");
         submit("Close");
@@ -203,7 +203,7 @@ class SixtySensorsIT {
                 + ".then(answer => answer.json()).then(m => m.name + ' ' + m.start_url)"));
     }
 
-    private void aRowSnoozesItsOwnAlarm() throws IOException {
+    private void assertSnoozeAndAcknowledgeButtonsWork() throws IOException {
         browser.press("#alarms .ringing", "Snooze");
         submit("Snooze");
         browser.awaitText("[data-sensor=Freezer-7] .status", "snoozed");
@@ -229,7 +229,7 @@ class SixtySensorsIT {
         browser.await("what came meanwhile still rings", all("#alarms .ringing") + ".length === 1");
     }
 
-    private void wall(PeerProcess second) throws IOException {
+    private void assertWallDisplayFitsAndFailsOver(PeerProcess second) throws IOException {
         browser.open(link() + "&wall");
         browser.awaitText("#wall li:first-child.ringing", "^Freezer-1-11.2 °CAlarm for");
         assertEquals(60L, browser.evaluate(all("#wall li") + ".filter(li => li.getBoundingClientRect().bottom <= innerHeight"

@@ -41,7 +41,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void theRangesAreThoseOfTheRowsThatCount() throws IOException {
+    void summaryMinimumAndMaximumMatchTheRowsThatAreNotExcluded() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.fill();
             record.run("hide", "Twice");
@@ -69,7 +69,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void aThawThatRaisedNoAlarmIsOutOfRange() throws IOException {
+    void summaryCountsAPastExcursionAsOutOfRangeEvenWithoutAnAlarm() throws IOException {
         try (SeededRecord record = endingNow()) {
             for (String id : List.of("healthy", "thawed", "tolerant", "twice")) {
                 record.record(record.rows(id, id, LAST_DAY - 50, LAST_DAY + 60, -20, 0));
@@ -90,7 +90,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void rowsThatALoggerMayStillHoldAreNoGapYet() throws IOException {
+    void summaryReportsNoGapForRecentRowsThatALoggerMayStillUpload() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(record.rows("logger", "logger", LAST_DAY - 50, STEPS - 6, -20, 0));
             record.run("alarm", "add", "logger above -15 for 1h");
@@ -116,7 +116,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void theFirstSummarySaysSinceWhenAndHasNoGaps() throws IOException {
+    void summaryOfANewSensorShowsWhenRecordingBeganAndNoGaps() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(record.rows("new", null, STEPS - 20, STEPS, -20, 0));
             record.run("alarm", "add", "* above -15 for 30m");
@@ -132,7 +132,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void aDoorStaysOpenWhileItsDeviceReports() throws IOException {
+    void summaryCountsADoorAsStillOpenWhileItsDeviceReportsOnlyOtherFields() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(IntStream.range(LAST_DAY - 50, STEPS).mapToObj(step -> "{\"sensor_id\":\"hatch\",\"timestamp\":\""
                     + Instant.ofEpochMilli(record.time(step)) + (step <= LAST_DAY + 10 ? "\",\"door_open\":" + (step + 1) % 2
@@ -144,7 +144,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void theChartAndTheSummaryGoByThePaceOrARuleSilent() throws IOException {
+    void chartAndSummaryShowAPauseAsAGapUnlessASilenceRuleAllowsIt() throws IOException {
         try (SeededRecord record = endingNow()) {
             record.record(record.rows("probe", null, LAST_DAY - 50, LAST_DAY + 60, -20, 0));
             record.record(record.rows("probe", null, LAST_DAY + 66, STEPS, -20, 0));

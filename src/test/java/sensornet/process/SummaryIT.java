@@ -49,7 +49,7 @@ class SummaryIT {
     }
 
     @Test
-    void eachMonthComesOnceWithItsReportWhileAnOldReleaseLeadsAndTheWriterDies() throws IOException {
+    void monthlySummaryIsSentOncePerMonthDespiteAnOldReleaseLeaderAndAHostFailure() throws IOException {
         Commands.assumeWorks("cc", "--version");
         serve("ntfy", "serve", "--config", Files.writeString(peers.dir().resolve("ntfy.yml"),
                 "listen-http: \"" + ntfy + "\"\nvisitor-request-limit-burst: 100000\n").toString());

@@ -32,7 +32,7 @@ class TerminalsIT {
     }
 
     @Test
-    void theSameRowsScrollInThreeTerminalsAndGoOnWhenTheLeaderIsKilled() throws IOException {
+    void survivingPeersPrintTheSameRowsInTheirTerminalsAfterTheLeaderIsKilled() throws IOException {
         peer("c").await("became the Group Leader").await("#3 c ");
         TerminalSession a = peer("a").await("Earlier rows fetched from the group: ");
         TerminalSession b = peer("b").await("members=[").await(" a ");
@@ -50,7 +50,7 @@ class TerminalsIT {
     }
 
     @Test
-    void rowsAreNotShownOnRequestOrForARealSensorOrInAFile() throws IOException {
+    void rowsAreNotPrintedWhenDisabledOrWithARealSensorOrRedirectedOutput() throws IOException {
         TerminalSession shown = peer("shown");
         List<TerminalSession> silent = List.of(peer("off", "--show-readings=false"), peer("real", "--sensor", "exec:echo temperature=4"));
         PeerProcess file = peers.startPlain("file", List.of("--sensor-interval", "200ms"));
@@ -71,7 +71,7 @@ class TerminalsIT {
 
     /** Nobody reads the pipe, as when a pager waits. It is full after 64 KiB, and the peer then has to log a new view. */
     @Test
-    void anOutputThatStandsStillHoldsUpNeitherTheGroupNorTheStop() throws IOException {
+    void blockedStandardOutputStallsNeitherTheGroupNorShutdown() throws IOException {
         PeerProcess healthy = peers.start("a");
         Process stuck = Jar.start(Stream.concat(Peers.QUICK.stream(), withOptions(List.of("--peer-id", "z", "--show-readings"))
                 .stream()).toArray(String[]::new));
@@ -91,7 +91,7 @@ class TerminalsIT {
     }
 
     @Test
-    void showElectionSaysThatAHeartbeatTimedOut() {
+    void showElectionOptionLogsTheHeartbeatTimeoutOfAPausedMember() {
         List<PeerProcess> two = Stream.of("a", "b").map(id -> peers.start(id, "--show-election", "--heartbeat-timeout", "2s")).toList();
         PeerProcess leader = Peers.awaitOneGroup(two);
         PeerProcess member = Peers.without(two, leader).get(0);

@@ -22,7 +22,7 @@ class TextChannelIT {
     }
 
     @Test
-    void twentyFreezersAreOneSms() throws IOException {
+    void twentySimultaneousAlarmsAreCombinedIntoOneSms() throws IOException {
         DummyModem modem = new DummyModem(peers.dir());
         PeerProcess old = peers.startAt(peers.dir().resolve("data"), "z", OldRelease.V0_5_0.launch(), Stream.concat(Peers.QUICK.stream(),
                 Stream.of("--broadcast-port", "" + peers.broadcastPort(), "--sensor", "none")).toList());

@@ -40,21 +40,21 @@ class TwelveSensorsIT {
     }
 
     @Test
-    void eachCauseIsOneLine() throws IOException {
+    void dashboardShowsOneHeadlineForAnExcursionAFailedHostOrALostUplink() throws IOException {
         try (Browser opened = new Browser(1366, 660)) {
             browser = opened;
             try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
                 setUp(ntfy);
-                look("well", "#health.good", "^All 12 sensors are within their limits.$");
+                assertHeadline("well", "#health.good", "^All 12 sensors are within their limits.$");
                 awaitCounts(Map.of("#wall .within", SENSORS));
-                thaw();
-                deadHost();
+                assertThawIsShownAndSounds();
+                assertKilledHostIsShown();
             }
             peers.ask(hosts.get(1), "alarm", "test");
             browser.open(page(""));
             browser.awaitText("#health.bad #head", "^No host can reach the ntfy server: alarms cannot reach you");
             assertThat((String) browser.evaluate("document.getElementById('health').textContent")).doesNotContain("peer alarm");
-            look("uplink", "#health.bad", ".");
+            assertHeadline("uplink", "#health.bad", ".");
         }
     }
 
@@ -83,9 +83,9 @@ class TwelveSensorsIT {
         }
     }
 
-    private void thaw() throws IOException {
+    private void assertThawIsShownAndSounds() throws IOException {
         thawed.putAll(Map.of(2, -4.0, 10, 8.5));
-        look("thaw", "#health.warn", "^Freezer 2 .Basement. is at -4 °C, above -15 °C for .*; alarm in (19|20) min.$");
+        assertHeadline("thaw", "#health.warn", "^Freezer 2 .Basement. is at -4 °C, above -15 °C for .*; alarm in (19|20) min.$");
         awaitCounts(Map.of("#wall .beyond", 2, "#wall .within", 10));
 
         browser.awaitText("#sound", "^Sound is off$");
@@ -99,7 +99,7 @@ class TwelveSensorsIT {
         browser.evaluate("window.beeps = 0");
         change("alarm", "add", "p2 above -10");
         browser.await("it sounds again and again", "window.beeps >= 6");
-        look("alarm", "#health.bad", "^Alarm: Freezer 2 .Basement. is at -4.0 °C");
+        assertHeadline("alarm", "#health.bad", "^Alarm: Freezer 2 .Basement. is at -4.0 °C");
 
         browser.tap("#sound");
         browser.awaitText("#sound", "^Sound is on$");
@@ -116,23 +116,23 @@ class TwelveSensorsIT {
         change("alarm", "remove", "\"Freezer 2\" above -10");
     }
 
-    private void deadHost() throws IOException {
+    private void assertKilledHostIsShown() throws IOException {
         hosts.get(0).kill9();
-        look("host", "#health.warn", "^Freezer . and 6 more are not monitored. The host lab1 has been missing since ");
+        assertHeadline("host", "#health.warn", "^Freezer . and 6 more are not monitored. The host lab1 has been missing since ");
         awaitCounts(Map.of("#wall .quiet.old", ON_LAB1, "#wall .within", 5, "#notes li", 0));
         change("alarm", "add", "host lab1 missing for 5s");
-        look("host-alarm", "#health.bad", "^Alarm: Host lab1 has been missing since .* 7 sensors unwatched.$");
+        assertHeadline("host-alarm", "#health.bad", "^Alarm: Host lab1 has been missing since .* 7 sensors unwatched.$");
         awaitCounts(Map.of("#notes li", 0));
-        threeAlarms();
+        assertThreeAlarmsShareOneHeadline();
         change("retire", "lab1");
         IntStream.rangeClosed(1, ON_LAB1).forEach(n -> change("hide", "p" + n));
     }
 
-    private void threeAlarms() throws IOException {
+    private void assertThreeAlarmsShareOneHeadline() throws IOException {
         thawed.putAll(Map.of(8, -4.0, 10, 12.0));
         change("alarm", "add", "p8 above -10");
         change("alarm", "add", "p10 above 10");
-        look("three", "#health.bad", "^3 alarms: Freezer 8, Fridge 2 and host lab1. 7 sensors are unmonitored.$");
+        assertHeadline("three", "#health.bad", "^3 alarms: Freezer 8, Fridge 2 and host lab1. 7 sensors are unmonitored.$");
         browser.size(390, 844, true);
         browser.open(page(""));
         awaitCounts(Map.of("#alarms details:not([open])", 3, "#health .main:not([hidden])", 1));
@@ -147,7 +147,7 @@ class TwelveSensorsIT {
     }
 
     /** Ends on the wall. */
-    private void look(String name, String banner, String head) throws IOException {
+    private void assertHeadline(String name, String banner, String head) throws IOException {
         browser.size(1366, 660, false);
         browser.open(page(""));
         picture(name + "-laptop", banner, head);

@@ -39,7 +39,7 @@ class TwoProbesIT {
     }
 
     @Test
-    void itIsAsBadAsItsWorseProbeAndWatchedWhileOneLives() throws IOException {
+    void sensorWithTwoProbesShowsTheWorseValueAndStaysMonitoredWhenOneFails() throws IOException {
         try (Browser opened = new Browser(390, 844);
                 NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             browser = opened;
@@ -47,12 +47,12 @@ class TwoProbesIT {
             browser.size(390, 844, true);
             browser.open(page(""));
             browser.awaitText(TILE + " .probes", "^2 probes$");
-            oneIsWarm(ntfy);
-            itsOwnView();
-            besideAnotherSensor();
-            theWarmOneDies();
-            itIsGivenUp();
-            itIsSeparated();
+            assertWarmProbeRaisesAlarm(ntfy);
+            assertSensorViewShowsBothProbes();
+            assertSharedChartShowsBothProbes();
+            assertMonitoringSurvivesProbeFailure();
+            assertFailedProbeIsMissingUntilRetired();
+            assertRemovingTheNameSeparatesProbes();
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -81,7 +81,7 @@ class TwoProbesIT {
         }
     }
 
-    private void oneIsWarm(NtfyServer ntfy) throws IOException {
+    private void assertWarmProbeRaisesAlarm(NtfyServer ntfy) throws IOException {
         top = -4;
         browser.awaitText("#head", "^Alarm: Freezer 1 .Cellar. is at -4.0 °C, above -15.0 °C since");
         browser.awaitText(TILE + " .big b", "^-4.0$");
@@ -98,7 +98,7 @@ class TwoProbesIT {
         assertTrue(message.contains("\nFreezer 1 (top): -4 °C") && message.contains("\nFreezer 1 (bottom): -21 °C"), message);
     }
 
-    private void itsOwnView() throws IOException {
+    private void assertSensorViewShowsBothProbes() throws IOException {
         browser.press(TILE, "Freezer 1");
         browser.awaitText("#panels .legend", "^Probe top.* to -4.0 · limit -15.0-4.0Probe bottomlimit -15.0-21.0$");
         browser.awaitText("#sensor-facts", "Probe topreporting · host lab1.*Probe bottomreporting · host lab2");
@@ -106,7 +106,7 @@ class TwoProbesIT {
         browser.open(page("#view=tiles"));
     }
 
-    private void besideAnotherSensor() throws IOException {
+    private void assertSharedChartShowsBothProbes() throws IOException {
         measure(1, "other", -18);
         browser.open(page("#view=charts&sensors=top,other&range=all"));
         browser.awaitText("#panels .legend", "^Freezer 1 .top.*-4.0Freezer 1 .bottom.*-21.0other.*-18.0$");
@@ -115,7 +115,7 @@ class TwoProbesIT {
         browser.open(page("#view=tiles"));
     }
 
-    private void itIsGivenUp() throws IOException {
+    private void assertFailedProbeIsMissingUntilRetired() throws IOException {
         assertEquals(List.of("silent", "living"), listed("role"));
         ask("alarm", "add", "host lab1 missing for 1s");
         Await.until("its alarm is acknowledged", () -> peers.ask(hosts.get(1), "alarm", "ack", "lab1").code() == 0);
@@ -133,7 +133,7 @@ class TwoProbesIT {
         assertThat(peers.ask(hosts.get(1), "status").out()).doesNotContain("(top)");
     }
 
-    private void itIsSeparated() {
+    private void assertRemovingTheNameSeparatesProbes() {
         ask("name", "top", "--undo");
         browser.awaitText(".tile[data-sensor=bottom]", "Freezer 1");
         assertEquals(null, browser.evaluate("document.querySelector('" + TILE + "')"));
@@ -142,7 +142,7 @@ class TwoProbesIT {
         browser.awaitText(TILE + " .big b", "^4.0$");
     }
 
-    private void theWarmOneDies() throws IOException {
+    private void assertMonitoringSurvivesProbeFailure() throws IOException {
         // Until each id has had three turns, one that stops counts as replaced by the other.
         Await.until("the alarms know both as probes", () -> isKnownAsProbe("top") && isKnownAsProbe("bottom"));
         hosts.get(0).kill9();

@@ -52,7 +52,7 @@ class UnattendedHostIT {
     /** In the peer's own mount namespace, Java's helper is replaced by a program that fails, as that of another version does. */
     @ParameterizedTest
     @MethodSource("javaHomes")
-    void programsStillStartAfterAnUpdateOfJava(Path home) {
+    void sensorProgramsStillStartAfterJavaIsUpdatedUnderARunningPeer(Path home) {
         String helper = home.resolve("lib/jspawnhelper").toString();
         Commands.assumeWorks("unshare", "--mount", "mount", "--bind", "/bin/false", helper);
         PeerProcess peer = start("a", PeerProcess.Launch.by("unshare", "--mount", "sh", "-c", "shift; exec \"$0\" \"$@\"",
@@ -64,7 +64,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void aHostWithoutItsNetworkRecordsRingsAndJoinsLater() throws IOException {
+    void hostWithoutANetworkRecordsRaisesAlarmsAndFormsAGroupLater() throws IOException {
         try (Lan lan = new Lan(3); Avahi phone = new Avahi(lan, 3, peers.dir())) {
             lan.ip(1, "link set $ down");
             lan.ip(1, "addr flush dev $");
@@ -86,7 +86,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void aMissingAdapterIsWaitedForOnlyIfItHasWorkedBefore() {
+    void missingNetworkInterfaceIsWaitedForOnlyIfItHasWorkedBefore() {
         try (Lan lan = new Lan(1)) {
             PeerProcess first = start("a", lan.host(1), "--bind", Lan.INTERFACE, "--keep-data");
             Peers.awaitOneGroup(List.of(first));
@@ -103,7 +103,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void ofTwoLabsWithOneNameTheSecondTakesAnother() throws IOException {
+    void secondGroupWithTheSameMdnsNameTakesANumberedName() throws IOException {
         try (Lan lan = new Lan(3); Avahi phone = new Avahi(lan, 3, peers.dir())) {
             start("a", lan.host(1), "--bind", Lan.INTERFACE, "--mdns", "--key-file", key("a.key")).awaitLogged("answer for sensors.local");
             PeerProcess second = start("b", lan.host(2), "--bind", Lan.INTERFACE, "--mdns", "--key-file", key("b.key"),
@@ -119,7 +119,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void thePageIsAlsoOnAnInterfaceThatComesLater() {
+    void httpServerAlsoBindsToAnInterfaceThatAppearsAfterStartup() {
         try (Lan lan = new Lan(1)) {
             PeerProcess peer = start("a", lan.host(1), "--bind", Lan.INTERFACE, "--http-bind", Lan.INTERFACE + ",vpn0",
                     "--http-port", "8080");
@@ -133,7 +133,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void aSensorsProgramGetsNoChannelAndItsFailureNamesTheSandbox() {
+    void sensorProgramDoesNotInheritTheNotifyVariableAndItsFailureHintsAtTheSandbox() {
         PeerProcess peer = start("a", PeerProcess.Launch.by("env", "PEER_NOTIFY=run:true", "SENSORNET_SANDBOX=true"),
                 "--sensor", "exec:cat /nowhere/${PEER_NOTIFY-withheld}/x");
         peer.awaitLogged("sandbox may be the cause");

@@ -45,7 +45,7 @@ class WalkIT extends WalkSite {
     }
 
     @Test
-    void fromFreshHostsToAnAlarmAndAReportWhileTheHostOfTheOpenPageDies() throws IOException {
+    void installationGuideLeadsFromFreshHostsToAnAlarmAndAReportDespiteAHostFailure() throws IOException {
         Commands.assumeWorks("ntfy", "--help");
         Commands.assumeWorks("chromium", "--version");
         Commands.assumeWorks("restic", "version");
@@ -172,7 +172,7 @@ class WalkIT extends WalkSite {
     }
 
     @Test
-    void eachPlugIsPulled(@TempDir Path nut) throws IOException {
+    void highAvailabilitySetupNotifiesOfHostPowerAndInternetFailures(@TempDir Path nut) throws IOException {
         Commands.assumeWorks("ntfy", "--help");
         Commands.assumeWorks("python3", "--version");
         try (Lan lan = new Lan(COMPUTER); DummyUps ups = new DummyUps(lan, PlugWalk.EQUIPPED, nut)) {
@@ -180,7 +180,7 @@ class WalkIT extends WalkSite {
             Process ntfy = startNtfy(lan);
             try {
                 walk.setUp();
-                walk.beDone();
+                walk.assertSetupIsComplete();
                 walk.pullAHost();
                 walk.pullTheMains();
                 walk.pullTheUplink();
@@ -192,7 +192,7 @@ class WalkIT extends WalkSite {
 
     /** Each block of commands is taken from its page, and what the service then records and sends is checked. */
     @Test
-    void theRecipesWorkAsTheyAreTyped() throws IOException {
+    void commandRecipesInTheManualWorkAsWritten() throws IOException {
         Commands.assumeWorks("sh", "-c", "for program in sudo curl python3 mbpoll mosquitto mosquitto_sub upsc /lib/nut/upsd gammu restic;"
                 + " do command -v $program || exit; done");
         String said = DebianPackageIT.onACopyOfThisSystem("recipes.sh");
@@ -201,7 +201,7 @@ class WalkIT extends WalkSite {
 
     /** The causes go one by one, and each time doctor names the next. */
     @Test
-    void twoHostsDoNotMeet() throws IOException {
+    void doctorDiagnosesSubnetFirewallAndKeyProblemsBetweenTwoHosts() throws IOException {
         Commands.assumeWorks("python3", "--version");
         try (Lan lan = new Lan(2)) {
             lan.ip(2, "addr flush dev $");

@@ -26,7 +26,7 @@ class WhoIsToldIT {
     private PeerProcess host;
 
     @Test
-    void thePageAndTheListSayWhoWasToldAndWhoIsNext() throws IOException {
+    void dashboardAndAlarmListShowCompletedFailingAndUpcomingNotifications() throws IOException {
         try (Browser browser = new Browser(390, 844);
                 NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             host = peers.start("a", "--notify", "owner=ntfy://" + ntfy.address() + "/lab?reply=yes", "--notify", "siren=run:true?after=10m",
@@ -46,7 +46,7 @@ class WhoIsToldIT {
                     + " deputy will be notified at " + TIME + " unless somebody acknowledges.$");
             browser.awaitText(".tile[data-sensor=freezer]", "-4.0");
             browser.screenshot(Path.of("target", "screenshots", "told.png"));
-            theRouteAndTheListAgree();
+            assertRouteAndAlarmListShowDeliveries();
 
             ask("alarm", "ack", "freezer");
             browser.awaitText("#alarms .who", "no need to notify deputy.$");
@@ -54,11 +54,11 @@ class WhoIsToldIT {
             Await.until("a rule that names only her tells her at once", () -> ask("alarm", "list").contains("    Sent to deputy at "));
             assertEquals(List.of(), browser.errors());
 
-            anotherTopicUnderTheSameNameIsAdvice(ntfy);
+            assertConflictingTopicsGiveOneFinding(ntfy);
         }
     }
 
-    private void theRouteAndTheListAgree() {
+    private void assertRouteAndAlarmListShowDeliveries() {
         Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(host, "/alarms").substring("200 ".length()));
         List<?> told = (List<?>) ((Map<?, ?>) ((List<?>) board.get("alarms")).get(0)).get("told");
         assertEquals(List.of("owner sent", "hook failing", "deputy due"),
@@ -71,7 +71,7 @@ class WhoIsToldIT {
         assertThat(peers.ask(host, "status").out()).doesNotContain("Sent to");
     }
 
-    private void anotherTopicUnderTheSameNameIsAdvice(NtfyServer ntfy) {
+    private void assertConflictingTopicsGiveOneFinding(NtfyServer ntfy) {
         PeerProcess other = peers.start("b", "--notify", "owner=ntfy://" + ntfy.address() + "/old?reply=yes");
         Await.until("the hosts are named", () -> HttpIT.get(other, "/findings").contains("topics or servers: one on a and another on b"));
         assertEquals(2, HttpIT.get(other, "/findings").split("topics or servers").length, "once");

@@ -32,7 +32,7 @@ class WiredProbesIT {
     private final WiredLab lab = new WiredLab(peers);
 
     @Test
-    void replacementJoinsThePairOfTheSilentProbe() throws IOException {
+    void replacingTheSilentProbeOfATwoProbeSensorRestoresThePairAndEndsTheAlarm() throws IOException {
         lab.plug(FIRST, "a", -20);
         lab.plug(SECOND, "b", -21);
         lab.plug(THIRD, "b", -22);
@@ -54,7 +54,7 @@ class WiredProbesIT {
     }
 
     @Test
-    void simultaneousRequestsOnTwoHostsStartOneReaderThatAReplacementHostResumes() throws IOException {
+    void concurrentAddProbeRequestsStartOneReaderThatResumesAfterAHostReinstall() throws IOException {
         lab.plug(FIRST, "b", -20);
         PeerProcess a = lab.start("a", "none");
         PeerProcess b = lab.start("b", "none");
@@ -80,7 +80,7 @@ class WiredProbesIT {
     }
 
     @Test
-    void lastReleaseGetsAdviceAndNoOffersAndADowngradeRaisesTheSilenceAlarm() throws IOException {
+    void hostOnAnOldReleaseOffersNoProbesAndADowngradeRaisesASilenceAlarm() throws IOException {
         lab.plug(FIRST, "old", -20);
         lab.plug(SECOND, "b", -21);
         lab.plug(THIRD, "b", 20);

@@ -45,7 +45,7 @@ class WiredProbesPageIT {
     }
 
     @Test
-    void probeOfAnOptionRaisesAlarmsBeforeAndAfterItsReplacement() throws IOException {
+    void probeConfiguredByOptionRaisesAlarmsBeforeAndAfterItsReplacement() throws IOException {
         try (Browser phone = new Browser(390, 844)) {
             startWithFreezer(phone);
             assertAlarmsSurviveReplacement(phone, "hwmon:" + OLD);
@@ -71,7 +71,7 @@ class WiredProbesPageIT {
     }
 
     @Test
-    void tabThatClosesHalfwayLeavesATileThatAsksForAName() throws IOException {
+    void abandoningTheAddProbeDialogLeavesATileThatAsksForAName() throws IOException {
         try (Browser phone = new Browser(390, 844)) {
             lab.plug(NEW, "lab2", 21);
             startWithFreezer(phone);
@@ -98,7 +98,7 @@ class WiredProbesPageIT {
     }
 
     @Test
-    void movedProbeKeepsItsIdAndCalibrationUntilItsOptionReadsItAgain() throws IOException {
+    void probeMovedToAnotherHostAndBackKeepsItsIdAndCalibration() throws IOException {
         try (Browser phone = new Browser(390, 844)) {
             startWithFreezer(phone);
             lab.run(lab1, "calibrate", "lab2", "--offset", "0.5");

@@ -131,7 +131,7 @@ class WornCardIT {
     }
 
     @Test
-    void theOnlyHostRepairsItsJournalAndACopyOfItsRowsDoublesNone() throws IOException {
+    void singleHostRepairsItsJournalAndAJoinerWithCopiedRowsAddsNoDuplicates() throws IOException {
         PeerProcess host = peers.start("a", "--keep-data");
         for (int rows = 9; rows <= 81; rows += 9) {
             host.feed(Readings.lines("freezer", rows - 8, rows));
@@ -163,7 +163,7 @@ class WornCardIT {
     }
 
     @Test
-    void aRunningLeaderRepairsItsJournalAndItsLogbookForThoseWhoAsk() throws IOException {
+    void runningLeaderRepairsItsDamagedJournalAndLogbookWhenTheyAreRead() throws IOException {
         PeerProcess leader = peers.start("b", "--keep-data");
         leader.feed(Readings.lines("freezer", 1, 81));
         Peers.awaitSameRows(81, List.of(leader));
@@ -184,7 +184,7 @@ class WornCardIT {
     }
 
     @Test
-    void aSlowLeaderIsNamedAndExpelsNobody() throws IOException {
+    void leaderWithASlowDiskGetsAFindingAndExpelsNoMember() throws IOException {
         Path slow = peers.dir().resolve("slow");
         PeerProcess leader = startOnCard("b", List.of(), "SLOW_WHILE=" + slow, "SLOW_MS=3000");
         Peers.awaitOneGroup(List.of(leader));

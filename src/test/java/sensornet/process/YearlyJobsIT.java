@@ -19,7 +19,7 @@ class YearlyJobsIT {
     private Browser browser;
 
     @Test
-    void aReportAndARetirement() throws IOException {
+    void dashboardOpensAQuarterlyReportAndRetiresAndRestoresASensor() throws IOException {
         host = peers.start("lab1", "--keep-data");
         host.feed(List.of("DATA|lab1|" + Instant.now() + "|-20||", "DATA|other|" + Instant.now() + "|4||"));
         Await.until("it has its name", () -> peers.ask(host, "name", "lab1", "Freezer 1").code() == 0);
@@ -29,13 +29,13 @@ class YearlyJobsIT {
             browser = opened;
             browser.open("http://" + host.httpAddress() + "/" + link.replaceFirst("(?s).*(#change=\\S+).*", "$1"));
             browser.awaitText("[data-sensor=lab1]", "Freezer 1");
-            report();
-            retirement();
+            assertReportOpensForChosenPeriod();
+            assertSensorCanBeRetiredAndRestored();
             assertEquals(List.of(), browser.errors());
         }
     }
 
-    private void report() throws IOException {
+    private void assertReportOpensForChosenPeriod() throws IOException {
         browser.evaluate("HTMLAnchorElement.prototype.click = function () { window.opened = this.href; }");
         browser.press("#menu", "Report");
         browser.fill("month", (String) browser.evaluate("document.querySelectorAll('dialog [label=Quarter] option')[1].value"));
@@ -60,7 +60,7 @@ class YearlyJobsIT {
         return (String) browser.evaluate("window.opened.slice(location.origin.length)");
     }
 
-    private void retirement() throws IOException {
+    private void assertSensorCanBeRetiredAndRestored() throws IOException {
         retire();
         browser.press("#done", "Undo");
         awaitWatched();

@@ -65,7 +65,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void olderRowsReplaceNoValueHoweverManyTheyAre() throws IOException {
+    void olderRowsNeverReplaceTheCurrentValue() throws IOException {
         record.commit(payload("fridge", now - 2 * SECOND, "4.1||"), payload("fridge", now - SECOND, "4.2||"));
         for (int rows : List.of(3, 50, 5_000)) {
             record.commit(IntStream.range(0, rows).mapToObj(i -> payload("fridge", now - 30 * DAY + i * SECOND, "9|50|")).toList());
@@ -76,7 +76,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void aReadingDatedNextYearFreezesNothingAndIsNotFoundAgainBehindAnImport() throws IOException {
+    void readingDatedNextYearIsSupersededAndDoesNotReturnAfterAnImport() throws IOException {
         record.commit(payload("s", now - SECOND, "1||"), payload("s", now + 365 * DAY, "2||"), payload("s", now, "3||"));
         assertShown("3,,");
         record.commit(IntStream.range(0, 2_000).mapToObj(i -> payload("s", now - DAY + i, "9||")).toList());
@@ -84,7 +84,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void aClockThatStepsBackGoesOnAndIsNotQuietUntilItStops() throws IOException {
+    void sensorWhoseClockStepsBackKeepsUpdatingAndIsSilentOnlyOnceItStops() throws IOException {
         record.commit(payload("s", now, "0||"));
         for (int i = 1; i <= 4; i++) {
             running.sensors();
@@ -98,7 +98,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void rowsThatAMergePutsInAgainNeverShowAnOlderValue() throws IOException {
+    void rowsReplayedByAMergeDoNotRevertTheCurrentValue() throws IOException {
         record.commit(payload("s", now - 2, "1||"), payload("s", now - 1, "2||"));
         running.sensors();
         record.cut(0);
@@ -109,7 +109,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void aValueThatTheNewestReadingsLackIsCarriedForAFewIntervalsOnly() throws IOException {
+    void valueMissingFromTheNewestReadingsIsShownForOnlyAFewIntervals() throws IOException {
         record.commit(payload("s", now - 8 * HOUR - 10 * SECOND, "1|49|"), payload("s", now - 8 * HOUR, "1|50|"));
         record.commit(payload("s", now - 200 * SECOND, "2||"));
         assertShown("2,,");
@@ -120,14 +120,14 @@ class CurrentValuesTest {
     }
 
     @Test
-    void aQuantityThatComesMoreRarelyThanTheOthersIsCarriedForItsOwnIntervals() throws IOException {
+    void rarelyReportedQuantityStaysVisibleBetweenItsReadings() throws IOException {
         record.commit(IntStream.range(0, 60).mapToObj(i -> payload("s", now - (60 - i) * 5 * SECOND,
                 i % 20 == 0 ? "|||energy_kwh=" + i : "|||power_w=" + i)).toList());
         assertEquals(",,,40,59", values(running));
     }
 
     @Test
-    void sensorsThatReportOnTimeAreNeverQuietHoweverOftenOneAsks() throws IOException {
+    void sensorsThatReportOnTimeAreNeverShownAsSilent() throws IOException {
         for (int round = 0; round < 6; round++) {
             now += 10 * SECOND;
             record.commit(IntStream.range(0, 300).mapToObj(i -> payload("s" + i, now, "1||")).toList());
@@ -137,7 +137,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void aSensorIsGoneWithItsLastRow() throws IOException {
+    void sensorDisappearsWhenItsLastRowExpires() throws IOException {
         record.commit(payload("old", now - DAY, "1||"), payload("young", now, "2||"));
         running.sensors();
         record.expire(1);

@@ -20,7 +20,7 @@ class ExtentSearchTest {
     private static final int SECOND = 1_000;
 
     @Test
-    void spansAndQuantitiesMayBeginAnywhereInABlock(@TempDir Path dir) throws IOException {
+    void indexFindsTheSameFirstAndLastTimesAsAFullScan(@TempDir Path dir) throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             int rows = 1 + random.nextInt(4_000);

@@ -57,7 +57,7 @@ class TimeOrderedRowsTest {
 
     @Test
     @Tag("long")
-    void everyRowComesOnceAndInOrderWhateverTheFileAndTheMemory() throws IOException {
+    void rowsAreReturnedOnceInTimeOrderForAnyFileOrderAndMemoryLimit() throws IOException {
         Random random = new Random(7);
         List<IntToLongFunction> orders = List.of(i -> i * 1_000L, i -> -i * 1_000L, i -> random.nextInt(3_000_000), i -> 5,
                 i -> random.nextInt(4), i -> i % 700 * 1_000L, i -> i % 50 == 0 ? -START + i : i * 1_000L, i -> i / 400 * 1_000L);
@@ -119,13 +119,13 @@ class TimeOrderedRowsTest {
 
     @Test
     @Tag("long")
-    void aPlanOfFewBlocksIsRenewedUntilTheEnd() throws IOException {
+    void allRowsAreReturnedInOrderWithATinyMemoryLimit() throws IOException {
         write(i -> i * 1_000L, 0, "");
         assertEquals(IntStream.rangeClosed(1, ROWS).boxed().toList(), take(open(0, START, ROWS, 600), ROWS + 1));
     }
 
     @Test
-    void aFileThatIsRewrittenMeanwhileLosesAndRepeatsNothing() throws IOException {
+    void rewritingTheFileDuringAReadLosesAndRepeatsNoRow() throws IOException {
         write(i -> i * 1_000L, 0, "");
         TimeOrderedRows rows = open(0, START, ROWS, 1 << 20);
         List<Integer> values = take(rows, 700);

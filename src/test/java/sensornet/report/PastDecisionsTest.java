@@ -29,7 +29,7 @@ class PastDecisionsTest {
     private static final Set<String> KINDS = Set.of("rule", "name");
 
     @Test
-    void theIndexGivesTheDecisionsOfAFullScan(@TempDir Path dir) throws IOException {
+    void indexGivesTheSameRulesChecksAndCalibrationsAsAFullScan(@TempDir Path dir) throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             MadeUpPast past = new MadeUpPast(dir, new Random(seed));
             for (int round = 0; round < 6; round++) {

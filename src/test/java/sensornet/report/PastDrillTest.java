@@ -33,7 +33,7 @@ class PastDrillTest {
     }
 
     @Test
-    void itSaysWhoAnsweredThatVeryDrillAndHowSoon() {
+    void drillOutcomeShowsWhetherAndHowSoonEachPersonAnswered() {
         append(new Drill(KEY, 100, "", PHONES).edit(), new Drill(KEY, 101, "", PHONES).edit()); // both sides of a cut
         Stream.of("a", "b", "c").forEach(target -> append(new DrillSent(target, KEY, 100, MINUTE, 100).edit()));
         append(new DrillSent("b", KEY, 101, 5 * MINUTE, 100).edit());
@@ -47,7 +47,7 @@ class PastDrillTest {
     }
 
     @Test
-    void itListsOnlyThoseThatWereHeldInThePeriod() {
+    void onlyDrillsHeldWithinThePeriodAreListed() {
         append(new Drill("1".repeat(16), 99, "", Map.of("a", "before")).edit(),
                 new Drill("2".repeat(16), 100, "", Map.of("a", "in")).edit(),
                 new Drill("3".repeat(16), 150, "an alarm", Map.of("a", "put-off")).edit(),

@@ -20,14 +20,14 @@ class RequestParsingTest {
     private static final String LETTERS = "09-+:.,TZd \n\u0000٣";
 
     @Test
-    void lastMonthIsThatOfTheZone() throws RequestRefused {
+    void defaultPeriodIsThePreviousMonthInTheRequestedTimeZone() throws RequestRefused {
         ReportRequest request = ReportRequest.of(new RequestOptions(Map.of("time-zone", List.of("Europe/Berlin"))), NOW);
         assertEquals("2026-10-31T23:00:00Z 2026-11-30T23:00:00Z",
                 Instant.ofEpochMilli(request.from()) + " " + Instant.ofEpochMilli(request.to()));
     }
 
     @Test
-    void damagedOptionsAreTakenOrRefusedInOneLine() {
+    void mutatedOptionsAreAcceptedOrRefusedWithAOneLineMessage() {
         Random random = new Random(11);
         List<String> names = GOOD.keySet().stream().sorted().toList();
         int taken = 0;

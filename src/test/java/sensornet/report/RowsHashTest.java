@@ -40,7 +40,7 @@ class RowsHashTest {
 
     @Test
     @Tag("long")
-    void itIsThatOfTheLinesWhateverTheirOrderAndHoweverFarTheReaderCame() throws IOException {
+    void hashMatchesTheCsvLinesForAnyRowOrderAndReaderPosition() throws IOException {
         Random random = new Random(3);
         List<IntToLongFunction> orders = List.of(i -> i * 7_000L, i -> i / 400 * MINUTE * 40, i -> (ROWS - i) * 7_000L,
                 i -> (i == 700 ? 600 : i) * 7_000L, i -> random.nextInt(ROWS) * 7_000L);
@@ -58,7 +58,7 @@ class RowsHashTest {
     }
 
     @Test
-    void aFileInTheOrderOfTimeIsNotReadAgain() throws IOException {
+    void fileIsRereadForHashingOnlyIfItsRowsAreOutOfTimeOrder() throws IOException {
         write("live", i -> i * 7_000L, new Random(1));
         write("late", i -> (i == 700 ? 600 : i) * 7_000L, new Random(1));
         hash(new SensorHistory(dir), List.of(sensor("live")), START, START + ROWS * 7_000L + 1, ROWS, Long.MAX_VALUE);
@@ -69,7 +69,7 @@ class RowsHashTest {
 
     /** As that of an id that has its name for only a part of the period. */
     @Test
-    void aReaderThatLacksSomeOfTheRowsIsNotListenedTo() throws IOException {
+    void hashCoversTheWholePeriodEvenIfTheReaderCoversOnlyAPart() throws IOException {
         write("s", i -> i * 7_000L, new Random(1));
         long end = START + 90 * MINUTE;
         RecordView record = new RecordView(new SensorHistory(dir), ROWS, Catalog.EMPTY, () -> { });

@@ -20,7 +20,7 @@ class FirstSensorIdTest {
     Path sysfs;
 
     @Test
-    void itContinuesItsOldFileUnlessItHasANewOne() {
+    void firstUnnamedSensorKeepsItsLegacyIdUnlessTheNewIdHasAFile() {
         assertEquals("p-1", first("mock", Set.of("p-1")).get(1));
         assertEquals("p", first("mock", Set.of("p-1", "p")).get(1));
         assertEquals("p", first("mock", Set.of()).get(1));
@@ -28,14 +28,14 @@ class FirstSensorIdTest {
     }
 
     @Test
-    void aProgramKeepsItsOptionsAndTheIdsThatItsLinesName() {
+    void programSourceKeepsItsLegacyIdAndOptions() {
         Needs.unix("sh");
         assertEquals(List.of("p-1", "2"), idAndTemperature(first("exec:echo ,,1,,", Set.of("p-1"), "p-1:temperature-offset=1")));
         assertEquals("p-1", first("follow:echo '{\"id\":1,\"temp\":1}'", Set.of("p-1")).get(1));
     }
 
     @Test
-    void devicesKeepTheirIdsAndOptions() {
+    void iioDevicesKeepTheirLegacyIdsAndOptions() {
         new FakeSysfs(sysfs).iio(0, "1-0076", "bme280", "in_temp_input", "1000");
         assertEquals(List.of("p-1", "2.000"), idAndTemperature(first("iio:bme280", Set.of("p-1"), "p-1:temperature-offset=1")));
         new FakeSysfs(sysfs).iio(2, "1-0077", "bme280", "in_temp_input", "1000");

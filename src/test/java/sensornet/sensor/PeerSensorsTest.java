@@ -54,7 +54,7 @@ class PeerSensorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hwmon", "hwmon:w1_slave_temp", "hwmon:" + SERIAL, "hwmon:" + SERIAL + "/temp1", "hwmon:PATH"})
-    void probeThatAnOptionSelectsIsReadOnceAndItsEntryLapses(String option) {
+    void addedProbeThatAnOptionAlsoSelectsHasOneReaderAndLosesItsAddedState(String option) {
         Path chip = plug();
         write(SERIAL, ProbeState.ADDED, "a");
         start(option.replace("PATH", chip.toString()));
@@ -84,7 +84,7 @@ class PeerSensorsTest {
     }
 
     @Test
-    void idThatAnUndoHasHiddenIsShownOnceAnOptionReadsItsProbe() {
+    void hiddenIdIsShownAgainOnceASensorOptionReadsItsProbe() {
         plug();
         write(SERIAL, ProbeState.NEW, "a");
         new CatalogDesk(Catalog.EMPTY, Set.of("added")).hide("added", false).edits().forEach(edit -> logbook.append("owner", edit));
@@ -95,7 +95,7 @@ class PeerSensorsTest {
     }
 
     @Test
-    void addedProbeDoesNotTakeAnIdBackFromAnOption() {
+    void addedProbeGetsASerialBasedIdIfAnotherProbeHasClaimedItsId() {
         plug();
         logbook.append("", Edit.put(ProbeClaim.KIND, "added 28-00000000000f", Map.of("id", "added", "serial", "28-00000000000f")));
         write(SERIAL, ProbeState.ADDED, "a");
@@ -106,7 +106,7 @@ class PeerSensorsTest {
 
     @ParameterizedTest
     @CsvSource({"REPLACED,a,0", "ADDED,b,0", "ADDED,a,1", "IGNORED,b,1", "REMOVED,b,1"})
-    void optionWithoutValuesIsExcusedOnlyIfItsProbeWasReplacedOrMoved(ProbeState state, String host, int reported) {
+    void configuredProbeWithoutValuesIsReportedUnlessReplacedOrMoved(ProbeState state, String host, int reported) {
         FakeSysfs.eio(plug(), "temp1_input");
         start("hwmon:" + SERIAL);
         Await.until("the read fails", () -> !sensors.silent().isEmpty());

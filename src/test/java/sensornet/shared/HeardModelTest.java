@@ -68,23 +68,23 @@ class HeardModelTest {
     }
 
     @Test
-    void aCalmGroupLosesNothingAndDoublesNothing() {
-        assertEquals(0, doubledAtMost(group -> { }));
+    void groupWithoutFaultsRecordsEachReceivedMessageExactlyOnce() {
+        assertEquals(0, assertNoLossAndCountMaxDuplicates(group -> { }));
     }
 
     @Test
-    void aKillLosesNothingThatALivingHostHeard() {
-        assertTrue(doubledAtMost(group -> group.kill(ModelGroup.HOSTS.get(group.random.nextInt(3)))) <= 10);
+    void hostFailureLosesNoMessageThatARunningHostReceived() {
+        assertTrue(assertNoLossAndCountMaxDuplicates(group -> group.kill(ModelGroup.HOSTS.get(group.random.nextInt(3)))) <= 10);
     }
 
     @Test
-    void rowsThatAStallHasDelayedCancelNoLaterMessage() {
-        assertTrue(doubledAtMost(group -> group.stall(300 + group.random.nextInt(5_000))) <= 16);
+    void stalledCommitsLoseNoMessageAndCauseFewDuplicates() {
+        assertTrue(assertNoLossAndCountMaxDuplicates(group -> group.stall(300 + group.random.nextInt(5_000))) <= 16);
     }
 
     @Test
-    void bothSidesOfACutKeepTheirCopyAndTheMergeCancelsNothing() {
-        int doubled = doubledAtMost(group -> {
+    void partitionAndMergeCauseDuplicatesButLoseNoMessage() {
+        int doubled = assertNoLossAndCountMaxDuplicates(group -> {
             group.cut(ModelGroup.HOSTS.get(group.random.nextInt(3)));
             group.at(group.now() + 60_000 + group.random.nextInt(15_000), group::heal);
         });
@@ -92,7 +92,7 @@ class HeardModelTest {
     }
 
     @Test
-    void aDoorThatOpensTwiceGivesTwoRowsIfOneHostHeardBoth() {
+    void twoDoorOpeningsAreBothRecordedIfOneHostReceivedBoth() {
         for (int seed = 0; seed < 500; seed++) {
             ModelGroup group = new ModelGroup(seed);
             List<Receiver> receivers = receivers(group);
@@ -116,7 +116,7 @@ class HeardModelTest {
     }
 
     /** Checks that nothing is lost, and returns the most surplus rows of any run. */
-    private static int doubledAtMost(Consumer<ModelGroup> fault) {
+    private static int assertNoLossAndCountMaxDuplicates(Consumer<ModelGroup> fault) {
         int most = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             for (long interval : INTERVALS) {

@@ -25,7 +25,7 @@ class HungAdapterTest {
     }
 
     @Test
-    void tenMinutesWithoutAnyThermometerAreToldUntilOneIsHeard() {
+    void adapterIsReportedAfterTenSilentMinutesUntilAnyThermometerIsReceived() {
         hear(3, FREEZER, HALL);
         assertEquals(List.of(), hear(9));
         assertEquals(List.of(FREEZER), hear(1));
@@ -33,7 +33,7 @@ class HungAdapterTest {
     }
 
     @Test
-    void aSecondHangIsToldToo() {
+    void adapterThatHangsAgainAfterRecoveringIsReportedAgain() {
         hear(60, FREEZER);
         hear(24 * 60);
         hear(20, FREEZER);
@@ -41,13 +41,13 @@ class HungAdapterTest {
     }
 
     @Test
-    void aHostThatHearsAnotherThermometerIsWell() {
+    void adapterThatStillReceivesAnotherThermometerIsNotReported() {
         hear(60, FREEZER, HALL);
         assertEquals(List.of(), hear(60, HALL));
     }
 
     @Test
-    void theEdgeOfTheRangeIsNoHang() {
+    void losingAThermometerWithIntermittentReceptionIsNotReportedAsAHang() {
         for (int round = 0; round < 50; round++) {
             hear(2, FREEZER);
             hear(2);
@@ -56,7 +56,7 @@ class HungAdapterTest {
     }
 
     @Test
-    void aThermometerThatNoHostHearsSaysNothingOfTheAdapter() {
+    void thermometerThatNoHostReceivesIsNotReportedAsAHungAdapter() {
         hear(60, FREEZER);
         hear(13);
         assertEquals(List.of(), claims.unheardThermometers(now + 10 * MINUTE));

@@ -120,25 +120,25 @@ class PolledModelTest {
     }
 
     @Test
-    void oneHostPollsInACalmGroup() {
-        for (Site site : run(site -> { })) {
+    void onlyOneHostKeepsPollingInAGroupWithoutFaults() {
+        for (Site site : assertPollingContinuesAfter(site -> { })) {
             assertEquals(END, site.group.record.size(), 3);
         }
     }
 
     @Test
-    void anotherTakesOverAfterAKill() {
-        run(site -> site.group.kill(site.owner()));
+    void anotherHostTakesOverWhenThePollingHostIsKilled() {
+        assertPollingContinuesAfter(site -> site.group.kill(site.owner()));
     }
 
     @Test
     void anotherTakesOverFromAHostThatCannotReachTheDevice() {
-        run(site -> site.unplugged.add(site.owner()));
+        assertPollingContinuesAfter(site -> site.unplugged.add(site.owner()));
     }
 
     @Test
     void theLastHostTakesOverWhenTwoCannotReachTheDevice() {
-        run(site -> {
+        assertPollingContinuesAfter(site -> {
             List<String> able = new ArrayList<>(ModelGroup.HOSTS);
             able.remove(site.owner());
             site.unplugged.addAll(List.of(site.owner(), able.get(site.group.random.nextInt(2))));
@@ -146,22 +146,22 @@ class PolledModelTest {
     }
 
     @Test
-    void bothSidesOfACutPollAndOneStopsAfterTheMerge() {
-        run(site -> {
+    void pollingContinuesThroughAPartitionAndOneHostPollsAfterTheMerge() {
+        assertPollingContinuesAfter(site -> {
             site.group.cut(site.owner());
             site.group.at(site.group.now() + 50 * site.interval, site.group::heal);
         });
     }
 
     @Test
-    void aHostKnowsItsOwnRowsInAFlood() {
-        for (Site site : run(site -> site.hidesOrigin = true)) {
+    void pollingKeepsItsRateWhenCommittedRowsDoNotNameTheirHost() {
+        for (Site site : assertPollingContinuesAfter(site -> site.hidesOrigin = true)) {
             assertEquals(END, site.group.record.size(), 3);
         }
     }
 
     /** Checks the gap, and that one host is left polling. */
-    private static List<Site> run(Consumer<Site> fault) {
+    private static List<Site> assertPollingContinuesAfter(Consumer<Site> fault) {
         List<Site> sites = new ArrayList<>();
         for (int seed = 0; seed < 40; seed++) {
             for (long interval : List.of(1_000L, 15_000L)) {

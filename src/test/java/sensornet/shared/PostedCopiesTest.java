@@ -31,7 +31,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void theFirstHostWaitsForNobodyAndTheLastNotTooLong() {
+    void holdTimeIsZeroForTheFirstReceiverAndCappedForTheLast() {
         assertEquals(600, posted.holdMs());
         posted.receivers(List.of("b", "a"));
         assertEquals(0, posted.holdMs());
@@ -40,7 +40,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void oneRowOfAnotherHostCancelsOneEqualCopy() {
+    void rowFromAnotherHostSuppressesExactlyOneIdenticalReading() {
         List.of("", "b", "a").forEach(host -> posted.committed(row(host, 0), OPEN, 0));
         assertFalse(tryToCancel(SHUT, 100, 0));
         assertTrue(tryToCancel(OPEN, 100, 0));
@@ -48,7 +48,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void anEqualMeasurementOfAnotherMomentIsKept() {
+    void identicalReadingMoreThanTwoSecondsApartIsKept() {
         posted.committed(row("a", 10_000), OPEN, 10_000);
         assertFalse(tryToCancel(OPEN, 12_001, 0));
         assertFalse(tryToCancel(OPEN, 7_000, 0), "it has waited through a stall");
@@ -56,7 +56,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void dedupWidensThatButHidesNoChange() {
+    void longerDedupWindowSuppressesRepeatsButNotAChangedValue() {
         posted.committed(row("a", 0), OPEN, 0);
         posted.committed(row("a", 100), SHUT, 100);
         assertFalse(tryToCancel(OPEN, 30_000, 60_000));
@@ -64,7 +64,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void aWrongClockOrASlowCommitDoesNoHarmButABacklogCancelsNothing() {
+    void duplicatesAreSuppressedDespiteClockSkewOrSlowCommitsButNotByABacklog() {
         posted.committed(row("a", HOUR), OPEN, 0);
         posted.committed(row("a", HOUR + 10_000), OPEN, 10_000);
         assertTrue(tryToCancel(OPEN, 10_100, 0));

@@ -31,7 +31,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void aRowThatMayBeOwnCancelsNothing() {
+    void rowFromThisOrAnUnknownHostDoesNotSuppressAHeldReading() {
         HeldCopies<String> held = second();
         held.heard(OPEN, "t", "copy", 0);
         held.committed(row("", "door"), OPEN, 10);
@@ -41,7 +41,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void aStopReleasesWhatIsHeld() {
+    void stoppingReleasesAllHeldReadingsImmediately() {
         HeldCopies<String> held = second();
         held.heard(OPEN, "t", "before", 0);
         held.stop();
@@ -50,7 +50,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void tooManyCopiesGoEarlyAndInOrder() {
+    void heldReadingsBeyondTheCapacityAreReleasedEarlyAndInOrder() {
         HeldCopies<String> held = second();
         List<String> all = IntStream.range(0, 20_000).mapToObj(Integer::toString).toList();
         all.forEach(n -> held.heard(new MessageKey(n), "t", n, 0));
@@ -61,7 +61,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void theSpellingOfANumberDoesNotCount() {
+    void messageKeysCompareNumbersByValueAndNotByNotation() {
         assertEquals(key("21.5"), key("21.500"));
         assertEquals(key("0"), key("-0.0"));
         assertFalse(key("9007199254740993").equals(key("9007199254740992")));
@@ -73,14 +73,14 @@ class SharedRulesTest {
     }
 
     @Test
-    void aJoinerLeavesTheTurnWhereItIs() {
+    void joiningHostDiscardsItsFirstPollIfTheSensorIsAlreadyPolled() {
         PollTurn turn = new PollTurn("b", "tank", 1_000, 0);
         assertFalse(turn.polled(TANK, sensor -> true, 0, 10));
         assertTrue(turn.polled(TANK, sensor -> true, turn.due(), turn.due() + 10));
     }
 
     @Test
-    void aPollThatTakesLongerThanTheIntervalIsNotTakenForAFailure() {
+    void pollSlowerThanTheIntervalExtendsTheTakeoverDeadline() {
         PollTurn turn = new PollTurn("b", "tank", 1_000, 0);
         turn.polled(TANK, sensor -> false, 0, 2_500);
         turn.committed(row("a", "tank"), 3_000);
@@ -88,7 +88,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void oneSensorWithoutRowsIsEnoughToTakeOver() {
+    void standbyTakesOverPollingIfOneOfTheSensorsGetsNoRows() {
         PollTurn turn = new PollTurn("b", "bus", 1_000, 0);
         List<PollTurn.Polled> both = List.of(TANK.get(0), new PollTurn.Polled("well", "t"));
         turn.polled(both, sensor -> true, 0, 0);
@@ -98,7 +98,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void theRowsOfABurstThatThisHostHeardTooAreNoMisses() {
+    void burstThatThisHostAlsoReceivedDoesNotMarkItsReceiverAsDown() {
         for (int sensors : List.of(1, 20)) {
             OwnClaims claims = new OwnClaims();
             List<String> burst = IntStream.range(0, 20).mapToObj(i -> "s" + i % sensors).toList();
@@ -129,7 +129,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void aHostThatHearsNoBluetoothThermometerAnyMoreIsNotDown() {
+    void receiverThatLosesItsOnlyBluetoothThermometerIsFaintAndNotDown() {
         OwnClaims claims = new OwnClaims();
         claims.heard("lab1", "ble-a4c13800ab01", "0", -60_000);
         IntStream.range(0, 2 * OwnClaims.MISSES).forEach(i -> claims.heardElsewhere("ble-a4c13800ab01", 3, 0));
@@ -137,7 +137,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void onlyAFailureDeservesAWarning() {
+    void reportWarnsOfMissingDownOrMismatchedReceiversButNotFaintOnes() {
         assertEquals(List.of(), report(claim("s", State.FAINT), "a", "b").warnings());
         assertEquals(List.of(), report(claim("s", State.FAINT), "a").warnings());
         assertEquals(List.of(), report(claim("other", State.OK), "a").warnings());
@@ -159,7 +159,7 @@ class SharedRulesTest {
 
     @Test
     @Tag("long")
-    void theLargestDeclarationFitsIntoTheLogbookAndDamagedOnesAreRead() {
+    void largestSensorDeclarationRoundTripsAndDamageLosesAtMostTwoClaims() {
         Random random = new Random(1);
         for (int run = 0; run < 50; run++) {
             Declaration declaration = new Declaration(true, true, IntStream.range(100, 300).mapToObj(n -> new Claim("s".repeat(61) + n,
@@ -174,7 +174,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void aHostThatChangesAllDayWritesEveryTenMinutes() {
+    void continuousChangesAreThrottledToAboutOneWriteInTenMinutes() {
         WritePace pace = new WritePace();
         int writes = 0;
         for (long now = 0; now < 86_400_000; now += pace.remaining(now)) {

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("long")
 class AlarmPromisesTest {
     @Test
-    void alarmsKeepTheirPromisesThroughKillsCutsAndOutages() {
-        runSeeds(6, List.of("raised", "reminder", "cleared", "acknowledged", "copy", "outage", "sender killed", "restart of all", "cut",
+    void alarmGuaranteesHoldThroughHostFailuresPartitionsAndOutages() {
+        assertSeedsPass(6,
+                List.of("raised", "reminder", "cleared", "acknowledged", "copy", "outage", "sender killed", "restart of all", "cut",
                 "whole"), seed -> {
                     AlarmRun run = new AlarmRun(seed);
                     run.run();
@@ -30,7 +31,7 @@ class AlarmPromisesTest {
         List<String> cases = new ArrayList<>(List.of("THAW raised", "SILENCE raised", "MISSING_HOST raised", "GROUP raised"));
         cases.add("stopped clock");
         List.of(HostFaultRun.HostFault.values()).forEach(fault -> cases.add(fault.name()));
-        runSeeds(10, cases, seed -> {
+        assertSeedsPass(10, cases, seed -> {
             HostFaultRun run = new HostFaultRun(seed);
             run.run();
             return run.lab.seen;
@@ -38,7 +39,7 @@ class AlarmPromisesTest {
     }
 
     /** Reports every seed that fails. The default seeds must also reach all those cases. */
-    private static void runSeeds(int defaultSeeds, List<String> cases, LongFunction<Map<String, Integer>> run) {
+    private static void assertSeedsPass(int defaultSeeds, List<String> cases, LongFunction<Map<String, Integer>> run) {
         Map<String, Integer> seen = new TreeMap<>();
         List<Executable> seeds = new ArrayList<>();
         long first = Long.getLong("alarm.first", 1);

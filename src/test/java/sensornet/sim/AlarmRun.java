@@ -94,7 +94,7 @@ final class AlarmRun {
         List<Promise> rule = new ArrayList<>();
         ask(hosts.of("C"), (desk, now) -> desk.add(RULE, now), keepers -> rule.add(new Promise(keepers, 0)));
         pass(1_000);
-        check("the rule is confirmed", !rule.isEmpty());
+        assertHolds("the rule is confirmed", !rule.isEmpty());
         begin = g.nowMs();
         while (g.nowMs() < begin + FAULTS_MS) {
             act();
@@ -105,7 +105,7 @@ final class AlarmRun {
         disturbed = g.nowMs();
         NAMES.stream().filter(name -> hosts.of(name) == null).forEach(g::start);
         pass(begin + THAWED_UNTIL_MS + FOR_MS + 30_000 - g.nowMs());
-        finish();
+        assertAllAlarmsSentAndCleared();
     }
 
     private void act() {
@@ -169,7 +169,7 @@ final class AlarmRun {
                 }
             }));
         } catch (RuleException e) {
-            check(e.getMessage(), false);
+            assertHolds(e.getMessage(), false);
         }
     }
 
@@ -202,7 +202,7 @@ final class AlarmRun {
                 hosts.run(host, this::send);
                 if (g.nowMs() % 1_000 == 0) {
                     g.feed(host.name, 1);
-                    checkState(host);
+                    assertAlarmStateKept(host);
                 }
                 if (requests.size() > before && g.nowMs() < begin + FAULTS_MS && random.nextInt(6) == 0) {
                     kill(host);
@@ -219,7 +219,7 @@ final class AlarmRun {
                 isAnswered ? SendResult.SENT : SendResult.failed("no answer")));
         for (Notice notice : send.notices()) {
             if (notice.state() == Notice.State.REMINDER) {
-                check("A4: " + host.name + " begins no reminder after the acknowledgement", !binds(acks.get(notice.alarm()), host));
+                assertHolds("A4: " + host.name + " begins no reminder after the acknowledgement", !binds(acks.get(notice.alarm()), host));
             }
             note(host.name + " sends " + notice.key() + (isDown ? " in vain" : isAnswered ? "" : " and times out"));
             count(isDown ? "outage" : notice.state().word());
@@ -235,7 +235,7 @@ final class AlarmRun {
 
     private void arrives(Notice notice, Host sender, boolean isAnswered) {
         for (DuplicateJudge.Cause cause : duplicates.arrives("ops", notice, sender, isAnswered, g.nowMs())) {
-            check("A3: " + notice + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
+            assertHolds("A3: " + notice + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
             count("copy");
         }
         received.add(notice);
@@ -250,51 +250,51 @@ final class AlarmRun {
         due.put(notice.key(), notice);
         duplicates.fellDue(notice, g.nowMs());
         if (notice.rule().equals(RULE) && notice.state() != Notice.State.CLEARED) {
-            check("A1: " + notice + " waits for its timer", g.nowMs() >= firstBad.get(notice.sensor()) + FOR_MS - TICK_MS);
+            assertHolds("A1: " + notice + " waits for its timer", g.nowMs() >= firstBad.get(notice.sensor()) + FOR_MS - TICK_MS);
             Promise snooze = snoozes.get(notice.sensor());
-            check("A1: " + notice + " waits for the snooze",
+            assertHolds("A1: " + notice + " waits for the snooze",
                     snooze == null || !snooze.keepers().contains(event.host()) || g.nowMs() >= snooze.until() - TICK_MS);
         }
     }
 
-    private void checkState(Host host) {
+    private void assertAlarmStateKept(Host host) {
         if (g.nowMs() < begin) {
             return;
         }
         AlarmBoard board = host.member.watcher.board(host.member.now());
-        check("A1: " + host.name + " has the rule", board.rules().size() == 1);
+        assertHolds("A1: " + host.name + " has the rule", board.rules().size() == 1);
         for (AlarmBoard.Open open : board.alarms()) {
             if (binds(acks.get(open.alarm().id()), host)) {
-                check("A1: " + host.name + " has the acknowledgement", open.acknowledgement() != null);
+                assertHolds("A1: " + host.name + " has the acknowledgement", open.acknowledgement() != null);
                 count("acknowledged");
             }
         }
         Roster roster = host.member.logbook.roster();
         disturbed = host.member.watcher.isInformed() ? disturbed : g.nowMs();
         if (roster.isWatcher() && roster.recording() && !isCut && g.nowMs() > disturbed + SLACK_MS && g.nowMs() < begin + THAWED_UNTIL_MS) {
-            host.firstAbove(-15).forEach((sensor, wall) -> check("A1: the timer of " + sensor + " has run on at " + host.name,
+            host.firstAbove(-15).forEach((sensor, wall) -> assertHolds("A1: the timer of " + sensor + " has run on at " + host.name,
                     g.nowMs() < wall - wallAtZero + FOR_MS + SLACK_MS
                             || board.alarms().stream().anyMatch(open -> open.alarm().source().sensor().equals(sensor))));
         }
     }
 
-    private void finish() {
+    private void assertAllAlarmsSentAndCleared() {
         for (Host host : running()) {
-            check(host.name + " has no alarm at the end", host.member.watcher.board(host.member.now()).alarms().isEmpty());
+            assertHolds(host.name + " has no alarm at the end", host.member.watcher.board(host.member.now()).alarms().isEmpty());
         }
         for (String sensor : firstBad.keySet()) {
             List<Notice> told = received.stream().filter(notice -> notice.sensor().equals(sensor) && notice.rule().equals(RULE)).toList();
             Set<String> alarms = new TreeSet<>(told.stream().filter(notice -> notice.state() == Notice.State.RAISED)
                     .filter(duplicates::fellDueAfterLastMerge).map(Notice::alarm).toList());
-            check("A2: " + sensor + " rang", told.stream().anyMatch(notice -> notice.state() == Notice.State.RAISED));
-            check("A3: one alarm for " + sensor + ", not " + alarms, alarms.size() <= 1 + alarms.stream()
+            assertHolds("A2: " + sensor + " rang", told.stream().anyMatch(notice -> notice.state() == Notice.State.RAISED));
+            assertHolds("A3: one alarm for " + sensor + ", not " + alarms, alarms.size() <= 1 + alarms.stream()
                     .filter(acknowledged::contains).count()); // a snooze after an acknowledgement ends with a new alarm
-            check("the last message of " + sensor + " is the all-clear", told.get(told.size() - 1).state() == Notice.State.CLEARED);
+            assertHolds("the last message of " + sensor + " is the all-clear", told.get(told.size() - 1).state() == Notice.State.CLEARED);
         }
         for (LogbookEvent event : hosts.of("A").member.logbook.all(Notice.KIND)) {
             Notice notice = due.get(event.key());
             boolean wasSent = received.stream().anyMatch(one -> one.key().equals(notice.key()));
-            check("A2: " + notice + " was sent", notice.state() == Notice.State.REMINDER || wasSent);
+            assertHolds("A2: " + notice + " was sent", notice.state() == Notice.State.REMINDER || wasSent);
         }
         count(wasCut ? "cut" : "whole");
     }
@@ -303,7 +303,7 @@ final class AlarmRun {
         story.add(g.nowMs() + " " + what);
     }
 
-    private void check(String what, boolean holds) {
+    private void assertHolds(String what, boolean holds) {
         if (!holds) {
             throw new AssertionError(g.named("not so at " + g.nowMs() + " ms: " + what + "\n"
                     + String.join("\n", story.subList(Math.max(0, story.size() - STORY), story.size()))));

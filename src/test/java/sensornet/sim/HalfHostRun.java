@@ -88,7 +88,7 @@ final class HalfHostRun {
         }
         begin = g.nowMs() + random.nextInt(20_000);
         pass(begin - g.nowMs() + LONG_MS + 20_000 + TOLD_WITHIN_MS);
-        judge();
+        assertMessagesAndFindings();
     }
 
     private void breakPart() {
@@ -151,26 +151,26 @@ final class HalfHostRun {
         }
     }
 
-    private void judge() {
-        told("A5: the long thaw", 0, Notice.State.RAISED, 20_000);
-        told("A2: its end", 0, Notice.State.CLEARED, LONG_MS + 20_000);
-        told("A5: the brief thaw", 1, Notice.State.RAISED, BRIEF_MS + 20_000);
-        told("A6: the silence", 2, Notice.State.RAISED, 60_000);
-        check("nothing else is told", heard.stream().allMatch(one -> one.notice().rule().equals(RULE) || isOf(one, 2)));
-        check("the ping goes on", g.nowMs() - lastPing <= 11_000);
-        check("copies have the same key",
+    private void assertMessagesAndFindings() {
+        assertNotifiedInTime("A5: the long thaw", 0, Notice.State.RAISED, 20_000);
+        assertNotifiedInTime("A2: its end", 0, Notice.State.CLEARED, LONG_MS + 20_000);
+        assertNotifiedInTime("A5: the brief thaw", 1, Notice.State.RAISED, BRIEF_MS + 20_000);
+        assertNotifiedInTime("A6: the silence", 2, Notice.State.RAISED, 60_000);
+        assertHolds("nothing else is told", heard.stream().allMatch(one -> one.notice().rule().equals(RULE) || isOf(one, 2)));
+        assertHolds("the ping goes on", g.nowMs() - lastPing <= 11_000);
+        assertHolds("copies have the same key",
                 heard.stream().filter(one -> !isOf(one, 1)).map(one -> one.notice().key()).distinct().count() == 3);
         boolean isCutOff = List.of(Defect.LOGBOOK_THREAD, Defect.LOGBOOK_READS, Defect.FETCHES_NOTHING, Defect.SERVES_NOTHING)
                 .contains(defect);
         List<String> keys = heard.stream().map(one -> one.notice().key()).toList();
-        check("each message comes once, or twice beside a logbook that is cut off",
+        assertHolds("each message comes once, or twice beside a logbook that is cut off",
                 isCutOff ? keys.stream().allMatch(key -> Collections.frequency(keys, key) <= 2) : keys.size() == 5);
         List<Finding> findings = new DegradedHosts(hosts.of(victim.equals("B") ? "C" : "B").member.logbook).findings();
         if (defect == Defect.NONE) {
-            check("nobody is blamed: " + findings, findings.isEmpty());
+            assertHolds("nobody is blamed: " + findings, findings.isEmpty());
         } else if (!List.of(Defect.REQUESTS_HANG, Defect.REQUESTS_FAIL, Defect.ALL_THREADS, Defect.LOGBOOK_READS, Defect.SERVES_NOTHING)
                 .contains(defect)) { // these show only when the host has a duty
-            check("another host has a finding", !findings.isEmpty());
+            assertHolds("another host has a finding", !findings.isEmpty());
         }
     }
 
@@ -178,12 +178,12 @@ final class HalfHostRun {
         return one.notice().sensor().equals(AlarmHosts.sensorOf(roles.get(role)));
     }
 
-    private void told(String what, int role, Notice.State state, long due) {
-        check(what + " is told in time", heard.stream().anyMatch(one -> isOf(one, role) && one.notice().state() == state
+    private void assertNotifiedInTime(String what, int role, Notice.State state, long due) {
+        assertHolds(what + " is told in time", heard.stream().anyMatch(one -> isOf(one, role) && one.notice().state() == state
                 && one.at() <= due + (defect == Defect.NONE ? 5_000 : TOLD_WITHIN_MS)));
     }
 
-    private void check(String what, boolean holds) {
+    private void assertHolds(String what, boolean holds) {
         if (!holds) {
             throw new AssertionError("not so: " + what + heard.stream().map(one -> "\n" + one.at() + " " + one.sender() + " "
                     + one.notice().key() + " " + one.notice().text()).collect(Collectors.joining()));

@@ -19,7 +19,7 @@ class HalfHostTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void noDutyStaysWithAHostThatDoesNotDoIt(long seed, HalfHostRun.Defect defect, String victim) throws RuleException {
+    void alarmsAreDeliveredInTimeWhenPartOfOneHostStalls(long seed, HalfHostRun.Defect defect, String victim) throws RuleException {
         new HalfHostRun(seed, defect, victim).run();
     }
 }

@@ -53,7 +53,7 @@ final class Lab {
     /** Starts the hosts, and adds the rules once their group has formed. */
     Lab(List<String> names, boolean hasSilentRule) {
         hosts.channels.add(ChannelSpec.of(LabJudge.PHONE, ChannelSpec.Kind.NTFY, 0));
-        judge = new LabJudge(world, hosts.channels.stream().map(ChannelSpec::id).toList(), hasSilentRule, wallAtZero, this::check);
+        judge = new LabJudge(world, hosts.channels.stream().map(ChannelSpec::id).toList(), hasSilentRule, wallAtZero, this::assertHolds);
         names.forEach(this::start);
         pass(MINUTE);
         ask((desk, now) -> desk.add("freezer-* above -15 for " + LabJudge.DELAY_MS / MINUTE + "m", now));
@@ -133,7 +133,7 @@ final class Lab {
             List<Edit> edits = request.put(new AlarmDesk(host.member.watcher), host.member.now()).edits();
             host.peer.call(() -> host.member.logbook.append("anna", edits, outcome -> { }));
         } catch (RuleException e) {
-            check(e.getMessage(), false);
+            assertHolds(e.getMessage(), false);
         }
     }
 
@@ -149,7 +149,7 @@ final class Lab {
                 hosts.run(host, this::send);
             }
             if (now() % SECOND == 0) {
-                judge.checkLastMessages(now());
+                judge.assertLastMessagesAreCurrent(now());
             }
         }
     }
@@ -191,7 +191,7 @@ final class Lab {
         note(sender.name + " sends " + notice.key() + " to " + channel + ", " + notice.state().word() + ": " + notice.text());
         count(LabJudge.Topic.of(notice) + " " + notice.state().word());
         for (DuplicateJudge.Cause cause : duplicates.arrives(channel, notice, sender, true, now())) {
-            check("A3: " + notice.key() + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
+            assertHolds("A3: " + notice.key() + " comes again only for a documented reason", cause != DuplicateJudge.Cause.NONE);
             count("duplicate after " + cause);
         }
         judge.arrives(channel, notice, id(sender.name), now());
@@ -202,7 +202,7 @@ final class Lab {
             Notice notice = Notice.of(event).orElseThrow();
             note(event.host() + " writes " + notice.key() + ", " + notice.state().word() + ": " + notice.text());
             duplicates.fellDue(notice, now());
-            judge.checkTruth(event.host(), notice, now());
+            judge.assertMessageIsTrue(event.host(), notice, now());
         }
     }
 
@@ -222,7 +222,7 @@ final class Lab {
         story.add(now() / MINUTE + ":" + now() % MINUTE / 1000.0 + " " + what);
     }
 
-    private void check(String what, boolean holds) {
+    private void assertHolds(String what, boolean holds) {
         if (!holds) {
             note("not so: " + what);
             List<String> last = story.subList(Math.max(0, story.size() - STORY_LINES), story.size());

@@ -115,7 +115,7 @@ final class LabJudge {
     }
 
     /** Checks a message when its author writes it. A queued message may be out of date when it arrives, but must have been true. */
-    void checkTruth(String author, Notice notice, long now) {
+    void assertMessageIsTrue(String author, Notice notice, long now) {
         Problem problem = Problem.of(notice);
         String host = problem.host();
         long since = notice.since() - wallAtZero;
@@ -189,16 +189,16 @@ final class LabJudge {
     }
 
     /** Checks that each lasting problem has been reported, and that the last message about each other one is its all-clear. */
-    void checkLastMessages(long now) {
+    void assertLastMessagesAreCurrent(long now) {
         Moment moment = world.now();
         noteHostChanges(moment, now);
-        outages.checkReported(settledAt, now);
+        outages.assertOutagesReported(settledAt, now);
         for (String host : moment.hostsWith(Fact.INSTALLED)) {
             for (Topic topic : List.of(Topic.THAW, Topic.SILENCE, Topic.MISSING_HOST)) {
                 Problem problem = new Problem(topic, host);
                 State state = stateOf(problem, moment);
                 Phase phase = phases.merge(problem, new Phase(state, now), (old, next) -> old.state() == state ? old : next);
-                channels.forEach(channel -> checkLastMessage(channel, problem, phase, now));
+                channels.forEach(channel -> assertLastMessageIsCurrent(channel, problem, phase, now));
             }
         }
     }
@@ -236,7 +236,7 @@ final class LabJudge {
         return isPresent ? State.PRESENT : State.ABSENT;
     }
 
-    private void checkLastMessage(String channel, Problem problem, Phase phase, long now) {
+    private void assertLastMessageIsCurrent(String channel, Problem problem, Phase phase, long now) {
         Inbox inbox = inbox(channel, problem);
         List<String> connected = world.now().connectedHosts();
         List<String> merged = connected.stream().filter(world.at(now - MERGE_MS)::isConnected).toList();

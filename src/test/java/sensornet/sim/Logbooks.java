@@ -77,7 +77,8 @@ final class Logbooks {
         }
         SimLogbook book = new SimLogbook(sim, this, peer, disk, rng);
         SimLogbook before = latest.put(host, book);
-        check(before == null || contains(book.held, before.forced), "logbook-durable", peer + " starts without events that it had forced");
+        assertInvariant(before == null || contains(book.held, before.forced), "logbook-durable",
+                peer + " starts without events that it had forced");
         byIdentity.put(peer.identity(), book);
         watch(book);
     }
@@ -165,13 +166,13 @@ final class Logbooks {
         List<Logbook.Outcome> outcome = new ArrayList<>();
         int first = events.size();
         book.peer.call(() -> book.logbook.append("anna", List.of(edits), result -> {
-            check(outcome.isEmpty(), "logbook-confirmed", "two outcomes of one append");
+            assertInvariant(outcome.isEmpty(), "logbook-confirmed", "two outcomes of one append");
             outcome.add(result);
             sim.happened("logbook " + result, 1);
             if (result == Logbook.Outcome.CONFIRMED) {
                 for (Member keeper : keepers(book.protocol.group().view())) {
                     SimLogbook other = byIdentity.get(keeper.identity());
-                    check(other.forced.nextClearBit(first) >= first + edits.length, "logbook-confirmed",
+                    assertInvariant(other.forced.nextClearBit(first) >= first + edits.length, "logbook-confirmed",
                             book.peer + " confirms " + events.get(first).id() + ", which " + keeper.id() + " has not forced");
                 }
             }
@@ -183,7 +184,7 @@ final class Logbooks {
 
     int numberOf(LogbookEvent event) {
         Integer number = numbers.get(event.id());
-        check(number != null && events.get(number).equals(event), "logbook-unchanged", "an event that nobody wrote");
+        assertInvariant(number != null && events.get(number).equals(event), "logbook-unchanged", "an event that nobody wrote");
         return number;
     }
 
@@ -198,8 +199,8 @@ final class Logbooks {
             seen.add((BitSet) book.held.clone());
         }
         int number = numberOf(event);
-        check(!book.held.get(number), "logbook-once", book.peer + " writes " + event.id() + " twice");
-        check(isDamaged || contains(book.held, seen.get(number)), "logbook-causal",
+        assertInvariant(!book.held.get(number), "logbook-once", book.peer + " writes " + event.id() + " twice");
+        assertInvariant(isDamaged || contains(book.held, seen.get(number)), "logbook-causal",
                 book.peer + " gets " + event.id() + " before its causes");
         return number;
     }
@@ -207,7 +208,7 @@ final class Logbooks {
     void onSend(Member to, Message message) {
         if (message instanceof Message.OfLogbook) {
             messages++;
-            check(to.identity().reads(WireVersion.LOGBOOK), "logbook-unseen", to + " of an earlier release is sent " + message);
+            assertInvariant(to.identity().reads(WireVersion.LOGBOOK), "logbook-unseen", to + " of an earlier release is sent " + message);
         }
     }
 
@@ -218,13 +219,13 @@ final class Logbooks {
             @Override
             public void onRoster(Roster roster) {
                 if (roster.caughtUp()) {
-                    checkCaughtUp(book);
+                    assertCaughtUp(book);
                 }
             }
         });
     }
 
-    private void checkCaughtUp(SimLogbook book) {
+    private void assertCaughtUp(SimLogbook book) {
         View view = book.protocol.group().view();
         List<Member> keepers = keepers(view);
         if (keepers.stream().anyMatch(m -> byIdentity.get(m.identity()).peer.counters().containsKey("logbook_not_caught_up"))) {
@@ -233,7 +234,8 @@ final class Logbooks {
         for (Member keeper : keepers) {
             BitSet theirs = keeper.identity().equals(book.peer.identity()) ? book.held
                     : heldAtInstall.get(new Install(view.id(), keeper.identity()));
-            check(theirs != null && contains(book.held, theirs), "logbook-caught-up", book.peer + " lacks events of " + keeper.id());
+            assertInvariant(theirs != null && contains(book.held, theirs), "logbook-caught-up",
+                    book.peer + " lacks events of " + keeper.id());
         }
         sim.happened("logbook caught up", 1);
     }
@@ -250,19 +252,19 @@ final class Logbooks {
         books.forEach(book -> union.or(book.held));
         long deadline = sim.clock.now() + CONVERGE_WITHIN;
         while (!books.stream().allMatch(book -> book.forced.equals(union) && book.logbook.roster().caughtUp())) {
-            check(sim.clock.now() < deadline, "logbook-converges", "of " + union.cardinality() + " events they have forced "
+            assertInvariant(sim.clock.now() < deadline, "logbook-converges", "of " + union.cardinality() + " events they have forced "
                     + books.stream().map(book -> book.peer + ": " + book.forced.cardinality()).toList());
             sim.clock.runUntil(sim.clock.now() + 200 * SimClock.MS);
         }
         Map<String, Optional<LogbookEvent>> expected = expectedState(union);
         for (SimLogbook book : books) {
-            expected.forEach((key, value) -> check(book.logbook.get(KIND, key).equals(value), "logbook-state",
+            expected.forEach((key, value) -> assertInvariant(book.logbook.get(KIND, key).equals(value), "logbook-state",
                     book.peer + " has " + book.logbook.get(KIND, key) + " in place of " + value));
         }
         sim.clock.runUntil(sim.clock.now() + 10 * SimClock.SECOND);
         long before = messages;
         sim.clock.runUntil(sim.clock.now() + 10 * SimClock.SECOND);
-        check(messages == before, "logbook-quiet", (messages - before) + " messages between peers that are level");
+        assertInvariant(messages == before, "logbook-quiet", (messages - before) + " messages between peers that are level");
     }
 
     /** From what each host had seen, not from what the events say that they replace. */
@@ -282,7 +284,7 @@ final class Logbooks {
         return missing.isEmpty();
     }
 
-    private static void check(boolean holds, String invariant, String detail) {
+    private static void assertInvariant(boolean holds, String invariant, String detail) {
         if (!holds) {
             throw new Violation(invariant, detail);
         }

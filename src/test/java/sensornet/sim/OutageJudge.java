@@ -97,7 +97,7 @@ final class OutageJudge {
      *
      * @param settledAt the time from which the hosts have been able to react to the last change of their power, network or clock
      */
-    void checkReported(long settledAt, long now) {
+    void assertOutagesReported(long settledAt, long now) {
         Moment moment = world.now();
         if (moment.hostsWith(Fact.RUNNING).isEmpty()) {
             return;

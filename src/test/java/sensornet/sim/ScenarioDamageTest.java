@@ -26,7 +26,7 @@ class ScenarioDamageTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyRowSurvives(int seed) {
+    void everyRowSurvivesJournalDamageOnSeveralHosts(int seed) {
         Random random = new Random(seed);
         ScenarioGroup group = ScenarioGroup.inDefaultMode(ALL).withNineRows(ALL);
         int rows = 9;
@@ -82,7 +82,7 @@ class ScenarioDamageTest {
      */
     @ParameterizedTest
     @MethodSource("seeds")
-    void noRowIsLostOrDoubledWhoeverWins(int seed) {
+    void mergingHostsWithDamagedJournalsLosesAndDuplicatesNoRow(int seed) {
         Random random = new Random(seed);
         boolean expires = seed % 2 == 0;
         ScenarioGroup group = expires ? ScenarioGroup.keepingFor(200_000, ALL) : ScenarioGroup.inDefaultMode(ALL);
@@ -132,7 +132,7 @@ class ScenarioDamageTest {
 
     /** The damaged host has the longer history. */
     @Test
-    void aRowWithoutProofChangesNoSoundHost() {
+    void rowsRebuiltFromCsvDoNotReplaceThoseOfAnUndamagedHost() {
         ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B").withNineRows("A", "B");
         group.run(100);
         List<String> shown = group.rows("B", 1, 9);
@@ -156,7 +156,7 @@ class ScenarioDamageTest {
 
     /** The winner lacks the rows of the holes, so the readings behind each follow a gap. Nobody waits for it. */
     @Test
-    void aRepairedHistoryThatLosesIsPutInAtOnce() {
+    void rowsOfARepairedJournalReachTheOtherHostWithin20Seconds() {
         ScenarioGroup group = ScenarioGroup.withProductTimes(1, "A", "B").withNineRows("A", "B");
         group.run(100);
         group.crash("B");
@@ -178,7 +178,7 @@ class ScenarioDamageTest {
 
     /** Once others have the repaired rows, the longer history wins again. */
     @Test
-    void rowsThatAreSharedCountAgain() {
+    void repairedRowsThatWereReplicatedWinAMergeAgainstAShorterHistory() {
         ScenarioGroup group = ScenarioGroup.inDefaultMode(ALL).withNineRows("A", "B");
         group.run(100);
         group.crashLosingData("B");

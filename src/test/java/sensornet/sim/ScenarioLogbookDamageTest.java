@@ -41,7 +41,7 @@ class ScenarioLogbookDamageTest {
 
     @ParameterizedTest
     @MethodSource("sensornet.sim.ScenarioDamageTest#seeds")
-    void everyEventComesBackAndReachesANewHost(int seed) throws IOException {
+    void damagedEventsAreRestoredAndReachANewHost(int seed) throws IOException {
         Random random = new Random(seed);
         List<String> two = List.of("A", "B");
         group = ScenarioGroup.withLogbook(1, "A", "B", "C").withNineRows("A", "B");
@@ -70,7 +70,7 @@ class ScenarioLogbookDamageTest {
     }
 
     @Test
-    void theOnlyHostHasTheSameValuesAfterARestart() throws IOException {
+    void singleHostKeepsItsCurrentRulesAfterLogbookRepairAndRestart() throws IOException {
         group = ScenarioGroup.withLogbook(1, "A").withNineRows("A");
         edit("A", Edit.put("rule", "removed", Map.of("text", "gone")));
         edit("A", Edit.remove("rule", "removed"));

@@ -35,7 +35,7 @@ class ScenarioLogbookTest {
         return g.sim.logbooks.append(g.host(at), Edit.put("rule", key, Map.of("text", text)));
     }
 
-    private void confirmed(List<Outcome> outcome) {
+    private void assertConfirmed(List<Outcome> outcome) {
         g.await("an outcome", () -> !outcome.isEmpty());
         g.same(List.of(Outcome.CONFIRMED), outcome, "outcome");
     }
@@ -55,9 +55,9 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void aConfirmedRuleSurvivesAPowerCutOfAll() {
+    void confirmedRuleSurvivesAPowerFailureOfAllHosts() {
         g.withNineRows("A", "B", "C");
-        confirmed(put("C", "1", "above -15"));
+        assertConfirmed(put("C", "1", "above -15"));
         List.of("A", "B", "C").forEach(g::powerCut);
         g.start("B");
         g.same(List.of("above -15"), rules("B"), "rules");
@@ -65,7 +65,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void theNextWatcherHasWhatOnlyAnotherMemberHeld() {
+    void newWatcherFetchesAnEventItMissedBeforeTakingOver() {
         g.withNineRows("A", "B", "C");
         g.cutOneWay("A", "B");
         List<Outcome> outcome = put("C", "1", "acknowledged");
@@ -74,28 +74,28 @@ class ScenarioLogbookTest {
         g.heal();
         g.await("B watches", () -> logbook("B").roster().isWatcher());
         g.same(List.of("acknowledged"), rules("B"), "rules");
-        confirmed(outcome);
+        assertConfirmed(outcome);
     }
 
     @Test
-    void bothSidesOfACutGoOnBelowTheQuorumAndAMergeIsTheUnion() {
+    void bothSidesOfAPartitionAcceptEditsAndTheMergeKeepsThemAll() {
         g = ScenarioGroup.withLogbook(2, "A", "B", "C").withNineRows("A", "B", "C");
-        confirmed(put("A", "old", "old"));
+        assertConfirmed(put("A", "old", "old"));
         g.split("A B | C");
         awaitCaughtUp("C");
         g.check("C does not record", !logbook("C").roster().recording());
-        confirmed(put("C", "c", "of C"));
-        confirmed(g.sim.logbooks.append(g.host("C"), Edit.remove("rule", "old")));
-        confirmed(put("B", "b", "of B"));
+        assertConfirmed(put("C", "c", "of C"));
+        assertConfirmed(g.sim.logbooks.append(g.host("C"), Edit.remove("rule", "old")));
+        assertConfirmed(put("B", "b", "of B"));
         converge();
         g.same(List.of("of B", "of C"), rules("A"), "rules");
     }
 
     @Test
-    void aLeaderOfTheReleaseBeforeSeesNothingAndTheNextMemberWatches() {
+    void nextMemberBecomesWatcherIfTheLeadersReleaseHasNoLogbook() {
         g.sim.upgrade.runWithoutLogbook(g.host("A"));
         g.withNineRows("A", "B", "C");
-        confirmed(put("C", "1", "above -15"));
+        assertConfirmed(put("C", "1", "above -15"));
         awaitCaughtUp("A", "B", "C");
         List<String> all = List.of("p3", "p2", "p1"); // no simulated peer announces that it applies calibrations
         g.same(new Roster("p2", List.of("p2", "p1"), all, true, true), logbook("B").roster(), "roster");
@@ -103,7 +103,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void aHigherPeerThatJoinsDoesNotTakeTheWatch() {
+    void joiningPeerWithAHigherIdDoesNotBecomeTheWatcher() {
         g.withNineRows("B", "C");
         g.start("A");
         awaitCaughtUp("B", "A", "C");
@@ -111,7 +111,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void aFullDiskHoldsBackTheConfirmationAndNotTheRule() {
+    void ruleWrittenOnAFullDiskIsReplicatedButNotConfirmed() {
         g.withNineRows("A", "B", "C");
         g.sim.logbooks.disk(g.host("B")).fillUp(5);
         List<Outcome> outcome = put("B", "1", "above -15");
@@ -122,24 +122,24 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void everyLostMessageIsRepaired() {
+    void logbookSyncRecoversFromTheLossOfEachMessageType() {
         for (Class<? extends Message> kind : List.of(Message.LogbookHave.class, Message.LogbookStart.class, Message.LogbookPull.class,
                 Message.LogbookEvents.class, Message.LogbookStored.class)) {
             g = ScenarioGroup.withLogbook(1, "A", "B", "C").withNineRows("A", "B");
-            confirmed(put("B", "1", "before"));
+            assertConfirmed(put("B", "1", "before"));
             g.lose(new Flow(kind, "A", "C"));
             g.lose(new Flow(kind, "C", "A"));
             g.start("C");
             g.awaitView("A", "B", "C");
-            confirmed(put("C", "2", "after"));
+            assertConfirmed(put("C", "2", "after"));
             g.same(List.of("after", "before"), rules("C"), "rules without " + kind);
         }
     }
 
     @Test
-    void aMemberWhoseLogbookDoesNotComeHoldsUpTheWatcherForTenSeconds() {
+    void memberWithAnUnreadableLogbookDelaysTheWatcherByTenSeconds() {
         g.start("B");
-        confirmed(put("B", "1", "unreadable"));
+        assertConfirmed(put("B", "1", "unreadable"));
         g.crash("B");
         g.withNineRows("A", "C");
         g.start("B");
@@ -164,7 +164,7 @@ class ScenarioLogbookTest {
         g.await("B has all", () -> book("B").log.stored() == 2_100);
         g.crash("B");
         g.awaitView("A");
-        confirmed(put("A", "1", "missed"));
+        assertConfirmed(put("A", "1", "missed"));
         g.forgetSent();
         g.start("B");
         awaitCaughtUp("A", "B");
@@ -174,7 +174,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void aFullLogbookRefusesMoreAndTakesRemovals() {
+    void fullLogbookRefusesNewEntriesUntilOneIsRemoved() {
         g.withNineRows("A");
         Map<String, String> large = Map.of("a", "x".repeat(2_000), "b", "x".repeat(2_000), "c", "x".repeat(2_000), "d", "x".repeat(2_000));
         g.check("says what to do", assertThrows(LogbookFullException.class, () -> {

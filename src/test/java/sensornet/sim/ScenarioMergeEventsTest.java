@@ -48,7 +48,7 @@ class ScenarioMergeEventsTest {
     }
 
     @Test
-    void eachLosingHostConfirmsThatItsReadingsAreBack() {
+    void eachHostOnTheLosingSideReportsItsRenumberedReadings() {
         partition();
         record("A", 5);
         record("C", 2);
@@ -72,7 +72,7 @@ class ScenarioMergeEventsTest {
     }
 
     @Test
-    void aHostThatRecordedAloneAndIsRestartedMergesToo() {
+    void mergeIsReportedForAHostThatRecordedAloneAndThenRestarted() {
         partition();
         record("A", 1);
         record("B", 5);
@@ -89,7 +89,7 @@ class ScenarioMergeEventsTest {
 
     /** The host that stopped last has views without readings, whose numbers are above those of the restarted group. */
     @Test
-    void restartingTheWholeGroupIsNoMerge() {
+    void restartOfTheWholeGroupIsNotReportedAsAMerge() {
         for (String peer : List.of("A", "B", "C")) {
             group.leave(peer);
             group.run(6_000);
@@ -104,7 +104,7 @@ class ScenarioMergeEventsTest {
     }
 
     @Test
-    void aHostWhoseReadingsHaveExpiredMeanwhileDoesNotMerge() {
+    void returnOfAHostWhoseReadingsHaveExpiredIsNotReportedAsAMerge() {
         group = ScenarioGroup.keepingFor(10_000, "A", "B", "C").withNineRows("A", "B", "C");
         group.crash("C");
         group.awaitView("A", "B");
@@ -122,7 +122,7 @@ class ScenarioMergeEventsTest {
     /** At the second restart, the journal ends in a view without readings, which the group has forgotten. */
     @ParameterizedTest
     @ValueSource(ints = {0, 3})
-    void aRestartIsNoMerge(int missedReadings) {
+    void restartOfOneHostIsNotReportedAsAMerge(int missedReadings) {
         List<String> leader = eventsOf("A");
         for (int restart = 0; restart < 2; restart++) {
             group.crash("C");

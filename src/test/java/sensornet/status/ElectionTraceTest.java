@@ -23,7 +23,7 @@ class ElectionTraceTest {
     }
 
     @Test
-    void timeCountsFromTheFailureHoweverLongTheElectionTakes() {
+    void stepTimesAreRelativeToTheLeaderLossEvenInALongElection() {
         trace.onLeaderLost("killed");
         after(2, "COORDINATOR");
         after(60_000, "PROMISE");
@@ -31,7 +31,7 @@ class ElectionTraceTest {
     }
 
     @Test
-    void anotherMemberMayNoticeTheFailureFirst() {
+    void traceIncludesMessagesFromJustBeforeTheLeaderLossWasNoticed() {
         after(5, "ELECTION");
         after(3, "OK");
         trace.onLeaderLost("killed");
@@ -40,7 +40,7 @@ class ElectionTraceTest {
     }
 
     @Test
-    void aRefutedSuspicionIsNoPartOfTheNextElection() {
+    void electionAnsweredByLeaderAliveIsOmittedFromTheNextTrace() {
         after(1, "ELECTION");
         after(1, "LEADER_ALIVE");
         trace.onLeaderLost("killed");
@@ -48,7 +48,7 @@ class ElectionTraceTest {
     }
 
     @Test
-    void anOldUnansweredMessageIsNoPartOfTheNextElection() {
+    void oldUnansweredElectionMessageIsOmittedFromTheNextTrace() {
         after(1, "ELECTION");
         after(3_600_000, "COORDINATOR");
         trace.onViewChanging();

@@ -42,7 +42,7 @@ class GroupJsonTest {
     }
 
     @Test
-    void findsReadingsThatAreNearOrFarApart() throws IOException {
+    void findsTheHostOfReadingsThatAreCloseOrFarApartInTheJournal() throws IOException {
         commit("attic", 1);
         commit("other", 10);
         commit("cellar", 1);
@@ -52,7 +52,7 @@ class GroupJsonTest {
     }
 
     @Test
-    void omitsReadingsThatHaveExpiredOrWereCut() throws IOException {
+    void omitsReadingsThatExpiredOrWereTruncatedFromTheJournal() throws IOException {
         assertFinds(List.of(), LongStream.of(0, 1));
         commit("attic", 2);
         commit("cellar", 2);

@@ -17,7 +17,7 @@ import sensornet.json.JsonWriter;
 @SuppressWarnings("deprecation")
 class OldNamesTest {
     @Test
-    void itFollowsFiltersAndPrintsTheRecordAndReadsTheNewestValues(@TempDir Path dir) throws IOException {
+    void deprecatedClassesStillStreamFilterAndPrintReadings(@TempDir Path dir) throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(List.of("DATA|a|2026-03-01T10:00:00Z|20.10|||co2_ppm=400", "DATA|b|2026-03-01T10:00:01Z|1||"));
             List<String> lines = new ArrayList<>();

@@ -48,7 +48,7 @@ class ReadingLinesTest {
         feed.wake();
     }
 
-    private void expect(String... expected) {
+    private void assertLogged(String... expected) {
         Await.until("the lines have come", () -> log.all().size() >= expected.length);
         assertEquals(List.of(expected), log.all());
         log.clear();
@@ -56,34 +56,34 @@ class ReadingLinesTest {
 
     @Test
     @Tag("long")
-    void theHistoryIsCountedAndEachLaterRowHasItsNumberSensorAndValues() throws IOException {
+    void fetchedRowsAreLoggedAsACountAndNewRowsWithTheirValues() throws IOException {
         commit(5, "1||");
         commit(1, "-20.50|41|1013.2");
         join(2, 5);
-        expect("Earlier rows fetched from the group: 3", "#6 s -20.50 °C, 41 %, 1013.2 hPa");
+        assertLogged("Earlier rows fetched from the group: 3", "#6 s -20.50 °C, 41 %, 1013.2 hPa");
         lines.onView(7);
         commit(1, "|||co2_ppm=412|door_open=1");
-        expect("#7 s co2 412 ppm, door open 1");
+        assertLogged("#7 s co2 412 ppm, door open 1");
     }
 
     @Test
     @Tag("long")
-    void aFloodIsOneLineAndAsManyAsFitAreNone() throws IOException {
+    void burstOverTheLimitIsLoggedAsOneLineAndABurstAtTheLimitRowByRow() throws IOException {
         commit(ReadingLines.MAX_AT_ONCE + 1, "1||");
         join(0, 0);
-        expect("201 rows came too fast to show, numbers 1 to 201");
+        assertLogged("201 rows came too fast to show, numbers 1 to 201");
         commit(ReadingLines.MAX_AT_ONCE, "2||");
-        expect(IntStream.rangeClosed(202, 401).mapToObj(i -> "#" + i + " s 2 °C").toArray(String[]::new));
+        assertLogged(IntStream.rangeClosed(202, 401).mapToObj(i -> "#" + i + " s 2 °C").toArray(String[]::new));
     }
 
     @Test
-    void afterAMergeTheRowsComeWithTheirNewNumbers() throws IOException {
+    void rowsAreLoggedAgainWithTheirNewSequenceNumbersAfterAMerge() throws IOException {
         commit(2, "1||");
         join(0, 0);
-        expect("#1 s 1 °C", "#2 s 1 °C");
+        assertLogged("#1 s 1 °C", "#2 s 1 °C");
         record.cut(1);
         commit(2, "7||");
-        expect("Two groups have merged, so the rows from number 2 on come again, in the order of the whole group",
+        assertLogged("Two groups have merged, so the rows from number 2 on come again, in the order of the whole group",
                 "#2 s 7 °C", "#3 s 7 °C");
     }
 }

@@ -33,19 +33,19 @@ class RecordGrowthTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 29, 360, 5_000})
     @Tag("long")
-    void aBurstAcrossTwoLooksForecastsNothingWheneverItComes(int at) {
+    void twoMinuteBurstDoesNotRaiseTheGrowthForecast(int at) {
         double[] all = forecasts(at + 4 * DAY, minute -> minute == at || minute == at + 1 ? 500_000 : 10, minute -> false);
         assertEquals(10 * DAY, Arrays.stream(all).max().orElseThrow(), 100);
     }
 
     @Test
-    void norDoesAnImportOfAnHour() {
+    void hourLongImportDoesNotRaiseTheGrowthForecast() {
         double[] all = forecasts(DAY, minute -> minute < 60 ? 500_000 : 10, minute -> minute < 60);
         assertEquals(10 * DAY, Arrays.stream(all).max().orElseThrow(), 100);
     }
 
     @Test
-    void aFloodIsSeenThreeMinutesAfterAStartAndHalfAnHourAfterAQuietWeek() {
+    void highRateIsForecastWithinThreeMinutesAtStartupOrThirtyAfterAQuietWeek() {
         assertEquals(1_000 * DAY, forecasts(3, minute -> 1_000, minute -> false)[3], 10_000);
         assertEquals(1_000 * DAY, forecasts(8 * DAY, minute -> minute > 7 * DAY ? 1_000 : 1, minute -> false)[7 * DAY + 30], 10_000);
     }
@@ -53,7 +53,7 @@ class RecordGrowthTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 60, DAY})
     @Tag("long")
-    void batchesThatKeepComingCountAtAllTimes(int every) {
+    void forecastStaysNearTheAverageRateBetweenPeriodicBatches(int every) {
         double[] all = forecasts(8 * DAY, minute -> minute % every == 0 ? 100 * every : 0, minute -> false);
         assertEquals(100 * DAY, Arrays.stream(all).skip(5 * DAY).min().orElseThrow(), 30 * DAY);
     }

@@ -125,7 +125,7 @@ class CheckedDiskTest {
 
     @Test
     @Tag("long")
-    void columnsExpiryCutsAndRestartsAreNoDamageEvenForAReaderBesideThem() throws Exception {
+    void concurrentReaderSeesNoDamageDuringNewColumnsExpiryAndTruncation() throws Exception {
         open();
         add(100, "");
         Random random = new Random(1);
@@ -166,7 +166,7 @@ class CheckedDiskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"column", "expiry", "cut"})
-    void whatTheStoreCopiesOrCutsDoesNotMakeDamageLookRight(String change) throws IOException {
+    void damagedRowIsStillRepairedAfterANewColumnExpiryOrTruncation(String change) throws IOException {
         open();
         add(2_000, "");
         damage(1_500);
@@ -182,7 +182,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void theArchiveReadsNoDamagedRow() throws IOException {
+    void readingADamagedFileForTheArchiveThrows() throws IOException {
         open();
         add(10, "");
         damage(5);
@@ -192,7 +192,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void aFileThatWaitsForItsRowsIsRefusedAsAWhole() throws IOException {
+    void damagedFileCannotBeOpenedWhileItAwaitsRepair() throws IOException {
         open();
         add(2_000, "");
         damage(1_500);
@@ -201,7 +201,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void aFileThatHasVanishedIsRefusedUntilItIsBack() throws IOException {
+    void readsOfADeletedCsvFileFailUntilItIsRebuilt() throws IOException {
         open();
         add(10, "");
         String sound = read();
@@ -217,7 +217,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void aFileThatIsJustBeingReplacedNeverPassesForASensorWithoutReadings() throws Exception {
+    void sensorNeverAppearsEmptyWhileItsFileIsBeingRebuilt() throws Exception {
         open();
         add(10, "");
         AtomicBoolean done = new AtomicBoolean();
@@ -256,7 +256,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void aFileThatIsDamagedAgainAndAgainWaitsLongerEachTime() throws IOException {
+    void rebuildDelayDoublesEachTimeAFileIsDamagedAgain() throws IOException {
         open();
         add(10, "");
         String sound = read();
@@ -275,7 +275,7 @@ class CheckedDiskTest {
 
     @Test
     @Tag("long")
-    void theWalkAfterAStartFindsDamageThatNobodyAsksFor() throws IOException {
+    void backgroundScanAfterStartupFindsDamageInUnreadRows() throws IOException {
         open(NEVER, 20_000);
         for (int i = 0; i < 12; i++) { // more than the walk reads at a time
             add(1_000, "");
@@ -290,7 +290,7 @@ class CheckedDiskTest {
     }
 
     @Test
-    void theStartFindsDamageInTheFirstRowsThatItsNoteCovers() throws IOException {
+    void startupRepairsDamageInTheFirstRowsOfAnAlreadyCheckedFile() throws IOException {
         open(NEVER, 20_000);
         add(1_000, "");
         assertTrue(Files.exists(dir.resolve("checked")));

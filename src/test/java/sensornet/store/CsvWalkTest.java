@@ -56,7 +56,7 @@ class CsvWalkTest {
 
     @Test
     @Tag("long")
-    void aHostThatRestartsOftenComesToTheEndOfItsLastFile() throws IOException {
+    void scanResumesAcrossRestartsAndReachesTheEndOfTheLastFile() throws IOException {
         write("a.csv", CsvWalk.SAVE_EVERY_BYTES / 2, false);
         write("b.csv", 2 * CsvWalk.SAVE_EVERY_BYTES, true);
         live(SHORT_LIFE);
@@ -68,7 +68,7 @@ class CsvWalkTest {
     }
 
     @Test
-    void theFilesBeforeTheNotedPlaceFollowWithinAWeek() throws IOException {
+    void filesBeforeTheSavedPositionAreScannedWithinAWeek() throws IOException {
         write("a.csv", CsvWalk.PIECE, true);
         Files.writeString(dir.resolve(CsvWalk.NAME), "b.csv 0\n");
         live(Duration.ofDays(7));
@@ -76,7 +76,7 @@ class CsvWalkTest {
     }
 
     @Test
-    void theFileAfterTheNotedOneIsReadFromItsBeginning() throws IOException {
+    void fileAfterTheSavedPositionIsScannedFromItsBeginning() throws IOException {
         write("b.csv", CsvWalk.PIECE, true);
         Files.writeString(dir.resolve(CsvWalk.NAME), "a.csv " + CsvWalk.SAVE_EVERY_BYTES + "\n");
         live(SHORT_LIFE);
@@ -85,7 +85,7 @@ class CsvWalkTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a.cs", "\0\0\0\0", "a.csv -7", "a.csv 99999999999999999999", "\u00ff x"})
-    void aPlaceThatIsTornCountsAsTheBeginning(String place) throws IOException {
+    void corruptSavedPositionRestartsTheScanFromTheBeginning(String place) throws IOException {
         write("a.csv", CsvWalk.PIECE, true);
         Files.writeString(dir.resolve(CsvWalk.NAME), place);
         live(SHORT_LIFE);

@@ -18,7 +18,7 @@ class HeapNeedTest {
     }
 
     @Test
-    void aStartWithTooManySensorsNamesTheHeapThatTakesThem() {
+    void startupWithTooManySensorsFailsAndNamesTheRequiredHeapSize() {
         String line = assertThrows(IOException.class, () -> new Store(with(1L << 30), true, false).open()).getMessage();
         assertTrue(line.contains("start with java -Xmx"), line);
         line = assertThrows(IOException.class, () -> HeapNeed.check(with(192_000), 64 << 20)).getMessage();

@@ -92,7 +92,7 @@ class HeldFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DELETE", "WRITE|DELETE", "READ|WRITE|DELETE"})
-    void aSpreadsheetComesBeforeTheFirstReadingAndStaysOverANewColumnAndARestart(String unshared) throws Exception {
+    void lockedCsvFileGetsAllRowsOnceUnlockedDespiteANewColumnAndARestart(String unshared) throws Exception {
         FileChannel held = hold("s1.csv", unshared);
         record("");
         record("|co2_ppm=400");
@@ -104,7 +104,7 @@ class HeldFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DELETE", "WRITE|DELETE", "READ|WRITE|DELETE"})
-    void aMergeTakesAllRowsOfAHeldFile(String unshared) throws Exception {
+    void lockedCsvFileWhoseRowsAMergeReplacedIsUpdatedOnceUnlocked(String unshared) throws Exception {
         FileChannel held = hold("s1.csv", unshared);
         store.execute(new StoreOp.Cut(0), events);
         payloads.clear();
@@ -114,7 +114,7 @@ class HeldFilesTest {
     }
 
     @Test
-    void aScannerIsWaitedOut() throws Exception {
+    void replacingABrieflyLockedFileWaitsUntilItIsUnlocked() throws Exception {
         Path file = Files.writeString(dir.resolve("file"), "old");
         Path next = Files.writeString(dir.resolve("next"), "new");
         FileChannel held = hold("file", "WRITE|DELETE");

@@ -78,7 +78,7 @@ class JournalForcerTest {
     }
 
     @Test
-    void aJournalThatHasGrownIsForcedAndNoReadingWaitsForThat() throws Exception {
+    void journalIsSyncedInTheBackgroundWithoutBlockingAppends() throws Exception {
         try (StoreThread thread = start(Duration.ofMillis(1))) {
             append(thread, 1);
             assertEquals(journalSize(), forced.take());
@@ -89,7 +89,7 @@ class JournalForcerTest {
     }
 
     @Test
-    void aFloodIsForcedInPiecesWithoutWaitingForTheDelay() throws Exception {
+    void manyUnsyncedBytesTriggerASyncBeforeTheDelayEnds() throws Exception {
         mayEnd.release(100);
         try (StoreThread thread = start(Duration.ofDays(1))) {
             for (long n = 1; journalSize() < 2 * JournalForcer.MAX_UNFORCED_BYTES; n += 1000) {
@@ -102,7 +102,7 @@ class JournalForcerTest {
     }
 
     @Test
-    void aStopForcesTheRest() throws Exception {
+    void shutdownSyncsTheRestOfTheJournal() throws Exception {
         mayEnd.release(100);
         try (StoreThread thread = start(Duration.ofDays(1))) {
             append(thread, 1);
@@ -112,7 +112,7 @@ class JournalForcerTest {
     }
 
     @Test
-    void aForceThatFailsIsAFailureOfTheDisk() throws Exception {
+    void failedSyncIsReportedAsAStoreFailure() throws Exception {
         fails = true;
         mayEnd.release(Integer.MAX_VALUE);
         try (StoreThread thread = start(Duration.ofMillis(1))) {

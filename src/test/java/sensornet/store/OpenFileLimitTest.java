@@ -19,7 +19,7 @@ class OpenFileLimitTest {
     Path dir;
 
     @Test
-    void theSoftLimitIsReadAndAnythingElseIsUnknown() throws IOException {
+    void softLimitIsParsedAndAnUnlimitedOrMissingOneGivesZero() throws IOException {
         assertEquals(1024, read("Max processes  63 63 processes\nMax open files            1024                 524288  files\n"));
         assertEquals(0, read("Max open files            unlimited            unlimited            files\n"));
         assertEquals(0, read(""));
@@ -27,7 +27,7 @@ class OpenFileLimitTest {
     }
 
     @Test
-    void thePeersDiskKnowsTheLimit() {
+    void realDiskReportsTheOpenFileLimitOnLinux() {
         assumeTrue(Files.exists(Path.of("/proc/self/limits")), "needs Linux");
         assertTrue(new TimedDisk(new RealDisk(dir)).openFileLimit() > CsvFiles.MAX_OPEN);
     }

@@ -101,7 +101,7 @@ class PowerCutTest {
 
     @Test
     @Tag("long")
-    void whateverEndsAreLostTheStartSaysOneCalmLineAndKeepsEveryRow() throws IOException {
+    void startupAfterTornFileEndsKeepsEveryRowAndLogsAtMostOneLine() throws IOException {
         for (int seed = 0; seed < 600; seed++) {
             Random random = new Random(seed);
             record(1 + seed % 2, Duration.ofSeconds(1));
@@ -121,7 +121,7 @@ class PowerCutTest {
     }
 
     @Test
-    void theLineSaysWhatWasDoneAndGivesNoAdvice() throws IOException {
+    void logLineAfterAPowerFailureListsTheRepairsWithoutAdvice() throws IOException {
         record(1, Duration.ofSeconds(1));
         loseTheEndsOfTheJournalAndOfOneFile();
         int size = f.text("journal").length();
@@ -133,7 +133,7 @@ class PowerCutTest {
     }
 
     @Test
-    void aSecondPowerCutDoesNotBringTheOldNumbersBack() throws IOException {
+    void secondPowerFailureDoesNotUndoTheRenumberingOfRecoveredRows() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             record(1, Duration.ofSeconds(1));
             loseTheEndsOfTheJournalAndOfOneFile();
@@ -147,7 +147,7 @@ class PowerCutTest {
     }
 
     @Test
-    void aWrongByteFurtherBackIsStillDamage() throws IOException {
+    void wrongByteInAnOlderRowIsReportedAsDamageAfterAPowerFailure() throws IOException {
         record(1, Duration.ofSeconds(1));
         loseTheEndsOfTheJournalAndOfOneFile();
         change("s0.csv", text -> text.replace(",9.50,", ",9.51,") + "\0\0\0");
@@ -160,7 +160,7 @@ class PowerCutTest {
     }
 
     @Test
-    void zerosBeforeSoundRowsAreStillDamage() throws IOException {
+    void zerosInTheMiddleOfACsvFileAreReportedAsDamage() throws IOException {
         record(1, Duration.ofSeconds(1));
         change("s0.csv", text -> text.substring(0, 200) + "\0".repeat(100) + text.substring(300));
         start();
@@ -169,7 +169,7 @@ class PowerCutTest {
     }
 
     @Test
-    void anEditedFileIsStillKeptAndNamed() throws IOException {
+    void editedCsvFileIsBackedUpAndLoggedAfterAPowerFailure() throws IOException {
         record(1, Duration.ofSeconds(1));
         loseTheEndsOfTheJournalAndOfOneFile();
         change("s0.csv", text -> text.replace(",9.50,", ",-80.125,"));
@@ -181,7 +181,7 @@ class PowerCutTest {
     }
 
     @Test
-    void rowsThatGetNewNumbersAreSavedAlsoIfAFullDiskHasOldRowsToRemove() throws IOException {
+    void renumberedRowsAreSavedAsOrphansEvenOnAFullDiskWithExpiredRows() throws IOException {
         record(1, Duration.ofSeconds(1));
         Map<String, byte[]> untrimmed = f.disk.backup();
         f.execute(new StoreOp.Trim(10));
@@ -202,7 +202,7 @@ class PowerCutTest {
     }
 
     @Test
-    void aJournalThatHasLostTenMinutesGivesNoFinding() throws IOException {
+    void journalMissingTenMinutesIsRepairedWithoutADamageReport() throws IOException {
         record(1, Duration.ofSeconds(20));
         endJournalAfter(30);
         assertEquals(ROWS, f.reopen().log().last());
@@ -210,7 +210,7 @@ class PowerCutTest {
     }
 
     @Test
-    void aJournalThatHasLostHoursIsStillDamage() throws IOException {
+    void journalMissingHoursIsRepairedAndReportedAsDamaged() throws IOException {
         record(1, Duration.ofMinutes(5));
         endJournalAfter(30);
         assertEquals(ROWS, f.reopen().log().last());
@@ -218,7 +218,7 @@ class PowerCutTest {
     }
 
     @Test
-    void aJournalThatIsLostAltogetherIsStillDamage() throws IOException {
+    void zeroedJournalIsRepairedAndReportedAsDamaged() throws IOException {
         record(1, Duration.ofSeconds(1));
         f.disk.put("journal", new byte[4_096]);
         assertEquals(ROWS, f.reopen().log().last());

@@ -134,7 +134,7 @@ class QuickStartTest {
     }
 
     @Test
-    void aStartLeavesOldRowsUnreadAlsoWithNotesThatFollowIt() throws IOException {
+    void startupSkipsOldRowsAcrossRepeatedAppendsAndRestarts() throws IOException {
         fill();
         for (int i = 0; i < 3; i++) {
             assertQuickStart();
@@ -144,7 +144,7 @@ class QuickStartTest {
     }
 
     @Test
-    void aTornRowOrANewSensorsMissingFileIsNoReasonToReadOldRows() throws IOException {
+    void startupRepairsATornRowAndAMissingNewFileWithoutReadingOldRows() throws IOException {
         fill();
         add(2, 2, "");
         byte[] whole = memory.content(FILE);
@@ -157,7 +157,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"column", "expiry"})
-    void aChangeOfOldRowsIsNotedAtOnce(String change) throws IOException {
+    void startupStillSkipsOldRowsRightAfterANewColumnOrExpiry(String change) throws IOException {
         fill();
         change(change);
         assertQuickStart();
@@ -173,7 +173,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"column", "expiry", "reader"})
-    void damageInOldRowsIsRepairedWhenItIsMet(String by) throws IOException {
+    void damageInOldRowsIsRepairedWhenTheyAreNextReadOrRewritten(String by) throws IOException {
         fill();
         rot(FILE);
         start();
@@ -186,7 +186,7 @@ class QuickStartTest {
     }
 
     @Test
-    void aStartThatCopiesAFileForANewColumnDoesNotMakeDamageLookRight() throws IOException {
+    void startupThatAddsAColumnDoesNotCopyADamagedRow() throws IOException {
         fill();
         String wider = StoreFixture.payload("s1", 1) + "|lux=1";
         store.execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(StoreFixture.B, 1, wider))), events);
@@ -201,7 +201,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, -100})
-    void theStartItselfFindsDamageAtTheEnds(int offset) throws IOException {
+    void startupRepairsDamageAtEitherEndOfACsvFile(int offset) throws IOException {
         byte[] sound = fill();
         byte[] content = sound.clone();
         content[Math.floorMod(offset, content.length)] ^= 1;
@@ -214,7 +214,7 @@ class QuickStartTest {
     /** A store on a plain disk does what 0.8.0 does: it writes notes, and leaves the sums as they are. */
     @ParameterizedTest
     @ValueSource(strings = {"missing", "empty", "damaged", "of another note"})
-    void withoutValidSumsOneStartReadsEverything(String sums) throws IOException {
+    void withoutValidChecksumsOnlyTheNextStartupReadsTheWholeCsvFile(String sums) throws IOException {
         fill();
         start();
         add(700, 1, ""); // so that the note's checksum is one that was resumed
@@ -240,7 +240,7 @@ class QuickStartTest {
     }
 
     @Test
-    void theJournalOfALongRecordIsCheckedOnlyAfterARest() throws IOException {
+    void checkOfALargeJournalIsDeferredAfterStartup() throws IOException {
         Store plain = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
         plain.open();
         store = plain;
@@ -260,7 +260,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void afterAnyCrashItComesToTheSameFilesAsAPlainStart(int seed) throws IOException {
+    void quickStartupAfterACrashEndsWithTheSameFilesAsOneWithoutChecksums(int seed) throws IOException {
         Random random = new Random(seed);
         start();
         add(2_500, 2, "");

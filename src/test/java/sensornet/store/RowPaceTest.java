@@ -12,7 +12,7 @@ import sensornet.journal.StoreOp;
 
 class RowPaceTest {
     @Test
-    void rowsWaitOnlyWhileTheyAreFewAndManyAreAboutToFollow() {
+    void csvWriteIsDeferredOnlyIfFewRowsAreReadyAndManyArePending() {
         RowPace pace = new RowPace(100, 0);
         assertTrue(pace.begin(1, RowPace.BATCH_THRESHOLD, 0), "the first ones");
         assertFalse(pace.begin(99, RowPace.BATCH_THRESHOLD, 1));
@@ -23,7 +23,7 @@ class RowPaceTest {
     }
 
     @Test
-    void waitingRowsAreWrittenIfNoCommitFollowsAndAtTheEnd() throws Exception {
+    void deferredRowsAreWrittenAfterTheMaximumDelayAndAtShutdown() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
         f.append(1, StoreFixture.run(StoreFixture.A, 1, RowPace.BATCH_THRESHOLD + 3));
         AtomicLong nanos = new AtomicLong();

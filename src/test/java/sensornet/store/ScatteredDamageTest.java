@@ -59,7 +59,7 @@ class ScatteredDamageTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatAFullCheckRepairsIsRepairedAcrossRestarts(int seed) throws IOException {
+    void recoverableDamageInJournalAndCsvFilesIsRepairedAcrossRestarts(int seed) throws IOException {
         Random random = new Random(seed * 7_919L);
         List<String> sound = fill(memory);
         damageRepairably(random, sound);

@@ -76,7 +76,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void whatStaysHeldIsNamedAndNothingChanges() {
+    void renameOfALockedFileFailsNamesTheFileAndChangesNothing() {
         for (String held : List.of("file", "file.tmp")) {
             MemoryDisk disk = oldAndNew();
             disk.hold(held, FOR_DAYS);
@@ -87,7 +87,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aScannerThatHoldsEveryNewFileIsWaitedOut() throws IOException {
+    void journalIsSealedWithoutLossThoughAScannerLocksEveryNewFile() throws IOException {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.scanFor(900);
         record(fixture, 300);
@@ -97,7 +97,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aJournalThatABackupHoldsIsSealedLater() throws IOException {
+    void lockedJournalIsSealedOnceItIsUnlocked() throws IOException {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.hold("journal", FOR_DAYS);
         record(fixture, 300);
@@ -111,7 +111,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void rowsWaitInTheJournalWhileNoPlaceIsFree() throws IOException {
+    void rowsRecordedWhileTheCsvFileIsLockedAreWrittenOnceItIsUnlocked() throws IOException {
         StoreFixture fixture = new StoreFixture();
         record(fixture, 3);
         fixture.reopen();
@@ -124,7 +124,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aDirectoryThatACrashLeftHalfChangedIsReadAndPutInOrder(@TempDir Path dir) throws IOException {
+    void directoryWithInterruptedReplacementsIsReadableAndGetsCleanedUp(@TempDir Path dir) throws IOException {
         StoreFixture fixture = new StoreFixture();
         record(fixture, 3);
         fixture.copyTo(dir);
@@ -138,7 +138,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aMonthOfTheArchiveThatHadSteppedAsideKeepsItsRows(@TempDir Path data, @TempDir Path archive) throws IOException {
+    void archiveFileKeepsItsRowsAfterAnInterruptedReplacement(@TempDir Path data, @TempDir Path archive) throws IOException {
         StoreFixture fixture = new StoreFixture();
         record(fixture, 3);
         fixture.copyTo(data);
@@ -153,7 +153,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void theOldFileReturnsIfTheNewOneIsSeizedHalfWay() throws IOException {
+    void oldFileIsRestoredIfTheNewOneIsLockedDuringReplacement() throws IOException {
         MemoryDisk disk = oldAndNew();
         disk.open("file");
         disk.holdAfterNextRename("file.tmp");
@@ -162,7 +162,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aLeftoverDoesNotRiseAgainWhenItsSuccessorIsDeletedOrRenamed() throws IOException {
+    void leftoverOldCopyIsNotRestoredAfterItsFileIsDeletedOrRenamed() throws IOException {
         MemoryDisk disk = oldAndNew();
         disk.list().forEach(name -> disk.put(name + ".being-replaced", new byte[3]));
         disk.delete("file");
@@ -172,7 +172,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void anExpiredPartThatABackupHoldsIsDeletedLater() throws IOException {
+    void expiredSealedFileThatIsLockedIsDeletedOnceUnlocked() throws IOException {
         StoreFixture fixture = new StoreFixture();
         record(fixture, 300);
         String first = fixture.disk.list().stream().filter(name -> name.startsWith("sealed-1-")).findFirst().orElseThrow();
@@ -185,7 +185,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void readersTakeTheFileBesideAHeldOne(@TempDir Path dir) throws IOException {
+    void readersPreferTheBesideCopyOfACsvFileIfItExists(@TempDir Path dir) throws IOException {
         Path held = Files.write(dir.resolve("s1.csv"), new byte[1]);
         Files.write(dir.resolve("s1.csv.beside"), new byte[2]);
         assertEquals(2, LiveFiles.attributes(held).size());

@@ -20,14 +20,14 @@ class KnownReadingsTest {
     }
 
     @Test
-    void aRowThatHasLostDigitsInASpreadsheetIsKnown() throws IOException {
+    void rowRoundedByASpreadsheetMatchesTheRecordedReading() throws IOException {
         assertEquals(Match.KNOWN, match("00.123456Z|4.000000000000002||", "00.123Z|4||"));
         assertEquals(Match.SAME_TIME, match("00.123456Z|4.01||", "00.123Z|4||"));
         assertEquals(Match.SAME_TIME, match("00.123456Z|4||", "00.123457Z|4||"));
     }
 
     @Test
-    void aKnownRowMayHaveAFurtherStateButNoFurtherMeasurement() throws IOException {
+    void rowWithAnExtraStateIsADuplicateButOneWithAnExtraMeasurementIsNot() throws IOException {
         assertEquals(Match.KNOWN, match("00Z|4||", "00Z|4|||door=1"));
         assertEquals(Match.SAME_TIME, match("00Z|4||", "00Z|4|||door=2"));
         assertEquals(Match.SAME_TIME, match("00Z|4||", "00Z|4|||co2_ppm=1"));

@@ -33,7 +33,7 @@ class SubmitterTest {
     }
 
     @Test
-    void readingsAreEqualAsNumbersAndInstants() throws Exception {
+    void duplicatesAreDetectedByNumericValueAndInstantInsteadOfText() throws Exception {
         record.submitter(directory).submit(batch(ONE), LONG);
         KnownReadings known = new KnownReadings(record);
         assertEquals(List.of(Match.KNOWN), known.match(batch("DATA|a|2025-01-01T00:00Z|+1.5|-0.0||co2=4e2")));
@@ -56,7 +56,7 @@ class SubmitterTest {
     }
 
     @Test
-    void aFullOutboxEndsTheWaitAndARepeatAddsTheRest() throws Exception {
+    void fullOutboxLeavesABatchUnconfirmedAndARetryAddsTheRest() throws Exception {
         ReadingBatch many = ReadingBatch.of(IntStream.range(0, 5000)
                 .mapToObj(i -> new Reading("a", Instant.ofEpochSecond(1_700_000_000L + i).toString(), "1", "", "")).toList());
         Submitter submitter = record.submitter(directory);
@@ -69,7 +69,7 @@ class SubmitterTest {
     }
 
     @Test
-    void aRefusalHasItsPlaceInTheWholeBatch() throws Exception {
+    void refusalReportsTheIndexInTheOriginalBatch() throws Exception {
         SensorLimit limit = new SensorLimit(directory, 10, () -> true);
         limit.stopRecording("b"::equals);
         Submitter submitter = new Submitter(record, limit, new KnownReadings(record));
@@ -78,7 +78,7 @@ class SubmitterTest {
     }
 
     @Test
-    void whatIsNoReadingIsRefused() {
+    void malformedPayloadsAreRejected() {
         for (String bad : List.of(";;;", ONE + ";", ONE + " x", "DATA|a|2025-02-30T00:00:00Z|1||", "DATA|a|2025-02-03T00:00:00Z|||")) {
             assertThrows(IllegalArgumentException.class, () -> batch(bad), bad);
         }

@@ -20,25 +20,25 @@ class DrillScheduleTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"Monthly  monday at 9:00 Europe/Berlin | monthly Mon 09:00 Europe/Berlin",
         "monthly at 12:00 UTC | monthly 12:00 UTC", "weekly Fri 12:00 UTC | weekly Fri 12:00 UTC", "daily 12:00 UTC | daily 12:00 UTC"})
-    void eachHasOneSpelling(String typed, String text) {
+    void scheduleTextIsNormalizedToOneSpelling(String typed, String text) {
         assertEquals(text, DrillSchedule.parse(typed).text());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"monthly Mon 12:00 UTC to anna | leave out 'to anna'", "monthly Mon 12:00 | time zone is required",
         "monthly Mon | monthly Mon' is not a valid schedule", "monthly Moon 12:00 UTC | Moon' is not a day of the week"})
-    void aRefusalQuotesWhatWasTyped(String typed, String reason) {
+    void invalidDrillScheduleIsRefusedWithTheReason(String typed, String reason) {
         String said = assertThrows(IllegalArgumentException.class, () -> DrillSchedule.parse(typed)).getMessage();
         assertTrue(said.contains(reason), said);
     }
 
     @Test
-    void aSummaryHasNoFirstMondaySinceOlderReleasesWouldSkipIt() {
+    void summaryScheduleRefusesTheMonthlyWeekdayForm() {
         assertThrows(IllegalArgumentException.class, () -> SummarySchedule.parse("monthly Mon 12:00 UTC"));
     }
 
     @Test
-    void eachMonthHasOneOnTheFirstSuchWeekday() {
+    void monthlyDrillFallsOnTheFirstMatchingWeekdayOfEachMonth() {
         Random random = new Random(1);
         for (int i = 0; i < 500; i++) {
             DayOfWeek weekday = DayOfWeek.of(1 + random.nextInt(7));

@@ -23,12 +23,12 @@ class RetryAfterRepairTest {
     }
 
     @Test
-    void itWaitsForTheRepair() throws IOException {
+    void readIsRetriedUntilTheFileIsRepaired() throws IOException {
         assertEquals(1, RetryAfterRepair.read(0, () -> read(3)));
     }
 
     @Test
-    void itGivesUpOnAFileThatStaysDamaged() {
+    void readFailsAfterTheLastRetryIfTheFileStaysDamaged() {
         assertThrows(DamagedFile.class, () -> RetryAfterRepair.read(0, () -> read(Integer.MAX_VALUE)));
         assertEquals(RetryAfterRepair.TRIES, tries);
     }

@@ -12,11 +12,11 @@ public final class ScheduleFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) {
         String typed = new String(input, StandardCharsets.UTF_8);
-        check(typed, SummarySchedule::parse, SummarySchedule::text);
-        check(typed, DrillSchedule::parse, DrillSchedule::text);
+        assertRoundTripsOrIsRefused(typed, SummarySchedule::parse, SummarySchedule::text);
+        assertRoundTripsOrIsRefused(typed, DrillSchedule::parse, DrillSchedule::text);
     }
 
-    private static <T> void check(String typed, Function<String, T> parser, Function<T, String> writer) {
+    private static <T> void assertRoundTripsOrIsRefused(String typed, Function<String, T> parser, Function<T, String> writer) {
         T schedule;
         try {
             schedule = parser.apply(typed);

@@ -26,13 +26,13 @@ import sensornet.notify.StandIn;
 /** Checks which alarms a summary's Acknowledge button covers, after the summary has passed through the logbook. */
 class SummaryButtonTest {
     @Test
-    void theWordingOfAnAlarmDoesNotMatter() throws IOException {
+    void buttonAcknowledgesListedAlarmsEvenIfTheirTextOmitsTheName() throws IOException {
         Edit summary = summary(open("Freezer 1", "too warm"), open("attic", "missing"));
         assertEquals(List.of("Freezer 1", "attic"), acknowledged(summary, "Freezer 1", "attic"));
     }
 
     @Test
-    void aNameWithinAnotherNameDoesNotCount() throws IOException {
+    void buttonSkipsASensorWhoseNameIsOnlyPartOfAListedName() throws IOException {
         assertEquals(List.of("Freezer 1"), acknowledged(summary(open("Freezer 1", "Freezer 1 is warm")), "Freezer", "Freezer 1"));
     }
 
@@ -42,7 +42,7 @@ class SummaryButtonTest {
     }
 
     @Test
-    void anAlarmThatIsOnlyCountedIsNotAcknowledged() throws IOException {
+    void alarmThatIsCountedButNotListedIsNotAcknowledged() throws IOException {
         Edit summary = summary(Stream.of("A", "B", "C", "D", "E", "F").map(name -> open(name, "warm")).toArray(Finding[]::new));
         assertEquals(List.of("E"), acknowledged(summary, "E", "F"));
     }
@@ -54,7 +54,7 @@ class SummaryButtonTest {
     }
 
     @Test
-    void theSummaryOfAnOlderHostIsSearchedForNames() throws IOException {
+    void summaryFromAnOlderReleaseAcknowledgesTheAlarmsNamedInItsText() throws IOException {
         Map<String, String> fields = new HashMap<>(summary(open("Freezer 1", "Freezer 1 is warm")).fields());
         fields.remove("alarms");
         assertEquals(List.of("Freezer 1"), acknowledged(Edit.put(Memo.KIND, "daily", fields), "Freezer 1", "Fridge"));

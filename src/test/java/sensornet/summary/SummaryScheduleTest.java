@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 
 class SummaryScheduleTest {
     @Test
-    void spellingsThatMeanTheSameAreOneSchedule() {
+    void parsingNormalizesCaseSpacingAndTheRecipientList() {
         assertEquals("weekly Tue 08:00 UTC to a,b", SummarySchedule.parse(" Weekly  tuesday at 8:00 UTC TO b, a,b").text());
     }
 
     @Test
-    void aRefusalNamesWhatIsWrong() {
+    void invalidSummaryScheduleIsRefusedWithTheReason() {
         Map.of("daily 08:00", "time zone is required", "daily 08:00 to anna", "time zone is required", "daily 24:00 UTC", "'24:00'",
                 "daily 08:00 Europe/Wienna", "Europe/Vienna", "weekly Mo 08:00 UTC", "'Mo'", "weekly 08:00 UTC", "not a valid schedule",
                 "daily 08:00 UTC to", "not a valid schedule", "daily 08:00 UTC to a,", "empty channel name", "x".repeat(9_000), "shorten")

@@ -61,7 +61,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void anOutageOfTheNetworkIsToldOnceAndNeedsNobodyToLookAtIt() {
+    void networkOutageBetweenTwoHostsIsSummarizedInOneLine() {
         List<PastAlarm> ended = Stream.of("a", "b").map(host -> new Alarm(host, new Alarm.Source(Alarm.Kind.HOST, "", "", "", host, ""),
                 NOW - 3_600_000, 180_000, null, "Host " + host + " is back"))
                 .map(alarm -> new PastAlarm(alarm, NOW, List.of(), alarm, "a and b could not reach each other")).toList();
@@ -71,7 +71,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void onlyAnExcursionThatIsOverIsATolerablePeak() {
+    void briefExcursionIsShownAsAToleratedPeakOnlyAfterItEnds() {
         Monitored freezer = freezer("F", 0, 60_000);
         assertThat(text(List.of(freezer)).text()).endsWith(", tolerated peaks 1 min");
         freezer.figures().hold(60_000, -4, 0, true);
@@ -80,7 +80,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void aSwitchIsNotCalledAfterItsState() {
+    void switchStatesAreShownAsWordsWithoutRepeatingTheQuantityName() {
         Figures figures = new Figures(0);
         figures.reading(0, 1);
         figures.reading(1, 0);
@@ -89,7 +89,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void troubleSpoilsTheVerdictAndAdviceDoesNot() {
+    void problemReplacesTheAllIsWellHeadlineButAdviceDoesNot() {
         List<Monitored> healthy = List.of(freezer("F", 0, 0));
         assertThat(text(healthy, Finding.advice("k", "", "alone", "add")).text()).startsWith("Day: all is well.\nAdvice: alone\n");
         assertThat(text(healthy, Finding.trouble("k", "", "broken", "mend")).text()).startsWith("Day: 1 problem.\nbroken: mend\n");

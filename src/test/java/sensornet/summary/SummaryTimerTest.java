@@ -90,7 +90,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void anHourThatIsSkippedOrRepeatedHasOneSummaryAndAnOutageEndsWithTheNewest() {
+    void daylightSavingDaysGetOneSummaryAndDowntimeYieldsOnlyTheLatest() {
         start("a", "b");
         add("daily 02:30 Europe/Berlin");
         run(3 * DAY);
@@ -115,7 +115,7 @@ class SummaryTimerTest {
     }
 
     @Test
-    void theMemoCarriesTheSubjectsOfTheSummary() {
+    void summaryWithoutAlarmsIsStoredWithOneEmptyAlarmSubject() {
         start("a");
         add(DAILY);
         run(DAY);
@@ -123,7 +123,7 @@ class SummaryTimerTest {
     }
 
     @Test
-    void aLoneClockThatLeapsNeitherRepeatsAPeriodNorBlocksLaterOnes() {
+    void clockJumpsOnASingleHostNeitherRepeatNorBlockSummaries() {
         start("a");
         add(DAILY);
         run(DAY);
@@ -137,7 +137,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void membersOfTheReleaseBeforeDoNotSwallowItAlsoAfterARollback() {
+    void summaryIsWrittenOnceEvenIfAllOtherHostsRunAnOlderRelease() {
         start("a", "b", "c");
         logbooks.view("old", "b", "c", "a");
         add("monthly 08:00 UTC");
@@ -152,7 +152,7 @@ class SummaryTimerTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     @Tag("long")
-    void eachDayHasOneKeyThroughCrashesAndAWanderingClock(int seed) {
+    void eachDayGetsOneDistinctSummaryDespiteCrashesAndClockErrors(int seed) {
         Random random = new Random(seed);
         start("a", "b", "c", "d");
         add(DAILY);
@@ -182,7 +182,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void aScheduleThatIsReplacedBetweenTwoStepsTakesEffect() {
+    void replacedScheduleSendsTheSummaryOnlyAtTheNewTime() {
         start("a");
         add(DAILY);
         run(HOUR);
@@ -194,7 +194,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void aDrillThatIsSetDuringAStepAndSwitchedOffBeforeTheNextIsForgotten() {
+    void drillSetDuringATimerStepAndThenDisabledLeavesNothingScheduled() {
         start("a");
         logbooks.settle();
         Logbook logbook = book().logbook();
@@ -216,7 +216,7 @@ class SummaryTimerTest {
     }
 
     @Test
-    void aTapCountsOnceAndOnlyForASummaryThatWasSent() {
+    void repeatedTapsCountAsOneDailyCheckAndTapsOnUnknownSummariesAreIgnored() {
         start("a");
         add(DAILY);
         run(DAY);

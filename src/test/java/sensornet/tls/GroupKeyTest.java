@@ -34,14 +34,14 @@ class GroupKeyTest {
 
     /** Worked out with Python's hmac. If they changed, hosts of two releases would shut each other out. */
     @Test
-    void whatIsDerivedFromAKeyStaysTheSame() {
+    void tokensDerivedFromAKnownKeyMatchTheReferenceValues() {
         GroupKey key = GroupKey.parse(KNOWN).get(0);
         assertEquals("844d14e2b48b154104407904a478307b", key.viewToken());
         assertEquals("7e396a456ec9bc88d61346c1dcb403d3", key.changeToken());
     }
 
     @Test
-    void aKeyIsReadAsEditorsSaveItAndNeverOverwritten() throws IOException {
+    void keyFileIsNeverOverwrittenAndIsReadDespiteABomOrUtf16() throws IOException {
         GroupKey key = GroupKey.random();
         Path file = dir.resolve("key");
         key.write(file);
@@ -55,7 +55,7 @@ class GroupKeyTest {
     }
 
     @Test
-    void aPassphraseAndEverySlipInCopyingAreRefused() {
+    void passphraseAndKeysWithOneWrongCharacterAreRefused() {
         assertThat(assertThrows(IllegalArgumentException.class, () -> GroupKey.parse("correct horse battery staple and more words"))
                 .getMessage()).contains("a passphrase is not enough");
         Random random = new Random(1);
@@ -70,7 +70,7 @@ class GroupKeyTest {
 
     /** Half of all keys have the one y, half the other. */
     @Test
-    void everyHostDerivesTheSameAuthority() throws Exception {
+    void sameKeyDerivesTheSameCertificateAuthority() throws Exception {
         for (int i = 0; i < 12; i++) {
             GroupKey key = GroupKey.random();
             X509Certificate own = new KeyAuthority(key).issue("attic").certificate();
@@ -80,7 +80,7 @@ class GroupKeyTest {
     }
 
     @Test
-    void opensslAcceptsACertificateWhateverTheClockSays() throws Exception {
+    void opensslAcceptsTheCertificateIn1970AndInTheFarFuture() throws Exception {
         GroupKey key = GroupKey.random();
         Path ca = pem("ca", new KeyAuthority(key).certificate());
         Path own = pem("own", new KeyAuthority(key).issue("attic").certificate());

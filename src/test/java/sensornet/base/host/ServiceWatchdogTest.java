@@ -21,7 +21,7 @@ class ServiceWatchdogTest {
     }
 
     @Test
-    void aLongStartIsExtendedAndItsEndIsToldUntilThatArrives() {
+    void startupExtendsTheTimeoutAndReadyIsResentUntilDelivered() {
         assertEquals(List.of("EXTEND_TIMEOUT_USEC=120000000", "WATCHDOG=1"), check());
         watchdog.ready(() -> stalled);
         arrives = false;
@@ -31,7 +31,7 @@ class ServiceWatchdogTest {
     }
 
     @Test
-    void aStartThatHangsOrNeverEndsIsNotExtended() {
+    void timeoutIsNotExtendedIfStartupHangsOrTakesTooLong() {
         check();
         assertEquals(List.of(), check());
         for (startWork = 1; startWork < 400; startWork++) {
@@ -40,7 +40,7 @@ class ServiceWatchdogTest {
     }
 
     @Test
-    void itIsFedOnlyWhileAllPartsMakeProgress() {
+    void watchdogPingIsSentOnlyWhileNoComponentIsStalled() {
         watchdog.ready(() -> stalled);
         check();
         stalled = Optional.of("The store");
@@ -50,7 +50,7 @@ class ServiceWatchdogTest {
     }
 
     @Test
-    void aStartWhoseWorkCannotBeMeasuredIsExtended() {
+    void timeoutIsExtendedIfStartupProgressCannotBeMeasured() {
         startWork = -1;
         check();
         assertEquals(List.of("EXTEND_TIMEOUT_USEC=120000000", "WATCHDOG=1"), check());

@@ -21,7 +21,7 @@ class SystemFailureTest {
     }
 
     @Test
-    void aPortIsInUseWhileItIsOpenAndRefusesAfterwards() throws IOException {
+    void realPortInUseAndConnectionRefusedErrorsAreRecognized() throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         int port;
         try (ServerSocket first = new ServerSocket(0, 1, host)) {
@@ -33,7 +33,7 @@ class SystemFailureTest {
     }
 
     @Test
-    void aProgramThatEndsBreaksItsPipe() throws IOException {
+    void writeToAnExitedProcessIsRecognizedAsABrokenPipe() throws IOException {
         Process reader = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-version").start();
         try (OutputStream pipe = reader.getOutputStream()) {
             assertEquals(List.of(SystemFailure.BROKEN_PIPE), causes(assertThrows(IOException.class, () -> pipe.write(new byte[1 << 21]))));
@@ -41,7 +41,7 @@ class SystemFailureTest {
     }
 
     @Test
-    void noOtherFailureOfADialProvesADeath() {
+    void timeoutsAndUnreachableNetworksAreNotClassifiedAsRefused() {
         Stream.of("Connection timed out", "Connection timed out: no further information", "Operation timed out", "Network is unreachable",
                 "Die Wartezeit für die Verbindung ist abgelaufen", "Keine Route zum Zielrechner", "", null)
                 .forEach(text -> assertEquals(List.of(), causes(new ConnectException(text)), text));

@@ -29,7 +29,7 @@ class TerminalTest {
     }
 
     @Test
-    void aQrCodeIsWrittenInTheCodePage() throws IOException {
+    void qrCodeUsesTheTerminalsCodePageOrSuggestsChcp() throws IOException {
         String right = picture("UTF-8", "UTF-8");
         assertEquals(right, picture("cp850", "cp850"));
         assertEquals(right, picture("cp65001", "UTF-8"));
@@ -38,7 +38,7 @@ class TerminalTest {
     }
 
     @Test
-    void aPieceMayEndInsideACharacter() throws IOException {
+    void recodingCompletesAUtf8CharacterThatIsSplitBetweenReads() throws IOException {
         System.setProperty(PROPERTY, "cp437");
         InputStream text = new ByteArrayInputStream("4°C".getBytes(StandardCharsets.UTF_8));
         assertEquals("4°", new String(Terminal.recoded(text.readNBytes(2), text), "cp437"));

@@ -39,17 +39,17 @@ class PasswordsTest {
         "curl -s http://lab:8080/a@b | jq -c '{t: .temp}'", "read.py --password-file /etc/secret -u http://lab/", "date -u +%H:%M",
         "read.py | grep -P '\\d+'", "grep -o -P '\\d+' f", "curl -H 'Accept: text/csv' -H 'Content-Type: text/plain' x", "mbpoll -P odd",
         "curl -s http://lab/a@b -E c.pem | cut -b 1-4", "df -H /mnt", "read.py ssh://pi@lab/"})
-    void otherCommandsStayAsTheyAre(String command) {
+    void commandWithoutAPasswordIsShownUnchanged(String command) {
         assertEquals(command, Passwords.hide(command));
     }
 
     @Test
-    void theRestOfTheCommandStays() {
+    void maskingAPasswordLeavesTheRestOfTheCommandUnchanged() {
         assertEquals("mosquitto_sub -u lab -P **** -t x | tee y", Passwords.hide("mosquitto_sub -u lab -P 'a b' -t x | tee y"));
     }
 
     @Test
-    void noQuotingUncoversAPassword() {
+    void passwordStaysMaskedWhenRandomQuotesAndOptionsFollowIt() {
         List<String> parts = List.of(" ", "'", "\"", "\\", "|", "-P", "-u", ":", "@", "://", "key=", "x", "\n");
         Random random = new Random(65);
         for (int i = 0; i < 2_000; i++) {
@@ -63,7 +63,7 @@ class PasswordsTest {
         "(cd horse; read)|cd", "'curl horse'|curl", "C:\\lab\\read.exe horse|C:\\lab\\read.exe", "read<horse|read", "A='b horse|****",
         "A=$(echo horse) read|****", "A=`echo horse` read|****", "A=b\\ horse read|****", "A=\"$(echo \" horse\")\" read|****",
         "A=horse; read|****", "horse:staple@lab|****"})
-    void aLogGetsOnlyTheProgram(String command, String shown) {
+    void commandIsReducedToItsProgramNameOrFullyMasked(String command, String shown) {
         assertEquals(shown, Passwords.program(command));
     }
 }

@@ -20,20 +20,20 @@ public final class TimeFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
-        ZoneNames.parse(text).ifPresent(zone -> check(text, zone, ZoneNames.parse(zone.getId()).orElseThrow()));
+        ZoneNames.parse(text).ifPresent(zone -> assertParseResult(text, zone, ZoneNames.parse(zone.getId()).orElseThrow()));
         DurationText.withUnit(text).filter(length -> length.compareTo(DurationText.YEAR) <= 0).ifPresent(length ->
-                check(text, length, DurationText.parse(BigDecimal.valueOf(length.toNanos(), 9).toPlainString())));
+                assertParseResult(text, length, DurationText.parse(BigDecimal.valueOf(length.toNanos(), 9).toPlainString())));
         Instant time;
         try {
             time = MomentText.parse("from", text, ZoneOffset.UTC, Instant.EPOCH);
         } catch (IllegalArgumentException e) {
-            check(text, true, e.getMessage().startsWith("from must be"));
+            assertParseResult(text, true, e.getMessage().startsWith("from must be"));
             return;
         }
-        check(text, time, MomentText.parse("from", time.toString(), ZoneOffset.MAX, Instant.EPOCH));
+        assertParseResult(text, time, MomentText.parse("from", time.toString(), ZoneOffset.MAX, Instant.EPOCH));
     }
 
-    private static void check(String text, Object expected, Object actual) {
+    private static void assertParseResult(String text, Object expected, Object actual) {
         if (!expected.equals(actual)) {
             throw new AssertionError(text + " gives " + actual + ", and not " + expected);
         }

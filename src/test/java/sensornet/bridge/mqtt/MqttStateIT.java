@@ -35,7 +35,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aBacklogGivesOneStateAndALateReadingAfterARestartNone() throws Exception {
+    void backlogPublishesOneStateAndAnOldReadingAfterARestartPublishesNone() throws Exception {
         rig.broker(dir);
         List<String> states = rig.heard("t/state/meter");
         FakePeer peer = history(2_500);
@@ -50,7 +50,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aBridgeThatTakesOverInABacklogPublishesTheStatesOfWhatTheFirstHasSent() throws Exception {
+    void bridgeTakingOverMidBacklogPublishesAllStatesWithoutResendingAReading() throws Exception {
         rig.broker(dir);
         FakePeer peer = rig.peer().add(now, "early", "5,,");
         for (int n = 1; n <= 1_000; n++) {
@@ -70,7 +70,7 @@ class MqttStateIT {
     }
 
     @Test
-    void theBrokerForgetsAValueForHomeAssistantWhenItExpires() throws Exception {
+    void homeAssistantValueIsRetainedWithAnExpiryAndAStaleValueIsNotRetained() throws Exception {
         Mosquitto broker = rig.broker(dir);
         rig.run(System.err, history(10).add(LONG_AGO, "dead", "1,,"), "--once", "--discovery", "homeassistant");
         awaitText(rig.heard("homeassistant/#"), "\"state_topic\":\"t/current/meter/temperature_c\"");
@@ -81,7 +81,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aStartAtTheEndLeavesOutTheRecordOnlyOnce() throws Exception {
+    void fromEndOptionSkipsTheHistoryOnlyOnTheFirstRun() throws Exception {
         rig.broker(dir);
         List<String> readings = rig.heard("t/readings/#");
         FakePeer peer = history(50);
@@ -93,7 +93,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aPacketLimitIsNamedAndEndsTheBridgeWithoutRepeatedReadings() throws Exception {
+    void brokerPacketLimitStopsTheBridgeWithAnErrorAndNoDuplicateReadings() throws Exception {
         rig.broker(dir, "max_packet_size 400");
         List<String> readings = rig.heard("t/readings/#");
         FakePeer peer = history(5);
@@ -109,7 +109,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aPayloadLimitThatTheBrokerDoesNotAnnounceEndsTheBridgeToo() throws Exception {
+    void unannouncedBrokerPayloadLimitStopsTheBridgeWithAnError() throws Exception {
         rig.broker(dir, "message_size_limit 300");
         BridgeRig.Running bridge = rig.start(history(5), "--discovery", "homeassistant");
         Eventually.until(bridge::said, () -> !bridge.thread().isAlive());
@@ -117,7 +117,7 @@ class MqttStateIT {
     }
 
     @Test
-    void aTopicThatStaysForbiddenEndsTheBridge() throws Exception {
+    void topicDeniedByTheBrokerAclStopsTheBridgeWithAnError() throws Exception {
         rig.broker(dir, "acl_file " + Files.writeString(dir.resolve("acl"), "topic t/status\ntopic t/progress\ntopic t/state/#\n"));
         BridgeRig.Running bridge = rig.start(history(5));
         Eventually.until(bridge::said, () -> !bridge.thread().isAlive());

@@ -73,7 +73,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void homeAssistantFollowsNamesAndHiddenSensors() throws TargetFailure {
+    void homeAssistantDiscoveryIsUpdatedWhenASensorIsRenamedOrHidden() throws TargetFailure {
         Catalog[] catalog = {Catalog.EMPTY};
         states = new StateTopics(TOPICS, new HomeAssistant(TOPICS, () -> catalog[0]), List.of(), () -> now);
         states.caughtUp(true);
@@ -97,7 +97,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void quantitiesThatComeOneByOneAreAllInTheState() throws TargetFailure {
+    void quantitiesFromSeparateReadingsAreCombinedInOneStateMessage() throws TargetFailure {
         reading(0, 0, "20.50", "");
         reading(10, -20, "", "40");
         assertEquals("{\"sequence\":1,\"timestamp\":\"2026-06-01T00:00:00Z\",\"sensor_id\":\"s\",\"temperature_c\":20.50,"
@@ -106,7 +106,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void aQuantityThatHasStoppedLeavesTheStateAndNoOlderValueBringsItBack() throws TargetFailure {
+    void staleQuantityIsDroppedFromTheStateAndNotRestoredByAnOldReading() throws TargetFailure {
         for (int i = 0; i < 5; i++) {
             reading(MINUTE, 0, "1", "40");
         }
@@ -119,7 +119,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void aReadingOfNextYearNeitherFreezesTheStateNorLetsAnOldOneIn() throws TargetFailure {
+    void futureDatedReadingNeitherBlocksLaterStatesNorAdmitsAnOldReading() throws TargetFailure {
         steady(5, MINUTE);
         reading(MINUTE, YEAR, "2", "");
         takeOver();
@@ -131,7 +131,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void aClockThatWasSetBackIsFollowedOnceItIsSeenToRun() throws TargetFailure {
+    void publishingResumesWithTheSecondReadingAfterASensorClockIsSetBack() throws TargetFailure {
         reading(0, 0, "0", "");
         for (int i = 1; i <= 4; i++) {
             reading(MINUTE, -YEAR, "" + i, "");
@@ -141,7 +141,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void anImportWhileTheBridgeFollowsGivesOneStateAndNoCurrentValue() throws TargetFailure {
+    void importOfOldReadingsPublishesOneStateAndNoCurrentValue() throws TargetFailure {
         for (int i = 1; i <= 500; i++) {
             reading(100, -YEAR + i * HOUR, "" + i, "");
         }
@@ -165,7 +165,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void theExpiryFollowsTheIntervalButNotAnOutage() throws TargetFailure {
+    void expiryAdaptsToTheReadingIntervalButIgnoresASingleOutage() throws TargetFailure {
         steady(120, MINUTE);
         steady(1, 24 * HOUR);
         steady(120, MINUTE);
@@ -177,7 +177,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void aDamagedStateIsIgnoredOrUsable() throws TargetFailure {
+    void corruptRetainedStateIsIgnoredOrYieldsValidJson() throws TargetFailure {
         reading(0, 0, "20.5", "40");
         Publication whole = last("state/s");
         Random random = new Random(1);
@@ -201,7 +201,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void aStateThatWasHeldBackGoesOutBeforeTheNextOldReadingHoldsItBackAgain() throws TargetFailure {
+    void deferredStateIsPublishedEvenIfAnotherOldReadingArrives() throws TargetFailure {
         reading(0, -HOUR, "1", "");
         assertEquals(List.of(), on("t/state/s"));
         reading(MINUTE, -HOUR, "2", "");

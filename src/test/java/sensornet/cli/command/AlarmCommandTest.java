@@ -47,7 +47,7 @@ class AlarmCommandTest {
         return run(new AlarmCommand(), words);
     }
 
-    private static void has(String text, String... parts) {
+    private static void assertContains(String text, String... parts) {
         List.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in " + text));
     }
 
@@ -61,20 +61,20 @@ class AlarmCommandTest {
 
     @Test
     @Tag("long")
-    void aGroupInFahrenheitListsAnOlderRuleWithItsUnit() throws IOException, UsageException {
+    void celsiusRuleIsListedWithItsUnitAfterSwitchingToFahrenheit() throws IOException, UsageException {
         try (InProcessPeer started = InProcessPeer.ready(dir)) {
             peer = started;
             reports(-20);
             alarm("add", "a-f above -15");
             run(new SetCommand(), "unit", "F");
-            has(alarm("list"), "a-f above -15C");
+            assertContains(alarm("list"), "a-f above -15C");
             alarm("remove", "a-f above -15C");
-            has(alarm("list"), "no rules");
+            assertContains(alarm("list"), "no rules");
         }
     }
 
     @Test
-    void aRuleFollowsANameOverIdsAndRenaming() throws IOException, UsageException {
+    void ruleByNameSurvivesARenameUntilAnotherSensorTakesTheName() throws IOException, UsageException {
         try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify", "http://" + webhook.address())) {
             peer = started;
             reports("old", 4);
@@ -85,58 +85,59 @@ class AlarmCommandTest {
             alarm("add", "\"Cold room\" dew_point_c above 10");
             reports("new", 20);
             Await.until("the alarm", () -> webhook.requests().size() == 1);
-            has(webhook.last().body(), "\"sensor\":\"a-new\"", "Cold room (dew point) is at 18.3");
+            assertContains(webhook.last().body(), "\"sensor\":\"a-new\"", "Cold room (dew point) is at 18.3");
 
             run(new NameCommand(), "Cold room", "Cellar");
-            has(alarm("list"), "ALARM: Cellar (dew point)");
-            has(alarm("ack", "Cellar"), "Acknowledged: Cellar");
+            assertContains(alarm("list"), "ALARM: Cellar (dew point)");
+            assertContains(alarm("ack", "Cellar"), "Acknowledged: Cellar");
             run(new NameCommand(), "a-other", "Cold room");
             Await.until("the end", () -> webhook.requests().size() == 2);
-            has(webhook.last().body(), "its rule does not name it any more");
+            assertContains(webhook.last().body(), "its rule does not name it any more");
         }
     }
 
     @Test
     @Tag("long")
-    void anAlarmFromItsRuleToItsHistory() throws IOException, UsageException {
+    void alarmIsRaisedAcknowledgedClearedAndThenListedInTheHistory() throws IOException, UsageException {
         try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify",
                 "ops=http://" + webhook.address())) {
             peer = started;
             reports(-20);
-            has(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage(), "did you mean a-f?");
-            has(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage(), "did you mean a-f?");
+            assertContains(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage(), "did you mean a-f?");
+            assertContains(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage(), "did you mean a-f?");
             assertEquals("Alarm when a-f is above -15 °C.\nMonitoring the temperature of a-f (now -20 °C)."
                     + "\nWarning: no host has --keep-data, so a power failure erases this rule.\n",
                     alarm("add", "a-f", "above", "-15"));
             reports(-12.5);
             Await.until("the message", () -> !webhook.requests().isEmpty());
             Map<?, ?> message = (Map<?, ?>) JsonReader.read(webhook.last().body());
-            has(peer.get("/alarms"), "\"rules\":[{\"rule\":\"a-f above -15\"", "\"alarm\":\"" + message.get("alarm"), "\"sensor\":\"a-f\"",
+            assertContains(peer.get("/alarms"), "\"rules\":[{\"rule\":\"a-f above -15\"", "\"alarm\":\"" + message.get("alarm"),
+                    "\"sensor\":\"a-f\"",
                     "\"state\":\"raised\"", "\"since\":\"" + message.get("since"));
-            has(peer.get("/alarms/limits?sensor=a-f"), "\"low\":null,\"high\":-15");
-            has(peer.get("/metrics"), "sensornet_alarms_raised 1.0", "sensor_id=\"a-f\",state=\"raised\"} 1.0");
-            has(run(new StatusCommand()), "ALARM: a-f is at -12.5 °C", "only a has channel ops");
+            assertContains(peer.get("/alarms/limits?sensor=a-f"), "\"low\":null,\"high\":-15");
+            assertContains(peer.get("/metrics"), "sensornet_alarms_raised 1.0", "sensor_id=\"a-f\",state=\"raised\"} 1.0");
+            assertContains(run(new StatusCommand()), "ALARM: a-f is at -12.5 °C", "only a has channel ops");
             assertEquals(3, code);
 
             alarm("ack", "a-f", "--comment", "@|red \u001b[2J|@");
-            has(run(new StatusCommand()), "acknowledged by", "@|red  [2J|@");
+            assertContains(run(new StatusCommand()), "acknowledged by", "@|red  [2J|@");
             assertEquals(0, code);
             alarm("snooze", "a-f", "2h");
-            has(alarm("list"), "1  a-f above -15", "snoozed: a-f until");
-            has(alarm("try", "a-f above -13"), "would have raised an alarm 1 time in 2 readings");
-            has(alarm("try", "a-f above -13", "--since", "2020-01-01"), "would have raised an alarm 1 time");
-            has(alarm("suggest"), "a-f has too little history");
+            assertContains(alarm("list"), "1  a-f above -15", "snoozed: a-f until");
+            assertContains(alarm("try", "a-f above -13"), "would have raised an alarm 1 time in 2 readings");
+            assertContains(alarm("try", "a-f above -13", "--since", "2020-01-01"), "would have raised an alarm 1 time");
+            assertContains(alarm("suggest"), "a-f has too little history");
             reports("fridge", 24);
-            has(alarm("list"), "0 within limits, 1 without a rule: a-fridge");
-            has(alarm("edit", "1", "a-f above -14"), "Alarm when a-f is above -14 °C.");
+            assertContains(alarm("list"), "0 within limits, 1 without a rule: a-fridge");
+            assertContains(alarm("edit", "1", "a-f above -14"), "Alarm when a-f is above -14 °C.");
             Await.until("it goes on", () -> peer.get("/alarms").contains(message.get("alarm") + "\",\"rule\":\"a-f above -14"));
-            has(alarm("test"), "ops      sent");
-            has(run(new RetireCommand(), "a"), "Retired");
-            has(peer.get("/alarms"), "\"retired\":[\"a\"]");
+            assertContains(alarm("test"), "ops      sent");
+            assertContains(run(new RetireCommand(), "a"), "Retired");
+            assertContains(peer.get("/alarms"), "\"retired\":[\"a\"]");
 
             alarm("remove", "1");
             Await.until("the end", () -> peer.get("/alarms/history").contains("its rule was removed"));
-            has(alarm("history"), "cleared", "-12.5 °C", "@|red");
+            assertContains(alarm("history"), "cleared", "-12.5 °C", "@|red");
             webhook.answer(404, "");
             assertThrows(IOException.class, () -> alarm("test"));
         }

@@ -18,14 +18,14 @@ class AlarmTablesTest {
 
     @ParameterizedTest
     @CsvSource({"true, (snoozed until 20", "false, (flapping: no message before 20"})
-    void anAlarmSaysWhyItIsHeldBack(boolean isSnoozed, String why) {
+    void statusShowsWhetherASuppressedAlarmIsSnoozedOrFlapping(boolean isSnoozed, String why) {
         Map<String, Object> alarm = Map.of("text", "f is at 2", "held_until", TIME, "snoozed", isSnoozed);
         assertHas(AlarmTables.status(Map.of("alarms", List.of(alarm))), "f is at 2 " + why);
     }
 
     @ParameterizedTest
     @CsvSource({"true, ' (in maintenance)'", "false, ''"})
-    void anAlarmSaysWhetherMaintenanceExplainsIt(boolean isMaintenance, String remark) {
+    void statusMarksOnlyAlarmsThatAreInMaintenance(boolean isMaintenance, String remark) {
         Map<String, Object> raised = Map.of("text", "f is at 2", "maintenance", isMaintenance);
         Map<String, Object> acknowledged = Map.of("text", "g is at 3", "maintenance", isMaintenance,
                 "acknowledgement", Map.of("by", "anna", "comment", ""));
@@ -36,12 +36,12 @@ class AlarmTablesTest {
 
     @ParameterizedTest
     @CsvSource({"0, not have raised an alarm", "1, have raised an alarm 1 time", "2, have raised an alarm 2 times"})
-    void aTrialCountsInWords(int count, String outcome) {
+    void ruleTrialWordsItsResultForZeroOneOrSeveralAlarms(int count, String outcome) {
         assertHas(AlarmTables.trial(Map.of("text", "", "count", count, "readings", 9, "from", TIME)), "It would " + outcome + " in 9");
     }
 
     @Test
-    void aLongListOfUnwatchedSensorsIsCut() {
+    void listOfUnmonitoredSensorsIsTruncatedAfterTwenty() {
         List<String> ids = IntStream.rangeClosed(1, 21).mapToObj(i -> "s" + i).toList();
         assertHas(AlarmTables.list(Map.of("coverage", "21 are unwatched", "unwatched", ids)), "s19, s20 and more");
     }

@@ -55,7 +55,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void theReadingsThemselvesStandInOneRectangleInTheOrderOfTime() throws IOException, UsageException {
+    void rawReadingsOfAllSensorsAreExportedAsOneTableInTimeOrder() throws IOException, UsageException {
         record.add("room-10", "2026-01-01T00:02:00Z", "21.40,,,612");
         record.add("room-2", "2026-01-01T00:02Z", "-54.7");
         record.add("room-10", "2026-01-01T00:01:00.000000500Z", "19");
@@ -74,7 +74,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void intervalsKeepThePeakAndSayTheirStatistic() throws IOException, UsageException {
+    void intervalExportHasALabelledColumnForEachRequestedStatistic() throws IOException, UsageException {
         record.add("f", "2026-01-01T00:10:00Z", Duration.ofMinutes(10), 3, i -> i == 1 ? "-54.7" : "-61.0");
         record.add("f", "2026-01-01T02:00:00Z", Duration.ofMinutes(10), 3, i -> i == 0 ? "0.1" : "0.2");
         assertEquals("""
@@ -104,7 +104,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void excludedReadingsLeaveTheMeansAndAreCounted() throws IOException, UsageException {
+    void excludedReadingsAreOmittedFromMeansAndCountedSeparately() throws IOException, UsageException {
         record.add("f", "2026-01-01T00:00:00Z", Duration.ofMinutes(15), 4, i -> i == 1 || i == 2 ? "22" : "-20");
         record.note("f", "2026-01-01T00:15:00Z", "2026-01-01T00:45:00Z", "on the bench", true);
         assertEquals("time,f temperature mean (°C),f excluded readings\n2026-01-01T00:00:00Z,-20,2\n", export("--every", "1h"));
@@ -112,7 +112,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void derivedQuantitiesComeWhenTheyAreNamed() throws IOException, UsageException {
+    void dewPointAndVpdAreExportedWhenRequested() throws IOException, UsageException {
         record.add("g", "2026-01-01T00:00:00Z", "20,50");
         record.add("g", "2026-01-01T00:01:00Z", "20");
         assertEquals("time,g dew point (°C),g vpd (kPa)\n2026-01-01T00:00:00.000Z,9.26,1.17\n",
@@ -120,7 +120,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void aClockThatStoodAt1970AddsOneRow() throws IOException, UsageException {
+    void readingDated1970AddsOneRowInsteadOfDecadesOfEmptyIntervals() throws IOException, UsageException {
         record.add("f", "2026-01-01T00:00:00Z", "1");
         record.add("f", "1970-01-01T00:00:07Z", "2");
         assertEquals("time,f temperature mean (°C)\n1970-01-01T00:00:00Z,2\n2026-01-01T00:00:00Z,1\n", export("--every", "1m"));
@@ -146,7 +146,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void aFileNameThatPromisesAnotherFormatIsRefused() {
+    void outputFileWithAnUnsupportedExtensionIsRefused() {
         assertThat(refusal("--output", dir.resolve("old.XLS").toString())).contains("unsupported format: use .csv or .xlsx");
     }
 
@@ -161,7 +161,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void anAnswerThatBreaksOffLeavesNoFile() throws IOException {
+    void truncatedResponseFailsTheExportAndLeavesNoFile() throws IOException {
         record.front.serve("/export", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(new byte[200_000]);
@@ -174,7 +174,7 @@ class ExportCommandTest {
 
     @Test
     @Tag("long")
-    void hundredsOfSensorsCanBeNamed() throws IOException, UsageException {
+    void exportAcceptsTwoHundredSensorOptions() throws IOException, UsageException {
         List<String> arguments = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             record.add("sensor-" + i, "2026-01-01T00:00:00Z", "1");
@@ -184,7 +184,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void eachRefusalNamesItsOption() throws IOException {
+    void invalidOptionIsRefusedWithItsNameAndValue() throws IOException {
         record.add("f", "2026-01-01T00:00:00Z", "1");
         for (String line : List.of("--sensor ../f", "--quantity wind", "--every 0", "--every 36h", "--every often", "--stat max",
                 "--stat median --every 1h", "--from 2026-02-30", "--from 2026-02-02 --to 2026-02-02", "--time-zone Mars", "--format ods")) {
@@ -194,7 +194,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void aTimeMeanHoldsValuesAcrossIntervalsButNotThroughGapsOrExclusions() throws IOException, UsageException {
+    void timeWeightedMeanCarriesValuesAcrossIntervalsButNotGapsOrExclusions() throws IOException, UsageException {
         record.add("f", "2025-12-31T20:15:00Z", Duration.ofHours(1), 7, i -> "" + 4 * i);
         record.note("f", "2026-01-01T01:30:00Z", "2026-01-01T02:00:00Z", "on the bench", true);
         assertEquals(List.of("16,15,", "20,18,", "24,23,", ",,"),

@@ -72,7 +72,7 @@ class FirstReportTest {
     }
 
     @Test
-    void aMildFrostIsNamedBesideWorseThawsAndDoorsAreNotCounted() throws IOException, UsageException {
+    void verdictListsAMildLowExcursionBesideWorseHighOnesButNotBriefSpikes() throws IOException, UsageException {
         Map<Integer, String> byDay = Map.of(1, "12", 2, "14", 3, "13", 4, "11", 13, "1");
         fridge(i -> i % DAY < 36 ? byDay.getOrDefault(i / DAY, "5") : i % DAY == 100 ? "20" : "5");
         assertEquals(List.of("14 Jun from 12:00, for 3 h; 14 °C. It had 24 excursions.", "15 Jun from 12:00, for 3 h; 13 °C.",
@@ -81,13 +81,13 @@ class FirstReportTest {
 
     @ParameterizedTest
     @CsvSource({"12, 13:00", "15, 13:15"})
-    void aFrostRightAfterAThawIsNoPartOfIt(int start, String time) throws IOException, UsageException {
+    void lowExcursionRightAfterAHighOneIsReportedSeparately(int start, String time) throws IOException, UsageException {
         fridge(i -> i < 12 ? "20" : i < start ? null : i < start + 12 ? "-3" : "5");
         assertEquals("12 Jun from " + time + ", for 1 h; -3 °C.", verdict().get(1));
     }
 
     @Test
-    void aProbeThatFellOutDoesNotHideTheFrostOfTheOther() throws IOException, UsageException {
+    void highExcursionOfOneProbeDoesNotHideALowExcursionOfTheOther() throws IOException, UsageException {
         fridge(i -> i / 12 == 30 ? "-3" : "5");
         record.add("p2", "2025-06-12T12:01:00Z", STEP, 20 * DAY, i -> i / DAY == 1 ? "22" : "5");
         name(INSTALLED, "p2");
@@ -95,7 +95,7 @@ class FirstReportTest {
     }
 
     @Test
-    void eachExcursionIsHeldAgainstTheRuleThatItPassed() throws IOException, UsageException {
+    void eachExcursionIsEvaluatedAgainstTheRuleWhoseLimitItCrossed() throws IOException, UsageException {
         fridge(i -> i == DAY ? "16" : i / 4 == DAY ? "14" : i / 12 == 200 ? "9" : "5");
         rule(INSTALLED, "Fridge above 15");
         assertEquals(List.of("20 Jun from 20:00, for 1 h; 9 °C. It had 3 excursions.", "13 Jun from 12:00, for 5 min; 16 °C.", SINCE),
@@ -103,14 +103,14 @@ class FirstReportTest {
     }
 
     @Test
-    void aFrostThatOutlastsTheMonthIsNamedInARedBox() throws IOException, UsageException {
+    void excursionStillOpenAtMonthEndGivesAnOutOfRangeVerdict() throws IOException, UsageException {
         fridge(i -> i < 18 * DAY ? "5" : "-3");
         assertEquals(List.of("30 Jun from 12:00, for 12 h; -3 °C.", SINCE), verdict());
         assertThat(report("")).contains("class=\"verdict out\"");
     }
 
     @Test
-    void aDipOfTheOtherProbeDuringAnAlarmForWarmthBreaksNoRule() throws IOException, UsageException {
+    void briefDipOfOneProbeDuringAHighExcursionOfTheOtherBreaksNoRule() throws IOException, UsageException {
         record.add("p1", INSTALLED, STEP, 20 * DAY, i -> i < 24 ? "12" : "5");
         record.add("p2", INSTALLED, STEP, 20 * DAY, i -> i == 12 ? "1" : "5");
         name(BEFORE, "p1");
@@ -121,13 +121,13 @@ class FirstReportTest {
     }
 
     @Test
-    void shortExcursionsThatBreakARuleTogetherShareALine() throws IOException, UsageException {
+    void shortExcursionsThatBreakARuleTogetherShareOneVerdictLine() throws IOException, UsageException {
         fridge(i -> i / DAY == 1 && i % 6 < 5 ? "12" : "5");
         assertEquals(List.of("13 Jun from 12:00, for 25 min; 12 °C. It had 48 excursions.", SINCE), verdict());
     }
 
     @Test
-    void theWorstIsNamedAlsoAfterTooManyToJudge() throws IOException, UsageException {
+    void worstExcursionIsListedEvenIfThereAreTooManyToEvaluate() throws IOException, UsageException {
         record.add("Fridge", INSTALLED, Duration.ofMinutes(1), 27_000, i -> i == 25_920 ? "30" : i % 2 == 0 ? "9" : "5");
         rule(INSTALLED, "Fridge above 8");
         List<String> verdict = verdict();
@@ -136,7 +136,7 @@ class FirstReportTest {
     }
 
     @Test
-    void nothingIsRedBeforeTheInstallationAndTheCsvKeepsItsMinutes() throws IOException, UsageException {
+    void timeBeforeInstallationIsNotFlaggedInHtmlButStaysInTheCsv() throws IOException, UsageException {
         fridge(i -> i == 0 ? "5" : "5,40");
         assertEquals(List.of("The readings of Fridge stayed within their limits. " + SINCE), verdict());
         String page = report("");
@@ -146,21 +146,21 @@ class FirstReportTest {
     }
 
     @Test
-    void noDailyCheckIsMissingBeforeTheInstallation() throws IOException, UsageException {
+    void daysBeforeInstallationAreNotMarkedAsUnchecked() throws IOException, UsageException {
         fridge(i -> "5");
         record.change(INSTALLED, "anna", new DailyCheck(Instant.parse(INSTALLED).toEpochMilli(), "Anna").edit());
         assertEquals(18, report("").lines().filter(line -> line.contains("not checked")).count());
     }
 
     @Test
-    void aGapAfterTheInstallationCounts() throws IOException, UsageException {
+    void gapAfterInstallationIsReportedAsMissingData() throws IOException, UsageException {
         fridge(i -> i / 12 == 3 ? null : "5");
         assertEquals(List.of("Fridge had no data on Thu 12 Jun from 15:00, for 1 h.", SINCE), verdict());
         assertThat(report("")).contains("<b class=\"bad\">60</b>");
     }
 
     @Test
-    void oneReadingLongAgoMakesItAGap() throws IOException, UsageException {
+    void sensorWithOneMuchOlderReadingIsNotReportedAsNewlyInstalled() throws IOException, UsageException {
         record.add("p1", BEFORE, "5");
         fridge(i -> "5");
         assertThat(report("")).doesNotContain("recorded since");
@@ -168,7 +168,7 @@ class FirstReportTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aProbeThatReplacesADeadOneMakesNoSensorNew(boolean hasExpired) throws IOException, UsageException {
+    void sensorWithAReplacementProbeIsNotReportedAsNewlyInstalled(boolean hasExpired) throws IOException, UsageException {
         record.add(hasExpired ? "hall" : "dead", BEFORE, "5");
         name(BEFORE, "dead");
         rule(BEFORE, "Fridge above 8");
@@ -179,7 +179,7 @@ class FirstReportTest {
     }
 
     @Test
-    void aProbeThatHadANameOfItsOwnKeepsItsSheet() throws IOException, UsageException {
+    void mergedProbeIsStillReportedUnderItsEarlierName() throws IOException, UsageException {
         fridge(i -> "5");
         record.add("p2", "2025-06-13T12:00:00Z", STEP, 6, i -> "22");
         record.change(INSTALLED, "anna", Edit.put("name", "p2", Map.of("name", "Cool box")));
@@ -189,7 +189,8 @@ class FirstReportTest {
 
     @ParameterizedTest
     @CsvSource({"2025-06-05, false, false", "2025-05-05, true, false", "2025-05-05, false, true"})
-    void expiredRowsMakeNoSensorNew(String keptFrom, boolean wasWatched, boolean isNew) throws IOException, UsageException {
+    void sensorIsNotReportedAsNewIfItsOlderReadingsMayHaveExpired(String keptFrom, boolean wasWatched, boolean isNew)
+            throws IOException, UsageException {
         record.add("hall", keptFrom + "T00:00:00Z", STEP, 2, i -> "20");
         rule(BEFORE, wasWatched ? "p1 above 8" : "hall above 30");
         fridge(i -> "5");
@@ -199,7 +200,7 @@ class FirstReportTest {
 
     @ParameterizedTest
     @CsvSource({"html", "csv"})
-    void anEmptyReportOfLastMonthNamesTheOptionForThisOne(String format) throws IOException, UsageException {
+    void emptyDefaultReportSuggestsTheMonthOptionForTheCurrentMonth(String format) throws IOException, UsageException {
         String hint = "add --month " + YearMonth.now(ZoneOffset.UTC);
         record.add("p1", Instant.now().toString(), "5");
         assertThat(record.run(new ReportCommand(), "--format", format)).contains(hint);
@@ -209,7 +210,7 @@ class FirstReportTest {
     }
 
     @Test
-    void aReportGivesTheSerialNumbersOfItsOwnTime() throws IOException, UsageException {
+    void reportListsOnlyTheProbeSerialNumbersUsedInItsPeriod() throws IOException, UsageException {
         fridge(i -> "5");
         assertThat(report("")).doesNotContain("Serial number");
         probe("28-00000000000a", 0, BEFORE, 0);
@@ -233,13 +234,14 @@ class FirstReportTest {
     }
 
     @Test
-    void aPeriodThatBeginsWithinAMonthIsNotNamedAfterIt() throws IOException, UsageException {
+    void titleShowsTheStartDateIfThePeriodBeginsMidMonth() throws IOException, UsageException {
         assertThat(record.run(new ReportCommand(), "--from", "2025-04-15", "--to", "2025-07-01")).contains("<h1>Sensor report, 15 Apr");
     }
 
     @ParameterizedTest
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
-    void aSecondProbeLeavesNoSensorBehind(int rows, String rule, boolean isShown) throws IOException, UsageException {
+    void probeMergedSoonAfterInstallationIsNotListedSeparatelyUnlessMonitored(int rows, String rule, boolean isShown)
+            throws IOException, UsageException {
         fridge(i -> "5");
         rule(INSTALLED, rule);
         record.add("p2", "2025-06-13T12:00:00Z", STEP, rows, i -> "22");

@@ -141,7 +141,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void aNameInPlaceOfAnIdBeginsNoSecondSensor() throws UsageException, IOException {
+    void fileNamedAfterASensorsDisplayNameIsRefusedWithAHintToUseItsId() throws UsageException, IOException {
         run(minutes("probe.csv", 0, 3));
         names.put("probe", "Kitchen");
         assertHas(assertThrows(UsageException.class, () -> run(minutes("Kitchen.csv", 0, 4))).getMessage(), "give --sensor probe");
@@ -149,7 +149,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void anExportedTableHasNoNewRows() throws UsageException, IOException {
+    void reimportingAnExportedTableRecordsNoNewRows() throws UsageException, IOException {
         String row = "\n2026-01-01T10:00:00Z,21.5,612,87\n";
         run(file("office.csv", "time,temperature_c,co2_ppm,battery_pct" + row));
         String titles = "time,Room 1 temperature (°C),Room 1 co2 (ppm),Room 1 battery (%)";
@@ -159,7 +159,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void aPeakOfPowerIsNoCode() throws UsageException, IOException {
+    void value999IsImportedForPowerButDroppedAsAnErrorCodeForWind() throws UsageException, IOException {
         String rows = "\n2026-01-01T10:00:00Z,60\n2026-01-01T10:01:00Z,999\n2026-01-01T10:02:00Z,61\n";
         assertHas(run(file("kettle.csv", "time,Power (W)" + rows)), "Recorded 3 rows");
         assertHas(run(file("mast.csv", "time,Wind (km/h)" + rows)), "Recorded 2 rows");
@@ -191,7 +191,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void onlyRowsOfSensorsThatTheRecordHasAreSentToBeChecked() throws Exception {
+    void onlyRowsOfExistingSensorsAreSentForTheDuplicateCheck() throws Exception {
         run(minutes("old.csv", 1, 3));
         requests.clear();
         assertHas(run(minutes("new.csv", 1, 3), "--dry-run"), "11:59:00Z 2 0 0");
@@ -200,7 +200,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void aGroupThatDoesNotConfirmIsAnError() throws Exception {
+    void importFailsIfTheGroupDoesNotConfirmTheRows() throws Exception {
         record.stall(true);
         assertHas(assertThrows(IOException.class, () -> run(minutes("s.csv", 1, 4))).getMessage(), "has not confirmed");
         record.stall(false);
@@ -223,7 +223,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void anOpenQuestionInOneFileRecordsNothingUntilItIsAnswered() throws Exception {
+    void ambiguousDateInOneFileBlocksAllFilesUntilThePromptIsAnswered() throws Exception {
         String good = minutes("good.csv", 1, 3);
         String open = file("open.csv", "time,temp\n03/04/2025 10:00,5\n");
         assertHas(assertThrows(UsageException.class, () -> run(good, open)).getMessage(), "--day-first or --month-first");
@@ -234,14 +234,14 @@ class ImportCommandTest {
     }
 
     @Test
-    void theQuestionForTheZoneOffersThatOfThisHost() throws IOException, UsageException {
+    void timeZonePromptDefaultsToTheSystemZone() throws IOException, UsageException {
         answers = "UTC\n";
         assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")),
                 "Time zone of the logger's clock [" + ZoneId.systemDefault() + "]:");
     }
 
     @Test
-    void aRefusalPrintsThePlanSoFar() {
+    void failedImportPrintsTheFileFormatDetectedSoFar() {
         assertThrows(UsageException.class, () -> run(file("open.csv", "time,temp\n2025-03-04 10:00,5\n")));
         assertHas(bytes.toString(StandardCharsets.UTF_8), "time zone not known yet");
         assertThrows(IOException.class, () -> run(file("wide.csv", "time,temp\n2025-03-04T10:00Z,5,5\n")));
@@ -249,14 +249,14 @@ class ImportCommandTest {
     }
 
     @Test
-    void aRowThatWasImportedWithoutItsStatesIsKnown() throws Exception {
+    void rowFirstImportedWithoutItsStateColumnIsSkippedAsADuplicate() throws Exception {
         String file = file("s.csv", "time,temp,alarm\n2025-12-04T10:00Z,5,no\n");
         run(file, "--map=alarm:-");
         assertHas(run(file), "Recorded 0 rows; skipped 1");
     }
 
     @Test
-    void wrongOptionsAreNamed() throws Exception {
+    void invalidOptionIsRefusedWithAnErrorThatNamesIt() throws Exception {
         String file = minutes("s.csv", 1, 3);
         for (String option : List.of("--map=nothing:temperature", "--map=temp", "--time-zone=Mars", "--sensor=a b", "--every=often",
                 "--no-value=x", "--start=soon", "--temperature-unit=R", "--header=top", "--separator=ab", "--factor=10",
@@ -278,7 +278,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void rowsThatWereNotDeclaredAreRefused() {
+    void peerRefusesRowsThatArriveWithoutADeclaredImport() {
         assertThrows(IllegalArgumentException.class,
                 () -> desk.answer(ImportDesk.ROWS, "me", "DATA|s|2025-01-01T00:00Z|1||".getBytes(StandardCharsets.US_ASCII)));
         assertEquals(List.of(), record.rows());

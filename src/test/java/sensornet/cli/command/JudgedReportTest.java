@@ -59,13 +59,13 @@ class JudgedReportTest {
     }
 
     @Test
-    void sixReadingsInFourDaysAreNoNewPace() throws IOException, UsageException {
+    void fourDayOutageWithSixStrayReadingsStillCountsAsMissingData() throws IOException, UsageException {
         probe(i -> i > JUNE + DAY && i < JUNE + 5 * DAY && (i - JUNE - DAY) % 165 != 0 ? null : "-20");
         assertEquals(4 * 24 * 60 - 7 * 5, withoutDataInJune());
     }
 
     @Test
-    void aGapCountsAlsoIfItIsTooUsualToRing() throws IOException, UsageException {
+    void dailyRecurringGapsStillCountAsMinutesWithoutData() throws IOException, UsageException {
         probe(i -> i % DAY > 100 && i % DAY < (i / DAY == 20 ? 120 : 108) ? null : "-20");
         assertEquals(29 * 35 + 95, withoutDataInJune());
         assertEquals(35, minutesWithoutData("temperature_c", "2025-06-03T00:00:00Z", "2025-06-04T00:00:00Z"));
@@ -73,7 +73,7 @@ class JudgedReportTest {
 
     @ParameterizedTest
     @CsvSource({"above -15, 25", "above -15 for 45m, 25", "silent for 1h, 0", "silent for 20m, 25"})
-    void theRulesOfThatTimeSetTheLimit(String condition, long minutes) throws IOException, UsageException {
+    void missingDataIsCountedByTheSilenceLimitInForceAtTheTime(String condition, long minutes) throws IOException, UsageException {
         probe(i -> i > JUNE + 100 && i < JUNE + 106 ? null : "-20");
         rule(BEFORE, "freezer " + condition);
         assertEquals(minutes, withoutDataInJune());
@@ -82,7 +82,7 @@ class JudgedReportTest {
     }
 
     @Test
-    void aContactIsKnownWhileItsDeviceReports() throws IOException, UsageException {
+    void leakContactHasNoMissingDataWhileItsDeviceReportsOtherValues() throws IOException, UsageException {
         record.fourth = "leak";
         probe(i -> i == 0 ? "20,,,0" : "20");
         assertEquals(0, minutesWithoutData("leak", "2025-06-01T00:00:00Z", "2025-07-01T00:00:00Z"));
@@ -90,7 +90,7 @@ class JudgedReportTest {
 
     @ParameterizedTest
     @CsvSource({"3, false", "4, true"})
-    void theVerdictTellsDoorsFromAThaw(int readings, boolean breaksRule) throws IOException, UsageException {
+    void verdictDistinguishesBriefExcursionsFromOneThatBreaksARule(int readings, boolean breaksRule) throws IOException, UsageException {
         probe(i -> i % 24 < (i / 24 == 200 ? readings : 1) ? "-5" : "-20");
         rule(BEFORE, "freezer above -15 for 20m");
         String page = record.run(new ReportCommand(), "--month", "2025-06");
@@ -101,7 +101,7 @@ class JudgedReportTest {
     }
 
     @Test
-    void aRuleThatWasReplacedDoesNotJudgeWhatCameAfterIt() throws IOException, UsageException {
+    void replacedRuleIsNotAppliedToLaterReadings() throws IOException, UsageException {
         probe(i -> i > JUNE + 100 && i < JUNE + 107 ? "-5" : "-20");
         rule(BEFORE, "freezer above -15 for 20m");
         record.change("2025-05-25T00:00:00Z", "anna", Edit.remove("rule", "freezer above -15 for 20m"));

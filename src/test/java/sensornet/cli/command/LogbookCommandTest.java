@@ -65,7 +65,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void anyKindOfEventReadsAsOneLine() throws IOException {
+    void putLogAndRemoveEventsArePrintedAsOneLineEach() throws IOException {
         threeEvents();
         assertEquals("""
                 2026-01-01 04:00:00+01:00  anna@lab          name            s1: name "Freezer 1", room "2.14"
@@ -75,7 +75,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void theTextTellsAnAlarmOnceAndAnOutageOnce() throws IOException {
+    void textOutputOmitsDuplicateAlarmAndFailureEventsButJsonKeepsAll() throws IOException {
         Notice raised = new Notice("x", Notice.State.RAISED, 0, "f above 1", "f", "", null, 0, "f is at 2", "");
         logbook.append("", raised.edit());
         logbook.append("", Edit.put("alarm.raised", "x", Map.of(Edit.SUMMARY, "f is at 2")));
@@ -92,7 +92,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void theJsonIsOneArrayAlsoWhenEmptyOrSelected() throws IOException {
+    void jsonOutputIsOneArrayEvenWhenEmptyOrFiltered() throws IOException {
         assertEquals(List.of(), JsonReader.read(print(get(""), true)));
         threeEvents();
         assertEquals(3, ((List<?>) JsonReader.read(print(get(""), true))).size());
@@ -103,7 +103,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void textCannotSteerATerminalOrPoseAsAnotherEvent() throws IOException {
+    void controlCharactersAndNewlinesInAnEventAreEscaped() throws IOException {
         String odd = "a\n]\n\u001b[2J\u009b\u202e\r%s";
         logbook.append(odd, Edit.put("note", odd, Map.of("text", odd)));
         assertEquals(1, print(get(""), false).lines().count());
@@ -112,7 +112,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void anAnswerThatIsCutOrNoLogbookIsAnError() throws IOException {
+    void truncatedOrNonLogbookResponseIsAnError() throws IOException {
         threeEvents();
         String cut = get("").replace("]\n", "");
         assertThat(assertThrows(IOException.class, () -> print(cut, true)).getMessage()).contains("incomplete");
@@ -120,7 +120,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void theReportsOfHostsAndRepeatedFailuresAreNoNews() throws IOException {
+    void textOutputHidesHostReportsAndRepeatedPingFailures() throws IOException {
         logbook.append("", Edit.put(HostReports.KIND, "attic", Map.of(Edit.SUMMARY, "a report")));
         for (String problem : List.of("503", "503", "", "503")) {
             logbook.append("", Edit.put("notify.ping", "ops", Map.of("problem", problem, Edit.SUMMARY, "ops: " + problem)));
@@ -139,7 +139,7 @@ class LogbookCommandTest {
             --last=5      | The latest events are all hidden (internal events or repeated failures): give a larger --last.
             --format=text | The logbook is empty.
             """)
-    void anEmptyAnswerSaysWhy(String option, String why) {
+    void emptyResultPrintsAnExplanation(String option, String why) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
         new PeerCommand(config -> 0, out, out).execute(List.of("logbook", option, "--peer", front.address()), Map.of());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OutputFileTest {
     @Test
-    void aMissingDirectoryIsNamedAsTheReason(@TempDir Path dir) {
+    void errorExplainsThatTheOutputDirectoryDoesNotExist(@TempDir Path dir) {
         Path file = dir.resolve("missing").resolve("june.csv");
         assertEquals("cannot write " + file + " (its directory does not exist): choose another --output",
                 assertThrows(IOException.class, () -> new OutputFile(file).close()).getMessage());

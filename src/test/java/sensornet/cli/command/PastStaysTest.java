@@ -41,7 +41,7 @@ class PastStaysTest {
     private Instant now;
 
     @Test
-    void laterCommandsAndRowsChangeNoFigure(@TempDir Path dir) throws IOException, UsageException {
+    void laterCommandsAndReadingsDoNotChangePastReportOrExportFigures(@TempDir Path dir) throws IOException, UsageException {
         for (int seed = Integer.getInteger("past.first", 0); seed < Integer.getInteger("past.seeds", 25); seed++) {
             try (ServedRecord served = new ServedRecord(dir.resolve("seed" + seed))) {
                 record = served;

@@ -64,7 +64,8 @@ class ProbeInPeerTest {
     @ParameterizedTest
     @CsvSource({"C,1,temperature_c,23", "F,1,temperature_c,-5.00", "C,2,ds18b20_2_temperature,23", "F,2,ds18b20_2_temperature_c,-5.00"})
     @Tag("long")
-    void theFindingOfAReplacedTasmotaProbeSaysWhatToType(String scale, int replaced, String column, String degrees) throws Exception {
+    void findingForAReplacedTasmotaProbeSuggestsAnOptionThatRestoresMonitoring(String scale, int replaced, String column, String degrees)
+            throws Exception {
         Needs.unix("sh");
         String option;
         try (InProcessPeer peer = hearing(scale, replaced)) {

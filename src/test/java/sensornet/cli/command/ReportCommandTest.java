@@ -93,7 +93,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aGapIsWithoutDataAndNeitherInRangeNorOut() throws IOException, UsageException {
+    void gapCountsAsMissingDataAndSplitsAnExcursion() throws IOException, UsageException {
         record.put("rule", "f above -15 for 20m", Map.of());
         record.add("f", DAY, MINUTE, 1_440, i -> i >= 610 && i < 730 ? null : i >= 600 && i < 735 ? "-10" : "-20");
         assertEquals("15,120,-19.89", theDay("minutes_out_of_range,minutes_without_data,mean"));
@@ -103,7 +103,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void strayReadingsDoNotCoverAnOutageAndRepeatedOnesMakeNone() throws IOException, UsageException {
+    void strayReadingsDoNotHideAnOutageAndBurstyOrSlowSensorsShowNoGap() throws IOException, UsageException {
         record.add("dying", DAY, MINUTE, 1_440, i -> i < 600 || i >= 1_200 || i % 150 == 149 ? "1" : null);
         record.add("radio", DAY, Duration.ofSeconds(1), 86_400, i -> i % 300 < 3 ? "1" : null);
         record.add("slow", "2025-10-30T08:00:00Z", Duration.ofDays(1), 9, i -> "1");
@@ -111,7 +111,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void theValueOfTheEveningBeforeHoldsIntoTheMorning() throws IOException, UsageException {
+    void lastReadingBeforeThePeriodAppliesUntilTheFirstReadingInIt() throws IOException, UsageException {
         record.put("rule", "f below 2", Map.of());
         record.add("f", "2025-11-02T20:30:00Z", Duration.ofHours(1), 30, i -> i < 5 ? "1" : "4");
         assertEquals("90,0", theDay("minutes_out_of_range,minutes_without_data"));
@@ -119,7 +119,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aLimitWithHoursAppliesOnlyThenAndTwoReadingsOfOneTimeBothCount() throws IOException, UsageException {
+    void scheduledLimitAppliesOnlyInItsHoursAndSimultaneousReadingsBothCount() throws IOException, UsageException {
         record.put("rule", "f above 10 during 22:10-06:00 UTC", Map.of());
         record.add("f", DAY, Duration.ofHours(1), 24, i -> "12");
         record.add("f", "2025-11-03T01:00:00Z", "3");
@@ -127,7 +127,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aDoorThatMustBeClosedOnlyAtNightHasItsHoursInTheLimit() throws IOException, UsageException {
+    void limitsColumnShowsTheHoursOfAScheduledDoorRule() throws IOException, UsageException {
         record.fourth = "door";
         record.put("rule", "Door open during 18:00-07:00 UTC", Map.of());
         record.add("Door", DAY, Duration.ofHours(1), 24, i -> i == 12 ? ",,,1" : ",,,0");
@@ -135,7 +135,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void anExcludedStretchIsLeftOutAndCounted() throws IOException, UsageException {
+    void excludedPeriodIsOmittedFromStatisticsAndCountedSeparately() throws IOException, UsageException {
         record.put("rule", "\"Freezer 1\" above -15", Map.of());
         record.add("a", DAY, MINUTE, 720, i -> i >= 60 && i < 120 ? "22" : "-20");
         record.add("b", "2025-11-03T12:00:00Z", MINUTE, 720, i -> "-22");
@@ -166,7 +166,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aSensorThatFellSilentIsReportedAndOneThatCameLaterIsNot() throws IOException, UsageException {
+    void reportIncludesASilentSensorButNotOneAddedAfterThePeriod() throws IOException, UsageException {
         record.add("dead", "2025-01-01T00:00:00Z", "1");
         record.add("later", "2025-12-01T00:00:00Z", "1");
         assertEquals("dead,,1440", theDay("sensor,mean,minutes_without_data"));
@@ -181,7 +181,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void theFutureIsNotWithoutData() throws IOException, UsageException {
+    void futureDaysAreOmittedAndAFutureMonthIsRefused() throws IOException, UsageException {
         record.add("f", DAY, "1");
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         assertTrue(days("--from " + today.minusDays(1) + " --to " + today.plusDays(9), "day").size() <= 3);
@@ -189,7 +189,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void thePageNeedsNoOtherFileAndEndsWithTheHashOfVerify() throws IOException, UsageException {
+    void htmlReportIsSelfContainedAndShowsTheSameHashAsVerify() throws IOException, UsageException {
         record.add("a", DAY, MINUTE, 500, i -> "1e300");
         record.add("b", "2020-01-01T00:00:00Z", MINUTE, 500, i -> i + ",50");
         record.name("a", "<script>\"");
@@ -199,7 +199,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aLongRecordGetsTheHashOfTheReportsOwnRows() throws IOException, UsageException, NoSuchAlgorithmException {
+    void reportHashesOnlyItsOwnRowsIfTheHistoryIsLarge() throws IOException, UsageException, NoSuchAlgorithmException {
         record.add("a", "2025-10-31T23:59:00Z", MINUTE, 3, i -> "1");
         record.add("b", DAY, "2");
         record.add("other", DAY, "3");
@@ -214,7 +214,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aRecordWithAGapGetsTheHashOfTheReportsOwnRows() throws IOException, UsageException, NoSuchAlgorithmException {
+    void reportHashesOnlyItsOwnRowsIfTheHistoryHasMissingRows() throws IOException, UsageException, NoSuchAlgorithmException {
         record.add("gone", DAY, "1");
         record.add("a", "2025-11-30T23:59:59.5Z", "1");
         record.add("a", "2025-12-01T00:00Z", "2");
@@ -227,7 +227,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void eachRefusalNamesItsOption() {
+    void invalidOptionIsRefusedWithItsNameAndValue() {
         for (String line : List.of("--month 2025-13", "--month 2025-11 --from 2025-11-01", "--to 2025-11-01", "--from 1970-01-01",
                 "--from 2025-11-02 --to 2025-11-01", "--format pdf", "--sensor nobody")) {
             String[] words = line.split(" ");
@@ -240,7 +240,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void eachMomentIsJudgedByTheLimitsThatHeldThen() throws IOException, UsageException {
+    void readingsAreEvaluatedAgainstTheLimitsInForceAtTheirTime() throws IOException, UsageException {
         record.add("f", DAY, MINUTE, 1_440, i -> "-12");
         record.change("2025-11-03T06:00:00Z", "anna", rule("f above -15"));
         record.change("2025-11-03T08:00:00Z", "ben", Edit.remove("rule", "f above -15"), rule("f above -10"));
@@ -258,7 +258,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void neitherALaterNameNorAnEditWithAnUnsetClockRewritesThePast() throws IOException, UsageException {
+    void laterRenameAndRuleEditDated1970DoNotChangePastLimits() throws IOException, UsageException {
         record.add("a", DAY, MINUTE, 1_440, i -> "-12");
         record.change("2025-10-01T00:00:00Z", "anna", Edit.put("name", "a", Map.of("name", "Freezer")), rule("Free* above -15"));
         record.change("2025-12-01T00:00:00Z", "ben", Edit.put("name", "a", Map.of("name", "Spare")));
@@ -267,7 +267,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aCounterHasAnAmountAndADoorOpeningsUnlessTheirValuesSayOtherwise() throws IOException, UsageException {
+    void reportShowsAmountsForCountersMeansForGaugesAndOpeningsForDoors() throws IOException, UsageException {
         record.fourth = "rain_mm";
         record.add("counter", "2025-11-02T23:00:00Z", Duration.ofHours(1), 25, i -> ",,," + (i < 10 ? 100 + i : i - 10));
         record.add("each-hour", DAY, Duration.ofHours(1), 24, i -> ",,," + i % 2);
@@ -282,7 +282,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void whatACounterGainsUpToTheFirstReadingAfterAnExclusionIsLeftOut() throws IOException, UsageException {
+    void counterIncreaseAcrossAnExcludedPeriodIsOmittedFromTheAmount() throws IOException, UsageException {
         record.fourth = "rain_mm";
         record.add("gauge", DAY, Duration.ofHours(1), 24, i -> ",,," + (i < 12 ? 100 + i : 105 + i));
         record.note("gauge", "2025-11-03T09:30:00Z", "2025-11-03T11:30:00Z", "rinsed", true);
@@ -291,7 +291,7 @@ class ReportCommandTest {
 
     @Test
     @Tag("long")
-    void theFirstSheetHasTitleVerdictAndChecksAndABatteryALine() throws IOException, UsageException {
+    void reportShowsTitleVerdictDailyChecksCalibrationAndABatteryRow() throws IOException, UsageException {
         record.fourth = "battery_pct";
         record.add("f", DAY, Duration.ofHours(1), 48, i -> (i % 2 == 0 ? "2.22" : "7.78") + ",,," + (90 - i));
         record.change(DAY, "an\u202ena", rule("f outside 36F..46F"), GroupSetting.UNIT.edit("F"), GroupSetting.TITLE.edit("Lab </style>"),
@@ -310,7 +310,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void aRuleWithoutAQuantityJudgesOtherTemperaturesOnlyWhereTheUsualOneIsMissing() throws IOException, UsageException {
+    void ruleWithoutAQuantityAppliesToAnExtraTemperatureOnlyIfTheMainOneIsAbsent() throws IOException, UsageException {
         record.fourth = "probe_f";
         record.put("rule", "* above 8", Map.of());
         record.add("both", DAY, Duration.ofHours(1), 24, i -> "4,,,50");

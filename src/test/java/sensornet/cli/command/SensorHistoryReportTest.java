@@ -83,7 +83,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aSpareLeavesItsTimeOnTheBenchAndItsNoteBehind() throws IOException, UsageException {
+    void spareProbesEarlierReadingsAndExclusionDoNotCountForTheSensorItJoins() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 70 * DAY, i -> i < 39 * DAY ? "22" : "-20");
         record.command("2025-06-20T00:00:00Z", desk -> desk.note("b", "bench", ms(JUNE), ms("2025-06-15T00:00:00Z"), true, 0));
@@ -103,7 +103,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aSuccessorCountsFromWhenItsPredecessorFellSilent() throws IOException, UsageException {
+    void replacementProbeCountsFromWhenTheOldProbeFellSilent() throws IOException, UsageException {
         freezer(20);
         record.add("b", JUNE, STEP, 50 * DAY, i -> i < 20 * DAY ? "22" : "-20");
         name(JULY, "b", "Freezer");
@@ -114,7 +114,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aPredecessorMayBeNamedSecondUnlessTheSensorIsWatchedAlready() throws IOException, UsageException {
+    void olderProbeNamedLaterAddsItsReadingsUnlessTheSensorIsAlreadyMonitored() throws IOException, UsageException {
         record.add("old", JUNE, STEP, DAY, i -> "-20");
         record.add("spare", "2025-05-30T00:00:00Z", STEP, 24, i -> "22");
         record.add("new", "2025-06-02T00:00:00Z", STEP, DAY, i -> "-20");
@@ -127,7 +127,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aProbeFromAnotherFreezerLeavesThatOneItsPast() throws IOException, UsageException {
+    void movedProbesPastExcursionsStayWithItsPreviousSensor() throws IOException, UsageException {
         freezer(20);
         record.add("b", JUNE, STEP, 50 * DAY, i -> i == 25 * DAY ? "0" : "-80");
         record.change(MAY, "anna", rule("b above -70"));
@@ -137,7 +137,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aNameThatIsHandedOnKeepsItsPastAndASlipLeavesNone() throws IOException, UsageException {
+    void sensorKeepsItsHistoryOnANewProbeAndAQuicklyUndoneNamingIsIgnored() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 50 * DAY, i -> "22");
         record.add("c", JUNE, STEP, 50 * DAY, i -> "22");
@@ -151,7 +151,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aChartFollowsEachChangeAndFindsThePastOfAnIdThatWasTakenOut() throws IOException {
+    void chartTimelineTracksNameAndRuleChangesAndResolvesAFormerProbeId() throws IOException {
         LiveTimeline charts = new LiveTimeline(record.catalog, new SensorHistory(record.dir));
         record.add("b", JUNE, STEP, 50 * DAY, i -> "22");
         assertEquals("a", charts.get().sensor("a").name());
@@ -168,7 +168,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aProbeThatIsReplacedHoursLaterLeavesItsPastButNotALaterCalibration() throws IOException, UsageException {
+    void sensorKeepsAReplacedProbesReadingsButNotItsLaterCalibration() throws IOException, UsageException {
         freezer(20);
         record.add("b", JUNE, STEP, 20 * DAY, i -> "22");
         name("2025-06-22T00:00:00Z", "a", "Broken");
@@ -181,7 +181,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void whatWasWatchedOnlyLaterAndUnderABriefNameStaysJudged() throws IOException, UsageException {
+    void firstRuleStillAppliesRetroactivelyAfterTheSensorIsRenamedAndHidden() throws IOException, UsageException {
         record.add("a", JUNE, STEP, DAY, i -> i < 6 ? "-5" : "-20");
         name(JULY, "a", "Freezer");
         record.change("2025-07-10T00:00:10Z", "anna", rule("Freezer* above -15"));
@@ -195,7 +195,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aHiddenFreezerStaysWhereItWasWatched() throws IOException, UsageException {
+    void hiddenSensorStaysInReportsOfMonthsWhenItWasMonitored() throws IOException, UsageException {
         freezer(30);
         record.add("junk", JUNE, "1");
         record.command(JULY, desk -> desk.hide("junk", false));
@@ -225,7 +225,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aRuleThatWasCorrectedAtOnceIsNoFirstRule() throws IOException, UsageException {
+    void quicklyCorrectedFirstRuleAppliesRetroactivelyOnlyInItsCorrectedForm() throws IOException, UsageException {
         for (String id : List.of("edited", "added", "late", "mistaken")) {
             record.add(id, JUNE, STEP, DAY, i -> i < 6 ? "-5" : "-20");
         }
@@ -239,7 +239,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aColumnIsJudgedUntilABetterOneBeginsAndNoneIsMissingBeforeItsTime() throws IOException, UsageException {
+    void extraTemperatureIsEvaluatedUntilTheMainTemperatureColumnBegins() throws IOException, UsageException {
         record.fourth = "probe_c";
         record.add("f", JUNE, STEP, 61 * DAY, i -> (i < 40 * DAY ? "" : "-20") + ",,," + (i % DAY == 0 ? "0" : "-20"));
         record.change("2025-09-01T00:00:00Z", "anna", rule("f above -15"));
@@ -248,7 +248,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aMeterKeepsItsAmountThroughADropoutAndASwap() throws IOException, UsageException {
+    void counterAmountIgnoresJumpsFromDropoutsAndMeterReplacements() throws IOException, UsageException {
         record.fourth = "energy_kwh";
         Map<String, IntFunction<Integer>> meters = Map.of("dropout", i -> i == 30 ? 0 : 8_000 + i,
                 "outage", i -> i >= 30 && i < 40 ? 0 : 8_000 + i, "swap", i -> i < 30 ? 8_000 + i : 3_000 + i,
@@ -268,7 +268,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void theReportNamesExpiryALaterExclusionAndAnOffsetThatCorrectedNothing() throws IOException, UsageException {
+    void reportMentionsExpiredReadingsALaterExclusionAndAnUnusedOffset() throws IOException, UsageException {
         record.fourth = "probe_c";
         record.add("f", "2025-06-10T00:00:00Z", STEP, 30 * DAY, i -> ",,,4");
         record.change(MAY, "anna", Edit.put("calibration", "f", Map.of("offset", "1")));
@@ -283,7 +283,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void aNoteOnAPatternMeansTheSensorsThatHadSuchANameThen() throws IOException, UsageException {
+    void exclusionByPatternAppliesOnlyToSensorsThatMatchedWhenItWasAdded() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 41 * DAY, i -> "4");
         record.command("2025-06-20T00:00:00Z", desk -> desk.note("Free*", "defrost", ms(JUNE), ms("2025-06-02T00:00:00Z"), true, 0));

@@ -54,7 +54,7 @@ class SensorsByNameTest {
         return bytes.toString(UTF_8);
     }
 
-    private static void has(String part, String text) {
+    private static void assertContainedIn(String part, String text) {
         assertTrue(text.contains(part), text);
     }
 
@@ -63,21 +63,21 @@ class SensorsByNameTest {
     }
 
     @Test
-    void tailTakesANameForAllItsProbesAndAnIdForOne() throws Exception {
+    void tailSelectsAllProbesBySensorNameAndOneProbeById() throws Exception {
         peer.record(List.of("DATA|f1|" + Instant.now() + "|4||", "DATA|f2|" + Instant.now() + "|5||"));
         run(new NameCommand(), "f1", "Fridge");
         run(new NameCommand(), "f2", "Fridge");
         assertEquals(List.of("f1", "f2"), tailed("--sensor", "Fridge"));
         assertEquals(List.of("p4", "f2"), tailed("--sensor", "f2", "--sensor", "Freezer 4"));
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
-        has("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
+        assertContainedIn("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
         assertThat(run(new TailCommand(), "--sensor", "f1")).doesNotContain("no sensor");
-        has("'peer status' lists the sensors", refusal(new TailCommand(), "--sensor", "Cold room"));
+        assertContainedIn("'peer status' lists the sensors", refusal(new TailCommand(), "--sensor", "Cold room"));
     }
 
     @Test
     @Tag("long")
-    void tailFindsItsSensorAmongManyThatAreCalledAlike() throws Exception {
+    void tailFindsTheExactSensorAmongManyWithSimilarIds() throws Exception {
         peer.record(IntStream.range(0, 80).mapToObj(i -> "DATA|a-p4-room-" + i + "|" + Instant.now() + "|4||").toList());
         run(new NameCommand(), "p5", "room");
         assertEquals(List.of("p5"), tailed("--sensor", "room"));
@@ -90,24 +90,24 @@ class SensorsByNameTest {
 
     @Test
     @Tag("long")
-    void aRetiredFreezerRingsNoMoreAndAnUndoWatchesItAgain() throws Exception {
+    void retiringASensorStopsItsAlarmsAndUndoRestoresItsRules() throws Exception {
         for (String rule : List.of("p4 above -15", "\"Freezer 4\" above -12", "Freezer* above -10", "p5 above -15")) {
             run(new AlarmCommand(), "add", rule);
         }
         Await.until("it rings", () -> peer.get("/findings").contains("Freezer 4 is at -5"));
-        has("did you mean \"Freezer 4\"?", refusal(new RetireCommand(), "Frezer 4"));
-        has("give its name, not a pattern", refusal(new RetireCommand(), "Freezer*"));
-        has("is not retired", refusal(new RetireCommand(), "Freezer 4", "--undo"));
+        assertContainedIn("did you mean \"Freezer 4\"?", refusal(new RetireCommand(), "Frezer 4"));
+        assertContainedIn("give its name, not a pattern", refusal(new RetireCommand(), "Freezer*"));
+        assertContainedIn("is not retired", refusal(new RetireCommand(), "Freezer 4", "--undo"));
 
         assertEquals(2, run(new RetireCommand(), "Freezer 4").lines().filter(line -> line.startsWith("Removed the rule")).count());
         Await.until("nothing speaks of it", () -> !(peer.get("/findings") + peer.get("/sensors")).contains("Freezer 4"));
-        has("Freezer* above -10", run(new AlarmCommand(), "list"));
-        has("\"Freezer 5\" above -15", run(new AlarmCommand(), "list"));
+        assertContainedIn("Freezer* above -10", run(new AlarmCommand(), "list"));
+        assertContainedIn("\"Freezer 5\" above -15", run(new AlarmCommand(), "list"));
 
-        has("peer retire \"Freezer 4\" --undo", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        assertContainedIn("peer retire \"Freezer 4\" --undo", refusal(new HideCommand(), "Freezer 4", "--undo"));
         run(new HideCommand(), "Freezer 4", "--stop-recording");
         run(new RetireCommand(), "p4");
-        has("\"stop_recording\":true", peer.get("/catalog"));
+        assertContainedIn("\"stop_recording\":true", peer.get("/catalog"));
         assertEquals(2, run(new RetireCommand(), "Freezer 4", "--undo").lines().filter(line -> line.startsWith("Added the rule")).count());
         peer.record(List.of("DATA|p4|" + Instant.now() + "|-13||"));
         Await.until("its own rule rings", () -> peer.get("/findings").contains("Freezer 4 is at -13"));
@@ -115,67 +115,68 @@ class SensorsByNameTest {
 
     @Test
     @Tag("long")
-    void aSensorThatIsCalledAfterItsFirstProbeGetsANameAsAWhole() throws Exception {
+    void renamingASensorNamedAfterItsFirstProbeAlsoRenamesItsSecondProbe() throws Exception {
         run(new NameCommand(), "p4", "--undo");
         run(new NameCommand(), "p5", "p4");
         run(new NameCommand(), "p4", "Cold room");
-        has("\"p5\":\"Cold room\"", peer.get("/alarms"));
+        assertContainedIn("\"p5\":\"Cold room\"", peer.get("/alarms"));
     }
 
     @Test
     @Tag("long")
-    void aRuleShowsThePresentNameAndIsFoundByIt() throws Exception {
+    void ruleIsListedAndRemovableUnderTheSensorsCurrentName() throws Exception {
         run(new AlarmCommand(), "add", "Freezer 4 above 0 for 20m");
         run(new AlarmCommand(), "add", "p5 temperature_c below -30");
         run(new NameCommand(), "p4", "The \"old\" one");
-        has("1  \"The \"\"old\"\" one\" above 0 for 20m ", run(new AlarmCommand(), "list"));
-        has("2  \"Freezer 5\" temperature_c below -30 ", run(new AlarmCommand(), "list"));
-        has("\"rule\":\"p5 temperature_c below -30\"", peer.get("/alarms"));
+        assertContainedIn("1  \"The \"\"old\"\" one\" above 0 for 20m ", run(new AlarmCommand(), "list"));
+        assertContainedIn("2  \"Freezer 5\" temperature_c below -30 ", run(new AlarmCommand(), "list"));
+        assertContainedIn("\"rule\":\"p5 temperature_c below -30\"", peer.get("/alarms"));
 
-        has("This rule already exists", run(new AlarmCommand(), "add", "\"Freezer 5\" below -30"));
-        has("mean '\"Freezer 5\" temperature_c below -30'", refusal(new AlarmCommand(), "remove", "\"Freezer 5\" temperature_c below -31"));
+        assertContainedIn("This rule already exists", run(new AlarmCommand(), "add", "\"Freezer 5\" below -30"));
+        assertContainedIn("mean '\"Freezer 5\" temperature_c below -30'",
+                refusal(new AlarmCommand(), "remove", "\"Freezer 5\" temperature_c below -31"));
         run(new AlarmCommand(), "remove", "\"Freezer 5\" below -30");
         run(new AlarmCommand(), "remove", "\"The \"\"old\"\" one\" above 0 for 20m");
-        has("The group has no rules", run(new AlarmCommand(), "list"));
+        assertContainedIn("The group has no rules", run(new AlarmCommand(), "list"));
     }
 
     @Test
     @Tag("long")
-    void aSensorThatWasOnlyImportedIsNotGreen() throws Exception {
+    void monitoredSensorWithOnlyImportedReadingsIsShownAsSilent() throws Exception {
         Path file = Files.writeString(dir.resolve("logger.txt"), "time,temperature_c\n" + Instant.now().minusSeconds(600) + ",-20\n");
         run(new ImportCommand(), file.toString(), "--sensor", "logger");
         run(new AlarmCommand(), "add", "logger above -15");
-        has("\"state\":\"silent\"", peer.get("/sensors?match=logger"));
-        has("\"state\":\"no_rule\"", peer.get("/sensors?match=p5"));
+        assertContainedIn("\"state\":\"silent\"", peer.get("/sensors?match=logger"));
+        assertContainedIn("\"state\":\"no_rule\"", peer.get("/sensors?match=p5"));
     }
 
     @Test
     @Tag("long")
-    void listsAndAnswersHaveNames() throws Exception {
-        has("without a rule: Freezer 4, Freezer 5", run(new AlarmCommand(), "list"));
-        has("  Freezer 4  ", run(new AlarmCommand(), "try", "* above -15"));
+    void commandOutputRefersToSensorsByName() throws Exception {
+        assertContainedIn("without a rule: Freezer 4, Freezer 5", run(new AlarmCommand(), "list"));
+        assertContainedIn("  Freezer 4  ", run(new AlarmCommand(), "try", "* above -15"));
         run(new AlarmCommand(), "add", "* above -15");
         Await.until("it has rung", () -> peer.get("/alarms/history").contains("p4"));
-        has("  Freezer 4  ", run(new AlarmCommand(), "history"));
+        assertContainedIn("  Freezer 4  ", run(new AlarmCommand(), "history"));
         run(new AlarmCommand(), "snooze", "p5", "1h");
-        has("snooze \\\"Freezer 5\\\" 0", peer.get("/findings"));
+        assertContainedIn("snooze \\\"Freezer 5\\\" 0", peer.get("/findings"));
         Await.until("its host is known", () -> peer.get("/sensors?match=p4").contains("\"host\":\"a\""));
-        has("id p4, host ", run(new StatusCommand()));
-        has("Freezer 5 is hidden", run(new HideCommand(), "p5"));
-        has("currently hidden: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        assertContainedIn("id p4, host ", run(new StatusCommand()));
+        assertContainedIn("Freezer 5 is hidden", run(new HideCommand(), "p5"));
+        assertContainedIn("currently hidden: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
     }
 
     @Test
     @Tag("long")
-    void anImportTakesANameUnlessItHasSeveralIds() throws Exception {
+    void importAcceptsASensorNameUnlessItHasSeveralIds() throws Exception {
         String file = Files.writeString(dir.resolve("logger.csv"), "time,temperature_c\n2025-03-01T00:00:00Z,-18.25\n").toString();
-        has("did you mean 'Freezer 4'?", refusal(new ImportCommand(), file, "--sensor", "Frezer 4"));
-        has("Freezer 4 (p4)", run(new ImportCommand(), file, "--sensor", "Freezer 4"));
-        has("-18.25", peer.get("/export?sensor=p4"));
-        has("Freezer 4 (p4)", run(new ImportCommand(), "--list"));
+        assertContainedIn("did you mean 'Freezer 4'?", refusal(new ImportCommand(), file, "--sensor", "Frezer 4"));
+        assertContainedIn("Freezer 4 (p4)", run(new ImportCommand(), file, "--sensor", "Freezer 4"));
+        assertContainedIn("-18.25", peer.get("/export?sensor=p4"));
+        assertContainedIn("Freezer 4 (p4)", run(new ImportCommand(), "--list"));
 
         run(new NameCommand(), "p5", "Freezer 4");
-        has("p4 or p5", refusal(new ImportCommand(), file, "--sensor", "Freezer 4"));
+        assertContainedIn("p4 or p5", refusal(new ImportCommand(), file, "--sensor", "Freezer 4"));
         assertThat(peer.get("/readings?since=2025-03-01")).doesNotMatch("(?s).*-18\\.25.*-18\\.25.*");
     }
 }

@@ -66,7 +66,7 @@ class SnoozedReportTest {
     }
 
     @Test
-    void itSaysWhoAndWhyAndKeepsItsFigures() throws IOException, UsageException {
+    void verdictShowsTheSnoozesAuthorAndCommentBesideTheFullExcursion() throws IOException, UsageException {
         assertEquals("There was no alarm.", verdictAfter(WARM));
         snooze("02T09:00", "bert", "a", 24, "<b>defrost");
         record.change("2025-06-02T16:05:00Z", "", Edit.remove("alarm.snooze", "a"));
@@ -76,7 +76,7 @@ class SnoozedReportTest {
     }
 
     @Test
-    void whatLayOutsideIsNotExcused() throws IOException, UsageException {
+    void verdictShowsHowMuchOfAnExcursionTheSnoozesDidNotCover() throws IOException, UsageException {
         snooze("02T11:00", "bert", "a", 2, "");
         snooze("02T12:00", "carl", "Free*", 2, "service");
         assertEquals("Its alarms were snoozed by bert and carl (“service”) for 3 h of that time. There was no alarm in the"
@@ -86,14 +86,14 @@ class SnoozedReportTest {
     }
 
     @Test
-    void aDefrostIsNoReasonForTheExcursionThatEndedIt() throws IOException, UsageException {
+    void snoozeThatEndsAsAnExcursionBeginsIsNotCitedInTheVerdict() throws IOException, UsageException {
         snooze("02T09:00", "bert", "a", 24, "Cleaning the shelves");
         record.change("2025-06-02T10:00:02Z", "", Edit.remove("alarm.snooze", "a"));
         assertEquals("There was no alarm.", verdictAfter(WARM));
     }
 
     @Test
-    void noLaterCommandExcusesThePast() throws IOException, UsageException {
+    void laterSnoozeOrRenameDoesNotMarkAPastExcursionAsSnoozed() throws IOException, UsageException {
         snooze("02T09:00", "bert", "Old*", 48, "service");
         snooze("02T16:00", "bert", "a", 1, "it was a defrost");
         record.command("2025-06-02T17:00:00Z", desk -> desk.name("a", "Old freezer"));
@@ -101,7 +101,7 @@ class SnoozedReportTest {
     }
 
     @Test
-    void aNoteOfThatTimeIsTheReasonOfASnoozeWithoutAComment() throws IOException, UsageException {
+    void noteWrittenDuringASnoozeWithoutACommentIsShownAsItsReason() throws IOException, UsageException {
         snooze("02T09:00", "anna", "a", 8, "");
         note("03T09:00", "made up later");
         assertEquals("Its alarms were snoozed by anna for all of that time.", verdictAfter(WARM));
@@ -110,13 +110,13 @@ class SnoozedReportTest {
     }
 
     @Test
-    void aServiceExplainsAGapToo() throws IOException, UsageException {
+    void verdictCitesTheSnoozeThatCoversADataGap() throws IOException, UsageException {
         snooze("03T09:00", "bert", "a", 4, "new cable");
         assertThat(verdictAfter("had no data")).endsWith(". Its alarms were snoozed by bert (“new cable”) for all of that time.");
     }
 
     @Test
-    void aNoteOfAnotherDayIsNoReason() throws IOException, UsageException {
+    void noteWrittenOnAnotherDayIsNotShownAsTheSnoozesReason() throws IOException, UsageException {
         snooze("01T09:00", "anna", "a", 7 * 24, "");
         note("01T20:00", "new samples in");
         note("07T09:00", "planned defrost");

@@ -59,7 +59,7 @@ class SummaryCommandTest {
 
     @Test
     @Tag("long")
-    void schedulesAndChecksAreKeptAndTheReportShowsTheCheck() throws IOException {
+    void summaryListShowsSchedulesAndTheDailyCheckAlsoAppearsInTheReport() throws IOException {
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":4}"));
         assertHas(run(0, "summary", "add", "daily 8:00 UTC"), "\nWarning: no channel gets this summary yet");
         assertHas(run(0, "summary", "add", "daily", "08:00", "UTC"), "already");
@@ -75,7 +75,7 @@ class SummaryCommandTest {
 
     @Test
     @Tag("long")
-    void theTextFollowsTheRecordTheAlarmsAndTheUnit() throws IOException {
+    void summaryTextReflectsReadingsAlarmsAndTheTemperatureUnit() throws IOException {
         List<String> rows = new ArrayList<>();
         for (int ago = 160; ago >= 0; ago--) {
             String row = "{\"timestamp\":\"" + Instant.now().minusSeconds(600L * ago) + "\",\"sensor\":";
@@ -107,7 +107,7 @@ class SummaryCommandTest {
 
     @Test
     @Tag("long")
-    void allIsNotWellWhileANoteLeavesReadingsOut() throws IOException {
+    void summaryHeadlineWarnsThatANoteExcludesReadings() throws IOException {
         Instant now = Instant.now();
         peer.record(IntStream.rangeClosed(-160, 0).mapToObj(step -> "{\"timestamp\":\"" + now.plusSeconds(600L * step)
                 + "\",\"sensor\":\"fridge\",\"temperature\":4}").toList());

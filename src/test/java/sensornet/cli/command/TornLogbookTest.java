@@ -47,7 +47,7 @@ class TornLogbookTest {
     }
 
     @Test
-    void phoneGetsTheAllClearOfTheNextThaw() throws IOException {
+    void nextAlarmAndAllClearAreSentAfterARestartFromATruncatedLogbook() throws IOException {
         try (InProcessPeer peer = startPeer()) {
             peer.record(reading(-20));
             assertEquals(0, new PeerCommand(config -> 0, System.out, System.err).execute(List.of("alarm", "add", "freezer above -15",

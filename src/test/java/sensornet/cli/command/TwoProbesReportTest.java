@@ -86,7 +86,8 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @CsvSource({"15, 15, 6", "15, 15, 0", "60, 60, 59", "15, 600, 7", "180, 5, 1"})
-    void aWarmProbeBesideAColdOneIsOneExcursion(int warmEvery, int coldEvery, int offset) throws IOException, UsageException {
+    void interleavedReadingsOfAnInRangeProbeDoNotSplitTheOthersExcursion(int warmEvery, int coldEvery, int offset)
+            throws IOException, UsageException {
         probe("a", 0, warmEvery, second -> within(second, TEN_O_CLOCK, 180) ? "-4" : "-21");
         probe("b", offset, coldEvery, second -> "-21");
         assertEquals("3 0", figures("minutes_out_of_range", "minutes_without_data"));
@@ -94,7 +95,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void thatHoldsFromTheFirstReadingOn() throws IOException, UsageException {
+    void excursionFromTheFirstReadingIsNotSplitByTheOtherProbe() throws IOException, UsageException {
         probe("a", 0, 60, second -> second < 180 ? "-4" : "-21");
         probe("b", 20, 60, second -> "-21");
         assertTrue(page().contains("from 00:00, for 3 min; the peak was -4 °C. There"), page());
@@ -102,7 +103,7 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void theTimeOutOfRangeIsThatOfEitherProbe(long seed) throws IOException, UsageException {
+    void timeOutOfRangeIsTheUnionOfBothProbesExcursions(long seed) throws IOException, UsageException {
         Random random = new Random(seed);
         boolean[] isOut = new boolean[SECONDS];
         for (String id : List.of("a", "b")) {
@@ -117,7 +118,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void aDeadProbeStandsForThreeOfItsIntervalsAndLeavesNoGap() throws IOException, UsageException {
+    void failedProbesLastValueExpiresWithinThreeIntervalsAndCausesNoGap() throws IOException, UsageException {
         probe("a", 0, 60, second -> second > TEN_O_CLOCK ? null : second == TEN_O_CLOCK ? "-4" : "-21");
         probe("b", 30, 60, second -> "-21");
         assertEquals("2.5 0", figures("minutes_out_of_range", "minutes_without_data"));
@@ -131,14 +132,14 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void aSilenceOfBothIsAGap() throws IOException, UsageException {
+    void silenceOfBothProbesCountsAsMissingData() throws IOException, UsageException {
         probe("a", 0, 60, second -> within(second, TEN_O_CLOCK, 3_600) ? null : "-21");
         probe("b", 30, 60, second -> within(second, TEN_O_CLOCK, 3_600) ? null : "-21");
         assertEquals("60", figures("minutes_without_data"));
     }
 
     @Test
-    void aProbeThatIsTakenOutOfTheNameCountsNoLonger() throws IOException, UsageException {
+    void renamedProbeStopsCountingForItsFormerSensor() throws IOException, UsageException {
         probe("a", 0, 600, second -> second < TEN_O_CLOCK ? "-21" : "-4");
         probe("b", 0, 60, second -> "-21");
         record.change("2025-06-03T10:02:00Z", "anna", name("a", "Spare"));
@@ -146,7 +147,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void aReplacedProbeLeavesNoValueBehind() throws IOException, UsageException {
+    void replacedProbesLastValueStopsCountingWhenTheNewProbeReports() throws IOException, UsageException {
         probe("a", 0, 60, second -> second > TEN_O_CLOCK ? null : second == TEN_O_CLOCK ? "-4" : "-21");
         probe("b", 30, 60, second -> second < TEN_O_CLOCK ? null : "-21");
         assertEquals("0.5", figures("minutes_out_of_range"));
@@ -154,14 +155,14 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void probesThatAreSwappedBackAndForthAreNoPair() throws IOException, UsageException {
+    void probesSwappedBackAndForthAreNotReportedAsSimultaneous() throws IOException, UsageException {
         probe("a", 0, 60, second -> second / TEN_O_CLOCK % 2 == 0 && second < SECONDS - 3_600 ? "-21" : null);
         probe("b", 30, 60, second -> second / TEN_O_CLOCK % 2 == 1 || second >= SECONDS - 3_600 ? "-21" : null);
         assertThat(page()).doesNotContain("measured at the same time");
     }
 
     @Test
-    void anExcludedValueDoesNotCountAfterItsExclusionAndTheSheetSaysThatBothAreLeftOut() throws IOException, UsageException {
+    void excludedValueIsNotCarriedPastItsExclusionIntoFiguresOrChart() throws IOException, UsageException {
         probe("a", 0, 600, second -> second == TEN_O_CLOCK ? "20" : "-21");
         probe("b", 30, 60, second -> "-21");
         record.note("a", "2025-06-03T10:00:00Z", "2025-06-03T10:01:00Z", "on the bench", true);
@@ -172,7 +173,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void theMeanIsThatOfBothProbesHoweverTheyTakeTurns() throws IOException, UsageException {
+    void meanWeightsBothProbesEquallyDespiteUnevenInterleaving() throws IOException, UsageException {
         probe("a", 0, 60, second -> "-20");
         probe("b", 1, 60, second -> "-24");
         assertEquals("-22", figures("mean"));
@@ -192,7 +193,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void twoMetersHaveNoCommonValue() throws IOException, UsageException {
+    void twoCountersWithOneNameAreNotReportedAsSimultaneousProbes() throws IOException, UsageException {
         record.fourth = "rain_mm";
         probe("a", 0, 60, second -> ",,,100");
         probe("b", 30, 60, second -> ",,,7");

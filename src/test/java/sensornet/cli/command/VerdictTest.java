@@ -73,7 +73,7 @@ class VerdictTest {
     }
 
     @Test
-    void aFreezerThatWasUnheardForThreeDaysHasALineAndDidNotStayWithinLimits() throws IOException, UsageException {
+    void sensorSilentForThreeDaysIsReportedAsNoDataInsteadOfWithinLimits() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("f2", "lab1", THREE_DAYS_SILENT);
         alarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T09:55:00Z", Duration.ofDays(3), "Ben");
@@ -84,7 +84,7 @@ class VerdictTest {
     }
 
     @Test
-    void theSensorsOfADeadHostShareALineThatNamesIt() throws IOException, UsageException {
+    void sensorsOfAMissingHostShareOneLineThatNamesTheHost() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", THREE_DAYS_SILENT);
         probe("f3", "lab3", i -> i == 20 * DAY + 1 || THREE_DAYS_SILENT.apply(i) == null ? null : "-80");
@@ -125,7 +125,7 @@ class VerdictTest {
     }
 
     @Test
-    void acknowledgementThatNoRunningHostCouldRemoveIsNotInALaterReport() throws IOException, UsageException {
+    void oldAcknowledgementRemovedOnlyAfterAnOutageIsNotInALaterReport() throws IOException, UsageException {
         probe("f1", "lab1", i -> i < TUESDAY ? null : "-5");
         suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), "2025-05-02T10:00:00Z",
                 "2025-06-03T10:01:00Z");
@@ -157,7 +157,7 @@ class VerdictTest {
     }
 
     @Test
-    void aSharedLineDoesNotGiveEachSensorTheLongestGap() throws IOException, UsageException {
+    void lineForSensorsWithDifferentGapsGivesTheLongestAsAnUpperBound() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 12 ? null : "-80");
         alarm(Map.of("type", "host", "host", "lab2"), TUESDAY_TIME, Duration.ofDays(3), "");
@@ -166,14 +166,14 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({"2025-06-03T10:00:00Z, 1", "2025-06-04T10:00:00Z, 48"})
-    void aHostThatWasBackSoonOrDiedLaterIsNotTheCause(String since, int hours) throws IOException, UsageException {
+    void gapIsNotBlamedOnAHostThatReturnedEarlyOrFailedLater(String since, int hours) throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         alarm(Map.of("type", "host", "host", "lab2"), since, Duration.ofHours(hours), "");
         assertFalse(verdict().get(0).contains("because"), verdict()::toString);
     }
 
     @Test
-    void aFullDiskAndAnEarlierSilenceSayNothingAboutAGap() throws IOException, UsageException {
+    void diskAlarmAndEarlierSilenceAlarmAreNotLinkedToAGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         alarm(Map.of("type", "quiet", "sensor", "f1"), "2025-06-01T10:00:00Z", Duration.ofHours(1), "Ben");
         alarm(Map.of("type", "disk", "host", "lab2"), TUESDAY_TIME, Duration.ofDays(3), "Anna");
@@ -181,7 +181,7 @@ class VerdictTest {
     }
 
     @Test
-    void theLongestSilenceComesFirst() throws IOException, UsageException {
+    void sensorWithTheLongestGapIsListedFirst() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 24 ? null : "-80");
         probe("f2", "lab1", THREE_DAYS_SILENT);
         assertEquals(List.of("f2", "f1"), verdict().stream().map(line -> line.split(" ")[0]).toList());
@@ -189,13 +189,13 @@ class VerdictTest {
 
     /** The limit is the rule's 20 minutes. Only 10 minutes of the pause lie in June. */
     @Test
-    void aSilenceThatBeganInTheMonthBeforeIsJudgedByItsWholeLength() throws IOException, UsageException {
+    void gapThatBeganInThePreviousMonthIsEvaluatedByItsFullLength() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= DAY - 24 && i < DAY + 2 ? null : "-80");
         assertEquals(List.of("f1 had no data on Sun 1 Jun from 00:00, for 10 min. There was no alarm."), verdict());
     }
 
     @Test
-    void aSilenceEndsWhenItsSensorIsRetired() throws IOException, UsageException {
+    void reportedGapEndsWhenItsSensorIsHidden() throws IOException, UsageException {
         probe("f1", "lab1", i -> i < TUESDAY ? "-80" : null);
         probe("f2", "lab1", i -> i < TUESDAY ? "-80" : null);
         record.change("2025-06-03T10:05:00Z", "anna", Edit.put("hide", "f1", Map.of()));
@@ -205,14 +205,14 @@ class VerdictTest {
     }
 
     @Test
-    void aSensorThatWasSwitchedOffWithItsRuleOwesNoReadings() throws IOException, UsageException {
+    void noGapIsReportedForASensorThatStopsAfterItsRuleIsRemoved() throws IOException, UsageException {
         probe("f1", "lab1", i -> i < TUESDAY ? "-80" : null);
         record.change("2025-06-03T09:00:00Z", "anna", Edit.remove("rule", "f* above -15 for 20m"));
         assertFalse(String.join("\n", verdict()).contains("had no data"), verdict()::toString);
     }
 
     @Test
-    void aPowerCutOfAllHostsIsOneLine() throws IOException, UsageException {
+    void outageOfAllHostsIsReportedInOneLine() throws IOException, UsageException {
         probe("f1", "lab1", i -> (i >= TUESDAY && i < TUESDAY + 24) || i / 12 == 200 ? null : "-80");
         probe("f2", "lab2", i -> i >= TUESDAY && i < TUESDAY + 24 ? null : "-80");
         alarm(Map.of("type", "idle"), "2025-06-03T09:55:00Z", Duration.ofHours(2), "Anna");
@@ -222,7 +222,7 @@ class VerdictTest {
     }
 
     @Test
-    void gapsThatWouldNotRingGetNoLine() throws IOException, UsageException {
+    void gapsThatWouldRaiseNoAlarmGetNoVerdictLineOfTheirOwn() throws IOException, UsageException {
         probe("f-radio", "lab1", i -> (i % DAY > 100 && i % DAY < 108) || (i > 5 * DAY + 200 && i < 5 * DAY + 210) ? null : "-80");
         record.add("f-radio", "2025-05-24T00:00:00Z", Duration.ofMinutes(5), 7 * DAY, i -> i % DAY > 100 && i % DAY < 108 ? null : "-80");
         probe("f-new", "lab1", i -> i < 10 * DAY ? null : "-80");
@@ -232,14 +232,14 @@ class VerdictTest {
     }
 
     @Test
-    void aSensorThatDiedLongBeforeTheMonthHasALineAlsoUnderARuleSilent() throws IOException, UsageException {
+    void sensorWithASilenceRuleThatFailedMonthsAgoIsReportedAsNoData() throws IOException, UsageException {
         record.add("cellar", "2025-01-01T00:00:00Z", Duration.ofMinutes(5), DAY, i -> "12");
         record.change("2025-01-01T00:00:00Z", "anna", Edit.put("rule", "cellar silent", Map.of()));
         assertEquals("cellar had no data on Sun 1 Jun from 00:00, for 30 days. There was no alarm.", verdict().get(0));
     }
 
     @Test
-    void aProbeThatMovesToAnotherFreezerLeavesNoSilenceBehind() throws IOException, UsageException {
+    void movingAProbeToAnotherSensorIsNotReportedAsAGap() throws IOException, UsageException {
         record.change(BEFORE, "anna", Edit.put("name", "p", Map.of("name", "f-old")));
         probe("p", "lab1", i -> i == TUESDAY ? null : "-80");
         probe("q", "lab1", i -> i < 20 * DAY ? null : "-80");
@@ -250,7 +250,7 @@ class VerdictTest {
     }
 
     @Test
-    void aThawSaysWhoAcknowledgedAndWhatNobodyDid() throws IOException, UsageException {
+    void excursionLineShowsTheFirstAcknowledgementAndCountsUnacknowledgedAlarms() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= TUESDAY && i < TUESDAY + 60 ? "-4" : "-20");
         Map<String, String> limit = Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c");
         alarm(limit, TUESDAY_TIME, Duration.ofHours(2), "<Anna>");
@@ -264,7 +264,7 @@ class VerdictTest {
     }
 
     @Test
-    void aThawFromBeforeTheFirstRuleSaysWhyItHadNoAlarm() throws IOException, UsageException {
+    void excursionBeforeTheFirstRuleIsExplainedAsHavingNoRuleYet() throws IOException, UsageException {
         probe("attic", "lab1", i -> i == TUESDAY ? "35" : "20");
         record.change("2025-06-20T00:00:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
         assertThat(verdict().get(0)).endsWith("the peak was 35 °C. No rule existed yet, so there was no alarm.");
@@ -272,20 +272,20 @@ class VerdictTest {
     }
 
     @Test
-    void aThawThatLastsBeyondTheFirstRuleIsNotExcused() throws IOException, UsageException {
+    void excursionStillOpenWhenTheFirstRuleIsAddedOmitsTheNoRuleYetRemark() throws IOException, UsageException {
         probe("attic", "lab1", i -> i >= TUESDAY && i < TUESDAY + 60 ? "35" : "20");
         record.change("2025-06-03T11:00:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
         assertTrue(verdict().get(0).endsWith("the peak was 35 °C. There was no alarm."), verdict()::toString);
     }
 
     @Test
-    void aThawThatIsStillRunningIsNotCalledHarmless() throws IOException, UsageException {
+    void briefExcursionOpenAtMonthEndIsReportedAsNotBackWithinLimits() throws IOException, UsageException {
         probe("f1", "lab1", i -> i == 31 * DAY - 1 ? "-4" : "-20");
         assertEquals(List.of("f1 had not come back within limits by the last reading."), verdict());
     }
 
     @Test
-    void aSwitchReadsAsOneState() throws IOException, UsageException {
+    void switchIsReportedAsAStateWithOnAndOffDurations() throws IOException, UsageException {
         record.fourth = "on";
         probe("mains", "lab1", i -> i == TUESDAY ? ",,,0" : ",,,1");
         record.change(BEFORE, "anna", Edit.put("rule", "mains on below 1", Map.of()));
@@ -295,7 +295,7 @@ class VerdictTest {
     }
 
     @Test
-    void firstLimitsStandAfterTheSheetsAndTheHeadNamesTheRelease() throws IOException, UsageException {
+    void firstRuleIsListedAfterTheSensorSectionsAndTheHeaderShowsTheVersion() throws IOException, UsageException {
         probe("attic", "lab1", i -> "20");
         record.change("2025-06-01T00:05:00Z", "Ben", Edit.put("rule", "attic above 30", Map.of()));
         String page = page();
@@ -305,7 +305,7 @@ class VerdictTest {
     }
 
     @Test
-    void bluetoothThermometersThatNobodyHasNamedOrEverWatchedAreOnlyCounted() throws IOException, UsageException {
+    void unnamedNeverMonitoredBluetoothThermometersAreCountedButNotListed() throws IOException, UsageException {
         probe("f1", "lab1", i -> "-80");
         probe("ble-d00000000001", "lab1", THREE_DAYS_SILENT);
         probe("ble-d00000000002", "lab1", i -> "21");

@@ -20,7 +20,7 @@ class WholeGroupTest {
             {"peer":{"id":"a","phase":"LEADER"},"log":{},"missing":[],"view":{"quorate":true,"members":[{"id":"b"},{"id":"a"}]}}""";
 
     @Test
-    void onlyTheMembersOfTheViewAreTheWholeGroup() throws IOException {
+    void discoveryIsCompleteOnlyIfTheFoundPeersExactlyMatchTheView() throws IOException {
         assertTrue(isWhole(WELL, "a", "b"));
         assertFalse(isWhole(WELL));
         assertFalse(isWhole(WELL, "a"));
@@ -29,7 +29,7 @@ class WholeGroupTest {
     }
 
     @Test
-    void inDoubtTheSearchGoesOn() throws IOException {
+    void discoveryIsIncompleteWithAMissingHostNoQuorumOrAnInvalidStatus() throws IOException {
         for (String status : List.of(WELL.replace("[]", "[\"c\"]"), WELL.replace("true", "false"), "{\"view\":null}", "<html>")) {
             assertFalse(isWhole(status, "a", "b"), status);
         }

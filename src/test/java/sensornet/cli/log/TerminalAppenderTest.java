@@ -29,7 +29,7 @@ class TerminalAppenderTest {
     /** Without the bound of the queue, or with a wait for each line, the loop would not end in time. */
     @Test
     @Timeout(60)
-    void aTerminalThatStandsStillHoldsNobodyUpAndLaterSaysWhatItMissed() {
+    void stalledTerminalDoesNotBlockLoggingAndDroppedLinesAreCountedLater() {
         int kept = TerminalAppender.MAX_QUEUED + 1; // one is being written
         IntStream.range(0, kept + 7).forEach(i -> terminal.append(event("" + i)));
         goesOn.complete(null);
@@ -45,7 +45,7 @@ class TerminalAppenderTest {
     /** This wait keeps the log in order with standard error, and slows a burst down to the reader's pace. */
     @Test
     @Tag("long")
-    void callerWaitsForAReaderThatHasKeptUpSoFar() {
+    void appendWaitsForTheTerminalWhenItFirstStalls() {
         long began = System.nanoTime();
         terminal.append(event("first"));
         long waitedMs = (System.nanoTime() - began) / 1_000_000;

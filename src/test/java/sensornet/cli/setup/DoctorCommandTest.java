@@ -53,14 +53,14 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aMapThatSplitsAGatewayIsInUseAlthoughTheGatewayHasNoReadings() throws Exception {
+    void mapOptionThatSplitsAGatewayIntoSensorsIsNotReportedAsUnused() throws Exception {
         List<String> found = doctor("PEER_SENSOR=stdin\nPEER_SENSOR_OPTION=gw:map=label:name,bed:map=t2:temp\n");
         assertEquals(List.of("bed"), found.stream().filter(line -> line.contains("has no effect"))
                 .map(line -> line.replaceFirst(".*--sensor-option (\\w+):.*", "$1")).toList(), found::toString);
     }
 
     @Test
-    void eachFaultGetsALineAlthoughThePeerDoesNotStart() throws Exception {
+    void eachConfigurationProblemGetsOneLineWithoutARunningPeer() throws Exception {
         Needs.unix("file modes");
         GroupKey.random().write(dir.resolve("key"));
         Files.setPosixFilePermissions(dir.resolve("key"), PosixFilePermissions.fromString("rw-r--r--"));
@@ -92,14 +92,14 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aChannelOnTwoOfThreeHostsIsNamedButFailsNoScript() {
+    void channelOnTwoOfThreeHostsExitsWithZeroButOnOneHostWithThree() {
         assertEquals(0, exitCodeWithMailOn("a", "b"));
         assertEquals(3, exitCodeWithMailOn("a"));
     }
 
     @Test
     @Tag("long")
-    void aHostWithoutBluetoothSaysSoOnceAndGoesOn() throws Exception {
+    void missingBluetoothAdapterIsReportedOnceAndOtherSensorsKeepRecording() throws Exception {
         Needs.linux("Bluetooth");
         assumeFalse(new BluetoothRadio(Path.of("/sys")).hasAdapter(), "it would use this machine's adapter");
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--sensor", "bluetooth", "--sensor", "mock", "--sensor-interval", "100ms")) {
@@ -113,7 +113,7 @@ class DoctorCommandTest {
 
     @Test
     @Tag("long")
-    void aMissingAdapterIsNamedAlthoughNoPeerRuns() throws Exception {
+    void missingBluetoothAdapterIsReportedWithoutARunningPeer() throws Exception {
         Needs.linux("Bluetooth");
         List<String> found = doctor("PEER_SENSOR=bluetooth");
         assertEquals(1, found.stream().filter(line -> line.contains("there is no Bluetooth adapter")).count(), found::toString);
@@ -131,7 +131,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aClockBeforeTheBuildAKeyOfRootAndAFileInTheWayAreFound() throws IOException {
+    void detectsAnUnsetClockAKeyTheServiceCannotReadAndAFileInTheDataPath() throws IOException {
         Needs.unix("the owners of files");
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
         assertThat(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line()).contains("1970");
@@ -142,7 +142,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aNeighboursThermometerFailsNoScript() {
+    void unnamedBluetoothThermometerAloneGivesExitCodeZero() {
         Finding unnamed = Finding.advice("bluetooth_unnamed", "", "", "");
         assertEquals(0, DoctorCommand.exitCode(List.of(unnamed)));
         assertEquals(3, DoctorCommand.exitCode(List.of(unnamed, Finding.advice(Finding.UNWATCHED, "Hall", "", ""))));

@@ -22,21 +22,21 @@ class EnvFileTest {
     Path dir;
 
     @Test
-    void itReadsAsSystemdDoes() {
+    void parsesQuotesCommentsAndContinuationLinesLikeSystemd() {
         String text = "; X=1\n A = a b \r\nB='x\ny' \"\\\"\\n\"\nC=it's # kept\nD=one\\\ntwo\\ \nE=";
         assertEquals(Map.of("A", "a b", "B", "x\ny\"\\n", "C", "it's # kept", "D", "onetwo ", "E", ""),
                 EnvFile.of(text.getBytes(StandardCharsets.UTF_8)).values());
     }
 
     @Test
-    void aChangeKeepsEveryOtherByte() {
+    void settingAVariablePreservesAllOtherBytesOfTheFile() {
         EnvFile file = EnvFile.of("# Kühl\r\nA='1\n2'\r\nB=b".getBytes(StandardCharsets.ISO_8859_1));
         assertEquals("# Kühl\r\nA=3\r\nB=b\nC=c\n", new String(file.with("A", "3").with("C", "c").bytes(), StandardCharsets.ISO_8859_1));
     }
 
     @Test
     @Tag("long")
-    void aFileIsRefusedOrTakesAFurtherLineWithoutHarmToTheOthers() throws IOException {
+    void randomFileIsRefusedOrAcceptsANewVariableWithoutChangingOthers() throws IOException {
         Random random = new Random(56);
         List<String> pieces = List.of("A=", "B=", "'", "\"", "\\", "\n", "\r", " ", "#", "$", "ü", "x");
         int taken = 0;
@@ -57,7 +57,7 @@ class EnvFileTest {
     }
 
     @Test
-    void aJoinLineWithAnyOneSlipIsRefused() {
+    void joinLineThatIsTruncatedOrHasOneTypoIsRefused() {
         String line = SetupFuzz.seeds().stream().map(seed -> new String(seed, StandardCharsets.UTF_8))
                 .filter(seed -> seed.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         assertEquals(Map.of("PEER_GROUP", "g"), JoinLine.parse("$ '" + line + "'\r\n").options());

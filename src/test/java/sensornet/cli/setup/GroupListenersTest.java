@@ -61,7 +61,7 @@ class GroupListenersTest {
     }
 
     @Test
-    void theFirstSetupMakesTheTokenAndNeitherAListenerNorANewKeyChangesIt() throws Exception {
+    void deviceTokenOfTheFirstSetupSurvivesAddingAListenerAndRotatingTheKey() throws Exception {
         setup("b", setup("a", ""), "--join");
         List<String> token = tokens("a");
         assertEquals(List.of("none"), all("b", Opt.SENSOR));
@@ -74,7 +74,7 @@ class GroupListenersTest {
     }
 
     @Test
-    void aHostListensWithTheOptionsOfTheDevicesButNotOfTheProbes() throws Exception {
+    void joiningHostCopiesListenerOptionsButNotOptionsOfLocalProbes() throws Exception {
         String line = setup("a", "", "--sensor=exec:true", "--sensor=listen:8086", "--sensor-option=dedup=5s", "--notify=run:true",
                 "--sensor-option=a:temperature-offset=1", "--sensor-option=time-limit=5s", "--sensor-option=plug:map=value:temperature_c");
         setup("b", line, "--join", "--sensor=mock");
@@ -89,7 +89,7 @@ class GroupListenersTest {
     }
 
     @Test
-    void theTokensOfAnEarlierReleaseAllKeepWorkingAndSpread() throws Exception {
+    void deviceTokensOfAnOlderReleaseAreKeptAndMergedThroughJoinLines() throws Exception {
         earlier("a");
         earlier("b");
         String ofA = setup("a", "");
@@ -105,7 +105,7 @@ class GroupListenersTest {
     }
 
     @Test
-    void aLineOfAnEarlierReleaseTakesNothingAway() throws Exception {
+    void joinLineOfAnOlderReleaseKeepsTheHostsDeviceToken() throws Exception {
         earlier("b");
         String line = new JoinLine("a", List.of(key), Map.of()).text();
         assertThat(setup("b", line, "--join")).contains("that a lacks");
@@ -115,7 +115,7 @@ class GroupListenersTest {
     }
 
     @Test
-    void aLineStartsNoProgramAndOpensNoGuardedPort() throws Exception {
+    void joinLineCannotAddACommandOrRemoveAnExistingListenersToken() throws Exception {
         earlier("b");
         String line = new JoinLine("a", List.of(key), Map.of("LISTENERS", "x=exec:true\na=listen:8086", "LISTENER_OPTIONS",
                 "a:token-file=none", "PEER_NOTIFY", "text:true\n")).text();

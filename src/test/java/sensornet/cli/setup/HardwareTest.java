@@ -11,7 +11,7 @@ import sensornet.sensor.device.HostSensors;
 /** Setup offers only the sensors that no option reads yet. */
 class HardwareTest {
     @Test
-    void aPortThatIsFoundByItsLinkIsAlreadyReadByItsDevicePath() {
+    void serialPortFoundBySymlinkMatchesASensorConfiguredByDevicePath() {
         Hardware.AttachedSensor port = new Hardware.AttachedSensor(new HostSensors.Found("serial", "ttyACM0", "", "", "",
                 Collections.emptySortedMap(), "", "serial:/dev/serial/by-id/usb-Uno@9600"));
         assertTrue(port.isReadBy(SensorSpec.parse("serial:/dev/ttyACM0", "a")));

@@ -44,7 +44,7 @@ class MapCorrectionsTest {
     @CsvSource({"bed:map=t1:temperature_c,bed:map=t2:temperature_c", "bed:map=t1:temperature_f,bed:map=T2:temp",
         "bed:map=contact:door,bed:map=door:door", "bed:map=t1:temperature_c,bed:map=t1:housing_c",
         "web:map=t1:temperature_c,web:map=t1:temperature_f", "gw:drop=label,gw:map=label:name", "web:map=label:name,web:drop=label"})
-    void aCorrectionReplacesTheEarlierOptionAndSaysSo(String earlier, String later) throws Exception {
+    void conflictingOptionReplacesTheEarlierOneAndPrintsANotice(String earlier, String later) throws Exception {
         setup(earlier);
         assertEquals(List.of("Removing --sensor-option " + earlier + ", since " + later + " replaces it."), messages(setup(later)));
         assertEquals(List.of(later), fieldOptions("a"));
@@ -52,7 +52,7 @@ class MapCorrectionsTest {
 
     @ParameterizedTest
     @CsvSource({"web:,web:", "'',''", "web:,bed:", "'',bed:", "bed:,''"})
-    void aMapThatMayServeManyDevicesStaysWithAWarning(String earlierId, String laterId) throws Exception {
+    void conflictingMapOptionsAreBothKeptWithAWarningIfOneMayApplyToManyDevices(String earlierId, String laterId) throws Exception {
         String earlier = earlierId + "map=t1:temperature_c";
         String later = laterId + "map=t2:temperature";
         setup(earlier);
@@ -74,7 +74,7 @@ class MapCorrectionsTest {
     }
 
     @Test
-    void oneCommandMayMapSeveralFieldsToAColumnUntilOneOfThemIsGivenAlone() throws Exception {
+    void twoMapsToOneColumnAreKeptUntilOneOfThemIsGivenAlone() throws Exception {
         String both = "bed:map=t1:temperature_c bed:map=t2:temperature_c";
         for (int run = 0; run < 2; run++) {
             assertEquals(List.of(), messages(setup(both)));

@@ -33,7 +33,7 @@ class ServicePathsTest {
     @CsvSource({"exec:./read.sh,true", "f=follow:python3 pom.xml,true", "exec:~/read.sh,true", "run:cat >> ./alarms.log,true",
         "exec:cd /opt/probe && ./read.sh,false", "exec:echo src,false", "run:cat >> ~/alarms.log,false",
         "run:cat >\"$HOME/alarm.json\",false", "ntfy://127.0.0.1:1/lab,false"})
-    void onlyAFileOfTheOwnerIsRefused(String value, boolean isRefused) {
+    void commandIsRefusedOnlyIfItNeedsAFileInTheUsersOwnDirectories(String value, boolean isRefused) {
         assertEquals(isRefused, fault(value).isPresent());
     }
 
@@ -42,12 +42,12 @@ class ServicePathsTest {
         "run:ssh pi@shed '~/ring.sh; ./log.sh',false", "follow:docker exec probe ./read.sh,false",
         "exec:ssh pi@shed ./read.sh | ./parse.sh,true", "exec:ssh pi@shed sh < ./read.sh,true", "exec:./ssh shed,true",
         "exec:nossh ./read.sh,true"})
-    void aFileOnAnotherHostIsNotJudged(String value, boolean isRefused) {
+    void pathsInsideSshOrDockerCommandsAreAcceptedButLocalOnesAreRefused(String value, boolean isRefused) {
         assertEquals(isRefused, fault(value).isPresent());
     }
 
     @Test
-    void anInstalledProgramIsFoundAlthoughTheOwnerStillHasHerCopy() throws IOException {
+    void installedProgramIsAcceptedDespiteACopyInTheWorkingDirectory() throws IOException {
         assertTrue(fault("exec:pom.xml 1").isPresent());
         install("usr/local/bin/pom.xml");
         assertEquals(Optional.empty(), fault("exec:pom.xml 1"));

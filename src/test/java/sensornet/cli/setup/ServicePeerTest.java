@@ -65,13 +65,13 @@ class ServicePeerTest {
 
     @Test
     @Tag("long")
-    void itWaitsBeyondItsLimitForAFetchAndSaysHowFarThatIs() throws IOException {
+    void setupWaitsPastItsTimeoutAndShowsProgressWhileHistoryIsFetched() throws IOException {
         assertTrue(awaitTwoHosts(FETCHING, FETCHING, FETCHING, JOINED));
         assertEquals(NEWS, said.toString(UTF_8).strip());
     }
 
     @Test
-    void withoutAFetchTheLimitCountsAndNothingIsSaid() throws IOException {
+    void waitTimesOutSilentlyIfNoHistoryIsBeingFetched() throws IOException {
         assertTrue(awaitTwoHosts(JOINED));
         assertFalse(awaitTwoHosts(ALONE));
         assertEquals("", said.toString(UTF_8));
@@ -79,7 +79,7 @@ class ServicePeerTest {
 
     @Test
     @Tag("long")
-    void itGivesUpWhenTheSourceHasDied() throws IOException {
+    void setupStopsWaitingIfTheHistoryFetchEndsWithThePeerStillAlone() throws IOException {
         assertFalse(awaitTwoHosts(FETCHING, FETCHING, ALONE));
         assertEquals(NEWS, said.toString(UTF_8).strip());
     }

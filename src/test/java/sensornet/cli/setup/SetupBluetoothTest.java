@@ -49,7 +49,7 @@ class SetupBluetoothTest {
 
     @Test
     @Tag("long")
-    void aListOfAddressesReplacesTheSourceAndGoesIntoTheJoinLine() throws Exception {
+    void addressListReplacesTheBluetoothSourceAndIsAddedToTheJoinLine() throws Exception {
         Files.createDirectories(dir.resolve("sys/class/net/lab0"));
         String first = SetupCommandTest.run(dir, "a", "", "--no-start", "--yes", "--bind=lab0", "--sensor=bluetooth");
         assertTrue(first.contains("Warning: this host cannot hear Bluetooth thermometers: there is no Bluetooth adapter"), first);
@@ -59,7 +59,7 @@ class SetupBluetoothTest {
     }
 
     @Test
-    void theListOfAJoinLineReplacesTheSourceAndKeepsItsId() throws IOException {
+    void addressListFromAJoinLineReplacesTheBluetoothSourceAndKeepsItsId() throws IOException {
         HostOptions options = new HostOptions(dir.resolve("b"));
         options.set(Opt.SENSOR, "radio=bluetooth");
         onHost(options, "true").configure(new JoinLine("a", List.of(GroupKey.random()), Map.of(SetupBluetooth.JOIN_VARIABLE, LISTED)));
@@ -78,7 +78,7 @@ class SetupBluetoothTest {
     }
 
     @Test
-    void aJoinTakesTheSourceOnlyWhereItCanRun() throws IOException {
+    void joinAddsTheBluetoothSourceOnlyOnAHostWithWorkingBluetooth() throws IOException {
         assertEquals(List.of("mock"), sensorsAfterJoin(LISTED, "true"));
         assertThat(said.toString(StandardCharsets.UTF_8)).contains("join again:\n  there is no Bluetooth adapter");
         Path rfkill = Files.createDirectories(dir.resolve("sys/class/bluetooth/hci0/rfkill0"));
@@ -92,7 +92,7 @@ class SetupBluetoothTest {
     }
 
     @Test
-    void pipedAnswersKeepTheirPlaces() throws IOException {
+    void bluetoothPromptIsSkippedWhenInputIsPiped() throws IOException {
         Files.createDirectories(dir.resolve("sys/class/bluetooth/hci0"));
         assertFalse(onHost(new HostOptions(dir.resolve("a")), "true").offer());
         assertEquals("", said.toString(StandardCharsets.UTF_8));

@@ -44,7 +44,7 @@ class SetupChangeTest {
     }
 
     @Test
-    void minutesForMonthsNeedMoreThanYesAlsoOnAFreshHost() throws Exception {
+    void retentionOfTwelveMinutesRequiresForceEvenOnANewHost() throws Exception {
         String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12m")).getMessage();
         assertTrue(refusal.contains("a year is 365d"), refusal);
         assertFalse(Files.exists(dir.resolve("a")));
@@ -53,7 +53,7 @@ class SetupChangeTest {
     }
 
     @Test
-    void aHostKeepsItsOwnProxyUnlessTheOwnerSaysNo() throws Exception {
+    void joiningHostKeepsItsOwnProxyUnlessTheUserDeclines() throws Exception {
         append("a", "https_proxy=http://127.0.0.1:2");
         String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         append("b", "HTTPS_PROXY=http://127.0.0.1:3");
@@ -66,7 +66,7 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
-    void onlyANewChannelIsShownAndTested() throws Exception {
+    void setupShowsTheTopicAndSuggestsATestOnlyForANewChannel() throws Exception {
         setup("a", "", "--yes", "--notify", NTFY + "anna");
         String out = setup("a", "", "--notify", NTFY + "ben");
         assertTrue(out.contains("topic\n  ben\n") && !out.contains("topic\n  anna\n") && out.contains("alarm test"), out);
@@ -75,7 +75,7 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
-    void thePingIsOfferedWithItsPeriodAndAnOlderScriptNeedsNoAnswer() throws Exception {
+    void pingPromptShowsTimingAdviceAndMayBeLeftUnanswered() throws Exception {
         String answers = "a\n127.0.0.1\nnone\n\n\nno\n";
         String out = setup("a", answers + "nonsense\nhttp://127.0.0.1:1/check\n", "--notify", NTFY + "lab");
         assertEquals(List.of("http://127.0.0.1:1/check"), options("a").all(Opt.PING));
@@ -109,7 +109,7 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
-    void theFirstPersonChoosesTheServerAndTheSecondAtOnceOnThePublicOneIsWarnedOf() throws Exception {
+    void addingPeopleWarnsIfNobodyIsNotifiedAtOnceOrTheNtfyQuotaIsAtRisk() throws Exception {
         setup("a", "", "--yes");
         assertFalse(setup("a", "13\nAnna\n\n\n\n").contains("will not get"), "Enter agrees to no outside service");
         assertThat(setup("a", "13\nBen\n30m\nyes\n")).contains("nobody is notified immediately");
@@ -121,14 +121,14 @@ class SetupChangeTest {
     }
 
     @Test
-    void aFurtherHostRingsNoChannelOfItsJoinLine() throws Exception {
+    void joiningHostSuggestsNoAlarmTestForChannelsFromTheJoinLine() throws Exception {
         String first = setup("a", "", "--yes", "--notify", NTFY + "lab");
         assertThat(setup("b", first, "--yes", "--join")).doesNotContain("alarm test");
         assertThat(setup("c", first, "--yes", "--join", "--notify", "sms=text:cat")).contains("alarm test");
     }
 
     @Test
-    void aPeerThatIsStartedByHandMayHaveARelativePath() throws Exception {
+    void relativeSensorCommandIsAcceptedForAManuallyStartedPeer() throws Exception {
         setup("a", "", "--yes", "--sensor", "f=exec:./read.sh");
         assertEquals(List.of("f=exec:./read.sh"), options("a").all(Opt.SENSOR));
     }
@@ -140,7 +140,7 @@ class SetupChangeTest {
     }
 
     @Test
-    void theRecordIsFoundFromAnyWorkingDirectory() throws Exception {
+    void defaultDataDirectoryIsStoredAsAnAbsolutePath() throws Exception {
         setup("a", "", "--yes");
         assertEquals(Path.of("data").toAbsolutePath(), options("a").dataDir());
     }

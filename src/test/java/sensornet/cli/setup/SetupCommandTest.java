@@ -86,7 +86,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void itOffersWhatItFindsAndAsksAgainAfterEachWrongAnswer() throws Exception {
+    void setupOffersDetectedSensorsAndPromptsAgainAfterEachInvalidAnswer() throws Exception {
         attach(0, "cpu_thermal", "zone0", 51_000);
         attach(1, "w1_slave_temp", "28-0000075d1a2b", -19_500);
         String out = setup("a", String.join("\n", "lab 1", "lab1", "99", "eht0", "127.0.0.1", "7", "hwmno", "", "Free*", "Freezer 1",
@@ -103,7 +103,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void neitherEnterNorYesAgreesToAnOutsideServiceAndEachGroupIsItsOwn() throws Exception {
+    void defaultAnswersAddNoChannelAndCreateAUniqueGroupAndKey() throws Exception {
         setup("a", "\n".repeat(20));
         setup("b", "", "--yes");
         assertFalse(options("a").has(Opt.NOTIFY) || options("b").has(Opt.NOTIFY));
@@ -112,7 +112,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aFurtherHostGetsKeyGroupAndChannelsButNoCommandSensorOrName() throws Exception {
+    void joinCopiesKeyGroupAndUrlChannelsButNotCommandsSensorsOrPeerId() throws Exception {
         String first = setup("a", "", "--yes", "--sensor", "mock", "--notify", NTFY, "--notify", "run:siren",
                 "--notify", "sms=text:cat", "--keep-for", "400d");
         setup("b", first, "--yes", "--join");
@@ -130,7 +130,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void anotherGroupsKeyIsReplacedOnlyAfterAQuestionAndIsKept() throws Exception {
+    void joiningAnotherGroupRequiresConfirmationAndBacksUpTheOldKey() throws Exception {
         String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         setup("b", "", "--yes", "--peer-id", "b");
         GroupKey old = options("b").keys().get(0);
@@ -141,7 +141,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aSecondRunChangesOneThing() throws Exception {
+    void rerunningSetupChangesOnlyTheGivenOptions() throws Exception {
         write("a/peer.env", Files.readString(Path.of("src/deb/peer.env")).replace("/etc/sensornet", dir.resolve("a").toString()));
         setup("a", "", "--yes", "--sensor", "mock", "--notify", NTFY);
         String own = read("a/peer.env") + "# Kühlraum\nJAVA_OPTS = \"-Xmx1g\"";
@@ -158,7 +158,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void noProbeTakesTheIdOfAnother() throws Exception {
+    void probesKeepTheirIdsAndANewSensorNeverReusesAnId() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", 4_000);
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.toString());
         attach(1, "w1_slave_temp", "28-00000000000b", 5_000);
@@ -174,7 +174,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void afterARestoreTheSameProbesGetTheirIdsAndANewOneGetsNone() throws Exception {
+    void afterARestoreKnownProbesKeepTheirIdsAndANewProbeGetsAnUnusedId() throws Exception {
         write("data/a/a.csv", "");
         write("data/a/a-2.csv", "");
         write("data/a/a-3.csv", "");
@@ -222,7 +222,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void whatAChangeWouldDeleteOrLeaveUnwatchedIsToldAndNeedsMoreThanYes() throws Exception {
+    void changeThatLosesDataOrMonitoringRequiresConfirmationOrForce() throws Exception {
         runningLab();
         String before = read("a/peer.env");
         Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
@@ -248,7 +248,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aSensorCountsAsWatchedAsItDoesForTheAlarms() throws Exception {
+    void removingAllSensorsWarnsOnlyAboutThoseThatARuleMayMonitor() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "renamed=mock",
                 "--sensor", "all=hwmon", "--sensor", "script=exec:true", "--sensor", "retired=mock", "--sensor", "cpu=exec:false");
         write("data/a/journal", "");
@@ -261,7 +261,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aSlipIsToldAlsoBeforeItCostsAReading() throws Exception {
+    void riskyChangesPrintAWarningEvenBeforeAnyReadingIsRecorded() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
         write("data/a/journal", "");
         logbook(Edit.put("rule", "* above -15", Map.of()));
@@ -272,7 +272,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void anotherGroupNameIsToldAlsoWhileThePeerIsStopped() throws Exception {
+    void changingGroupOrRetentionWarnsAboutOtherHostsWhileThePeerIsStopped() throws Exception {
         runningLab(Edit.put("channels", "b", Map.of()));
         assertThat(setup("a", "", "--force", "--group=other")).contains("this host and b will record separately");
         assertThat(setup("a", "", "--force", "--keep-for=400d"))
@@ -280,14 +280,14 @@ class SetupCommandTest {
     }
 
     @Test
-    void aHostThatKeepsOnlyEscalationsIsTold() throws Exception {
+    void setupWarnsIfOnlyEscalationChannelsRemain() throws Exception {
         runningLab();
         assertThat(setup("a", "", "--notify", "anna=" + NTFY + "?after=30m")).doesNotContain("Warning");
         assertThat(setup("a", "8\n1\nyes\n")).contains("notifies nobody immediately");
     }
 
     @Test
-    void theOverviewShowsNoSecret() throws Exception {
+    void printConfigShowsNoSecretOfSensorsChannelsOrPing() throws Exception {
         setup("a", "", "--yes", "--sensor", "exec:curl -u me:hush1 http://127.0.0.1:1", "--notify", "ntfy://me:hush2@127.0.0.1:1/hush3",
                 "--ping", "http://127.0.0.1:1/hush4");
         String out = run(dir, "a", "", "--print-config");
@@ -295,13 +295,13 @@ class SetupCommandTest {
     }
 
     @Test
-    void importedReadingsThatWouldExpireAreToldThoughTheyStandLast() throws Exception {
+    void retentionThatWouldExpireImportedReadingsIsRefusedDespiteYes() throws Exception {
         runningLab(Edit.put("import", "x", Map.of("spans", "a,0,1000")));
         assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=2000d")).getMessage()).contains("imported");
     }
 
     @Test
-    void aTokenThatANewKeyDoesNotEndIsNamed() throws Exception {
+    void keyRotationWarnsThatATokenFileStillOpensTheDashboard() throws Exception {
         setup("a", "", "--yes");
         write("token", "a-token-of-the-owner\n");
         setup("a", "", "--http-token-file", dir.resolve("token").toString());
@@ -309,7 +309,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aLimitThatCanHardlyRingIsAskedAgain() throws Exception {
+    void limitThatIsUnlikelyToRaiseAnAlarmRequiresConfirmation() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", -20_000);
         String out = setup("a", "a\n127.0.0.1\n\n\nabove 15\n\n\nabove -15\n\nno\n\n");
         assertTrue(out.contains("is unlikely to raise an alarm") && out.contains("peer alarm add 'a above -15 for 20m'"), out);
@@ -317,7 +317,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aListenerGetsATokenThatTheServiceFinds() throws Exception {
+    void listenerGetsAPrivateTokenFileAndTokenPathsAreStoredAsAbsolute() throws Exception {
         write("sys/class/net/lab0/carrier", "1");
         setup("a", "", "--yes", "--peer-id", "a", "--bind", "lab0");
         assertThat(setup("a", "1\nlisten:x\nlisten:8086\n")).contains(dir.resolve("a/device-token") + ":");
@@ -329,13 +329,13 @@ class SetupCommandTest {
     }
 
     @Test
-    void withoutAServiceItShowsTheTopicAndSucceeds() throws Exception {
+    void setupWithoutASystemServicePrintsTheNtfyTopicAndJoinLine() throws Exception {
         String out = run(dir, "a", "", "--yes", "--notify", NTFY);
         assertTrue(out.contains("to the topic\n  lab\n") && out.contains(JoinLine.PREFIX), out);
     }
 
     @Test
-    void aVariableIsChangedInTheFileThatWins() throws Exception {
+    void variableIsChangedInTheEnvFileThatTakesPrecedence() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--sensor", "mock");
         String shared = read("a/peer.env");
         write("a/a.env", "PEER_SENSOR=stdin\nhttps_proxy=http://127.0.0.1:2\n");
@@ -350,7 +350,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aNewProbeTakesTheNameOfTheOldOneInOneRun() throws Exception {
+    void replacingAProbeSwapsTheSourceAndPrintsTheCommandToReuseItsName() throws Exception {
         runningLab();
         attach(1, "w1_slave_temp", "28-00000000000b", -19_000);
         assertThat(run(dir, "a", "", "--print-config")).matches("(?s).*\nFreezer 1 +a +a +hwmon:28-00000000000a\n");
@@ -360,7 +360,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void whenSomebodyLeavesTheJoinLineTakesKeyAndChannelsAway() throws Exception {
+    void joinLineAfterKeyRotationReplacesTheOldKeyAndChannels() throws Exception {
         setup("b", setup("a", "", "--yes", "--notify", "anna=" + NTFY, "--notify", NTFY + "2?reply=yes"), "--yes", "--join");
         String key = read("a/group.key");
         setup("other", "", "--yes", "--group", "other", "--key-file", dir.resolve("a/group.key").toString());
@@ -373,7 +373,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aWrongOptionOrAnEndedInputWritesNothing() {
+    void invalidOptionOrPrematureEndOfInputWritesNoFiles() {
         for (String option : List.of("--port=x", "--sensor=hwmno", "--bind=eht0", "--group=a\nPEER_PORT=1", "--notify=mailto://u:secret@",
                 "--peer-id=../x", "--sensor-option=x")) {
             assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes", option)).getMessage()).doesNotContain("secret");

@@ -12,13 +12,13 @@ class SetupEndingTest {
     private static final Finding ALONE = Finding.advice(MemberFindings.ALONE, "a", "a is alone", "");
 
     @Test
-    void limitsComeBeforeASecondHost() {
+    void nextStepSuggestsSettingLimitsBeforeAddingASecondHost() {
         String text = new SetupEnding(List.of(), List.of("owner"), List.of(ALONE)).text(false);
         assertTrue(text.endsWith("'Names and limits'."), text);
     }
 
     @Test
-    void aTroubleComesBeforeBoth() {
+    void nextStepSuggestsFixingAProblemBeforeLimitsOrASecondHost() {
         Finding dead = Finding.trouble("no_value", "a", "a has given no value", "check its cable");
         assertEquals("The group monitors no sensor. Alarms go to owner.\nNext, resolve this: a has given no value: check its cable.",
                 new SetupEnding(List.of(), List.of("owner"), List.of(dead, ALONE)).text(false));

@@ -21,7 +21,7 @@ public final class SetupFuzz {
         if (!EnvFile.EMPTY.with("A", "?").with("B", "b").with("A", text).values().equals(Map.of("A", text, "B", "b"))) {
             throw new AssertionError("written and read again, it is another value: " + text);
         }
-        checkLimits(text);
+        assertLimitsRoundTripOrAreRefused(text);
         try {
             JoinLine line = JoinLine.parse(text);
             if (!JoinLine.parse(line.text()).text().equals(line.text())) {
@@ -34,7 +34,7 @@ public final class SetupFuzz {
         }
     }
 
-    private static void checkLimits(String answer) {
+    private static void assertLimitsRoundTripOrAreRefused(String answer) {
         try {
             String limits = ShortLimits.expand(answer, null);
             if (!ShortLimits.expand(limits, null).equals(limits)) {

@@ -25,7 +25,7 @@ class ShortLimitsTest {
         "outside 2-8 for 5m||outside 2..8 for 5m", "36-46 f||outside 36..46f", "-15 to -25||outside -25..-15",
         "-25--15||outside -25..-15", "2,5-7,5||outside 2,5..7,5", "> 8||above 8", "<-30||below -30",
         "2 - 8||outside 2..8", "-10|0|above -10"})
-    void whatCanMeanOnlyOneThingIsTaken(String answer, Double celsius, String limits) {
+    void unambiguousShorthandIsExpandedToAFullLimit(String answer, Double celsius, String limits) {
         assertEquals(limits, ShortLimits.expand(answer, celsius));
         assertTrue(SensorSettings.parse(limits).condition() instanceof Condition.Limits);
     }
@@ -33,20 +33,20 @@ class ShortLimitsTest {
     @ParameterizedTest
     @CsvSource({"8,5,'below 8'", "15,-20,'above 15'", "-2,4,'below -2'", "0,,'below 0'", "-30,-20,'below -30'", "-25-15,,-25 to -15",
         "-25 -15,,-25 to 15", "0 -20,,0 to -20", "0,-20,'below 0'", "-20,-20,'below -20'"})
-    void whatCanMeanTwoThingsIsRefusedWithWhatToType(String answer, Double celsius, String hint) {
+    void ambiguousShorthandIsRefusedWithASuggestion(String answer, Double celsius, String hint) {
         String refusal = assertThrows(IllegalArgumentException.class, () -> ShortLimits.expand(answer, celsius)).getMessage();
         assertTrue(refusal.contains(hint), refusal);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"above −15 °C", "outside 2..8 °C for 1h", "outside 8..2", "humidity above 80", "between 2 and 8", "2-8-9"})
-    void anyOtherAnswerStays(String answer) {
+    void answerThatIsNotShorthandIsLeftUnchanged(String answer) {
         assertEquals(answer, ShortLimits.expand(answer, null));
     }
 
     @ParameterizedTest
     @CsvSource({"36-46F, below 36 °F or above 46 °F.", "5 f, above 5 °F.", "2-8 for 1h, below 2 °C or above 8 °C for 1 h."})
-    void theAnswerIsRepeatedInItsOwnUnit(String answer, String words) throws IOException {
+    void limitIsEchoedInTheUnitThatWasTyped(String answer, String words) throws IOException {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         InputStream typed = new ByteArrayInputStream(("Fridge\n" + answer + "\n\n").getBytes(UTF_8));
         SensorSettings.ask(new Prompter(typed, new PrintStream(screen, true, UTF_8), true), "p1", "a probe", List.of(), null);

@@ -41,7 +41,7 @@ class SourceIdsTest {
     }
 
     @Test
-    void idsAreWrittenOutAndFollowTheNameOfAHostThatHasNotRecorded() throws Exception {
+    void generatedSensorIdsAreSavedAndChangeWithThePeerIdBeforeAnyRecording() throws Exception {
         setup("a", "", "--yes --peer-id lab1 --sensor exec:left --sensor follow:right --sensor hall=exec:third");
         assertEquals(List.of("lab1=exec:left", "lab1-2=follow:right", "hall=exec:third"), sensors("a"));
         setup("a", "", "--yes --peer-id lab9");
@@ -49,7 +49,7 @@ class SourceIdsTest {
     }
 
     @Test
-    void aNewCardOfAHostWithSeveralAsksForEachId() throws Exception {
+    void reinstalledHostThatHadSeveralSensorsPromptsForEachSensorId() throws Exception {
         String line = joinLine();
         String said = setup("b", line + "lab2-2\nRight\n\n\nlab2" + "\n".repeat(5), "--join --peer-id lab2" + TWO);
         assertEquals(List.of("lab2-2=exec:right", "lab2=exec:left"), sensors("b"));
@@ -62,7 +62,7 @@ class SourceIdsTest {
     }
 
     @Test
-    void noOtherHostGetsAQuestion() throws Exception {
+    void noIdPromptForANewHostASingleSensorHostOrExplicitIds() throws Exception {
         String input = joinLine() + "\n".repeat(10);
         assertThat(setup("b", input, "--join --peer-id lab3" + TWO)).doesNotContain("The id of");
         assertThat(setup("c", input, "--join --peer-id lab4" + TWO)).doesNotContain("The id of");

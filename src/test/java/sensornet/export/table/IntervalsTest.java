@@ -27,7 +27,7 @@ class IntervalsTest {
     }
 
     @Test
-    void intervalsAreRoundOnTheLocalClock() {
+    void intervalsAreAlignedToLocalTime() {
         assertEquals(23, starts("Europe/Berlin", "2026-03-29", HOUR).size());
         assertEquals(100, starts("Europe/Berlin", "2026-10-25", HOUR / 4).size());
         assertEquals(List.of("10-25T00:00+02:00", "10-25T06:00+01:00", "10-25T12:00+01:00", "10-25T18:00+01:00"),
@@ -38,7 +38,7 @@ class IntervalsTest {
     }
 
     @Test
-    void intervalsTileTimeAroundEveryKindOfChange() {
+    void intervalsHaveNoGapsOrOverlapsAroundDaylightSavingChanges() {
         Random random = new Random(3);
         for (String name : List.of("Europe/Berlin", "Australia/Lord_Howe", "America/Havana", "America/Santiago", "Pacific/Chatham")) {
             ZoneId zone = ZoneId.of(name);

@@ -33,7 +33,7 @@ class SummedIntervalsTest {
 
     @Test
     @Tag("long")
-    void theCellsAreThoseOfTheRows() throws IOException {
+    void exportFromTheIndexEqualsTheExportFromTheRows() throws IOException {
         Random random = new Random(1);
         write("dense", ROWS, 0, random);
         write("late", ROWS / 2, 300, random);

@@ -14,7 +14,7 @@ class NumberTextTest {
     }
 
     @Test
-    void aFreezerKeepsItsSignInEverySpelling() {
+    void negativeNumberKeepsItsSignInEveryNotation() {
         assertReads("-18.5", "-18.5", Mark.POINT);
         assertReads("-18,5", "-18.5", Mark.COMMA);
         assertReads("\u221218.5", "-18.5", Mark.POINT);
@@ -24,7 +24,7 @@ class NumberTextTest {
     }
 
     @Test
-    void aMarkMayGroupThousandsOnlyBetweenUpToThreeDigitsAndThree() {
+    void pointOrCommaIsAmbiguousOnlyWhereItCouldBeAThousandsSeparator() {
         assertReads("1.013", "1.013", Mark.POINT_OR_THOUSANDS);
         assertReads("101,325", "101.325", Mark.COMMA_OR_THOUSANDS);
         assertReads("1013.250", "1013.250", Mark.POINT);
@@ -35,7 +35,7 @@ class NumberTextTest {
     }
 
     @Test
-    void groupsOfThousandsAreJoined() {
+    void thousandsSeparatorsAreRemoved() {
         assertReads("1 013", "1013", Mark.NONE);
         assertReads("1,013,250", "1013250", Mark.NONE);
         assertReads("1.013,25", "1013.25", Mark.COMMA);
@@ -43,7 +43,7 @@ class NumberTextTest {
     }
 
     @Test
-    void whatTheRecordCannotTakeIsNoNumber() {
+    void malformedOrOversizedNumbersAreRejected() {
         for (String cell : List.of("-", ".", "1.2.3", "1e999", "1".repeat(40), "1".repeat(60))) {
             assertNull(NumberText.parse(cell), cell);
         }

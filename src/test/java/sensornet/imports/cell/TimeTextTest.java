@@ -26,7 +26,7 @@ class TimeTextTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> timesOfDay() {
+    Stream<DynamicTest> validTimesOfDayAreParsedAndInvalidOnesRejected() {
         return Stream.of(
                 reads("an hour alone with PM", "2025-01-13 9 PM", "2025-01-13 PT21H"),
                 reads("an hour alone with AM", "2025-01-13 9 AM", "2025-01-13 PT9H"),
@@ -46,7 +46,7 @@ class TimeTextTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> datesWithoutMarks() {
+    Stream<DynamicTest> datesWithoutSeparatorsAreParsedAndLookalikesRejected() {
         return Stream.of(
                 reads("with decimals and an offset", "20250113T090001.5+0100", "2025-01-13 PT9H1.5S +0100"),
                 reads("with colons in the clock", "20250113 09:00:01", "2025-01-13 PT9H1S"),
@@ -57,7 +57,7 @@ class TimeTextTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> dates() {
+    Stream<DynamicTest> validDatesAreParsedAndInvalidOnesRejected() {
         return Stream.of(
                 reads("the year behind the clock", "Mon Jan 13 09:00:00 CET 2025", "2025-01-13 PT9H CET"),
                 reads("a number behind the clock", "2025-01-13 09:00:00 7", NO_TIME),

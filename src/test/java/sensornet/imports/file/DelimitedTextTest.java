@@ -14,7 +14,7 @@ class DelimitedTextTest {
     private static final List<String> CELLS = List.of("", "7", "a b", "4,5", ",", "a 5\" pipe");
 
     @Test
-    void cellsComeBackWhicheverOfThemAreQuoted() throws IOException {
+    void quotedAndUnquotedCellsRoundTrip() throws IOException {
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             List<String> cells = new ArrayList<>(random.ints(1 + random.nextInt(4), 0, CELLS.size()).mapToObj(CELLS::get).toList());
@@ -36,7 +36,7 @@ class DelimitedTextTest {
     }
 
     @Test
-    void whatKeepsASpreadsheetFromConvertingACellIsRemoved() throws IOException {
+    void spreadsheetTextEscapesAreStrippedFromCells() throws IOException {
         assertEquals(List.of(List.of("007", "007", "007", "'", "=7")), cells("'007,'007',\"=\"\"007\"\"\",',=7"));
     }
 

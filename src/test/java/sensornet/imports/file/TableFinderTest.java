@@ -27,14 +27,14 @@ class TableFinderTest {
     }
 
     @Test
-    void aUnitAboveTheFirstTableHoldsUntilALaterOneHasItsOwn() throws IOException {
+    void unitAboveTheFirstTableAppliesUntilALaterTableStatesItsOwn() throws IOException {
         String text = "Unit: \u00b0F\nTime,Temp,RH\n" + ROW + "Time,Temp,Humidity\n" + ROW + "Unit: \u00b0C\nTime,Temp,RH\n" + ROW;
         assertEquals(List.of(List.of("Unit: \u00b0F"), List.of("Unit: \u00b0F"), List.of("Unit: \u00b0C")),
                 tables(',', text).stream().map(TableHead::remarks).toList());
     }
 
     @Test
-    void aFurtherHeaderSharesATitleOrNamesAColumn() throws IOException {
+    void laterLineIsANewHeaderOnlyIfItHasRecognisableColumnTitles() throws IOException {
         String first = "Time,A,B\n" + ROW;
         assertEquals(List.of("Time|A|B", "Zeit|C|D"), titles(first + "Zeit,C,D\n" + ROW));
         assertEquals(List.of("Time|A|B", "Local time|C (hPa)|D"), titles(first + "Local time,C (hPa),D\n" + ROW));
@@ -43,7 +43,7 @@ class TableFinderTest {
     }
 
     @Test
-    void withoutATitleOfTimeAFurtherHeaderBeginsAlikeOrHasAnotherShape() throws IOException {
+    void newHeaderWithoutATimeTitleNeedsTheSameFirstTitleOrAnotherColumnCount() throws IOException {
         String first = "Quand,A,B\n" + ROW;
         assertEquals(List.of("Quand|A|B", "Quand|C|D"), titles(first + "Quand,C,D\n" + ROW));
         assertEquals(List.of("Quand|A|B", "Lieu|Quand|C|D"), titles(first + "Lieu,Quand,C,D\ncave," + ROW));
@@ -51,17 +51,17 @@ class TableFinderTest {
     }
 
     @Test
-    void aCommentIsNoFirstRow() throws IOException {
+    void commentLineIsNotMistakenForTheFirstDataRow() throws IOException {
         assertEquals(List.of("Time|A|B"), titles("# started," + ROW + "Time,A,B\n" + ROW));
     }
 
     @Test
-    void aTableThatBeginsTooLateIsNotFound() throws IOException {
+    void tableAfterTenThousandLinesOfRemarksIsNotFound() throws IOException {
         assertEquals(List.of(), titles("remark\n".repeat(10_000) + "Time,A,B\n" + ROW));
     }
 
     @Test
-    void theLineAboveTheTitlesAddsUnitsOrFirstHalves() throws IOException {
+    void lineAboveTheHeaderAddsUnitsOrPrefixesToTheColumnTitles() throws IOException {
         String table = "Time,Temp,Hum\n" + ROW;
         assertEquals(List.of("Time|Temp (\u00b0F)|Hum (%)"), titles(",\u00b0F,%\n" + table));
         assertEquals(List.of("Time|Temp (\u00b0F)|Hum (%)"), titles("Units:,\u00b0F,%\n" + table));
@@ -69,14 +69,14 @@ class TableFinderTest {
     }
 
     @Test
-    void aRemarkAboveTheTitlesAddsNothing() throws IOException {
+    void remarkAboveTheHeaderLeavesTheColumnTitlesUnchanged() throws IOException {
         for (String remark : List.of(",Cellar", ",Place:,Cellar", ",Start,2025-01-13", ",a,b,c,d", "Units:,metric")) {
             assertEquals(List.of("Time|Temp|Hum"), titles(remark + "\nTime,Temp,Hum\n" + ROW), remark);
         }
     }
 
     @Test
-    void aDateAndItsTimeOfDayNeedNoWordAboveThem() throws IOException {
+    void untitledDateAndTimeColumnsGetDefaultTitles() throws IOException {
         String text = """
                                       Temp in   Hum
                 2025-01-13  09:00     4.5       70
@@ -85,7 +85,7 @@ class TableFinderTest {
     }
 
     @Test
-    void aWordAboveTheGapBetweenTwoNumbersIsGivenToNeither() throws IOException {
+    void headerWordBetweenTwoColumnsIsJoinedToNeitherTitle() throws IOException {
         String text = """
                 Time                Temp of Hum
                 2025-01-13T09:00Z   4.5     70

@@ -15,7 +15,7 @@ class ImportedSpansTest {
     private final MemoryLogbooks group = new MemoryLogbooks(() -> 0);
 
     @Test
-    void everyHostKnowsExactlyTheDeclaredTimesAlsoAfterARestart() {
+    void importedTimeSpansReachEveryHostAndSurviveARestart() {
         ImportedSpans here = ImportedSpans.following(group.host("a"));
         ImportedSpans there = ImportedSpans.following(group.host("b"));
         group.view("a", "b");
@@ -34,7 +34,7 @@ class ImportedSpansTest {
     }
 
     @Test
-    void manySensorsShareFewEvents() {
+    void spansOfAThousandSensorsArePackedIntoFewLogbookEvents() {
         Logbook logbook = group.host("a");
         List<ImportSpan> many = IntStream.range(0, 1000).mapToObj(i -> new ImportSpan("s" + i, 1_750_000_000_000L, 1_760_000_000_000L))
                 .toList();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RowSpoolTest {
     @Test
-    void timesAreWrittenAsInstantWritesThem() {
+    void timestampsAreFormattedLikeInstantToString() {
         Random random = new Random(2);
         for (long step : List.of(1L, 1_000_000L, 1_000_000_000L, 60_000_000_000L)) {
             for (int i = 0; i < 500; i++) {
@@ -23,7 +23,7 @@ class RowSpoolTest {
     }
 
     @Test
-    void rowsInAnyOrderComeSortedAndOnceThroughManySegments() throws IOException {
+    void unorderedRowsAreReadBackSortedAndDeduplicated() throws IOException {
         Random random = new Random(1);
         TreeSet<String> expected = new TreeSet<>();
         try (RowSpool spool = new RowSpool(5_000)) {

@@ -56,7 +56,7 @@ class OldImportsTest {
     }
 
     @Test
-    void tenYearsOfHourlyImportsFitAndAnyCanBeUndone() {
+    void tenYearsOfHourlyImportsAreCompactedAndOldOnesCanStillBeUndone() {
         importHours(a, 0, 200);
         append(a, old.undo(id(5)).edits());
         for (int hour = 200; hour < 87_600; hour += 200) {
@@ -74,7 +74,7 @@ class OldImportsTest {
     }
 
     @Test
-    void theUndoOfAFoldedImportReleasesTheTimesThatNoOtherHas() {
+    void undoingACompactedImportUnmarksOnlyTimesThatNoOtherImportCovers() {
         append(a, ImportedSpans.edits("0000beef", "import of y.csv", List.of(new ImportSpan("s", 7 * HOUR + 10, 7 * HOUR + 20))));
         importHours(a, 0, 500);
         append(a, old.fold(now));
@@ -86,7 +86,7 @@ class OldImportsTest {
     }
 
     @Test
-    void aFoldThatIsCutShortLosesNothing() {
+    void interruptedCompactionLosesNoImport() {
         for (int kept : new int[] {1, 5, 100, 400}) {
             Logbook host = group.host("h" + kept);
             OldImports imports = new OldImports(host);
@@ -100,7 +100,7 @@ class OldImportsTest {
     }
 
     @Test
-    void anUndoHoldsThoughTheOtherSideOfACutHasFoldedItsImport() {
+    void undoSurvivesCompactionOfItsImportOnTheOtherSideOfAPartition() {
         Logbook b = group.host("b");
         group.view("a", "b");
         importHours(a, 0, 500);
@@ -118,7 +118,7 @@ class OldImportsTest {
     }
 
     @Test
-    void joinedSpansCoverAllTheyDidAndNothingMoreOfTheFuture() {
+    void joinedSpansCoverTheOriginalsAndNoAdditionalFutureTime() {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             List<ImportSpan> spans = random.ints(40, 0, 300)

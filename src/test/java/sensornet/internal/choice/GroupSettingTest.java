@@ -21,7 +21,7 @@ class GroupSettingTest {
             unit  | °C         | C        | Temperatures are shown in °C
             title | Virology   | Virology | The title is Virology
             """)
-    void whatIsTypedBecomesAnEntryOfTheLogbook(String key, String typed, String stored, String summary) {
+    void enteredSettingIsNormalisedAndStoredInTheLogbook(String key, String typed, String stored, String summary) {
         GroupSetting setting = GroupSetting.withKey(key).orElseThrow();
         Edit edit = setting.edit(setting.parse(typed));
         assertEquals(Edit.put("setting", key, Map.of("value", stored, Edit.SUMMARY, summary)), edit);
@@ -34,14 +34,14 @@ class GroupSettingTest {
             unit  | C  | Temperatures are shown in °C
             title | '' | There is no title
             """)
-    void aNewGroupHasTheDefaultAndUndoingStoresIt(String key, String value, String summary) {
+    void newGroupHasTheDefaultValueAndAResetWritesItExplicitly(String key, String value, String summary) {
         GroupSetting setting = GroupSetting.withKey(key).orElseThrow();
         assertEquals(value, setting.valueIn(logbook));
         assertEquals(Map.of("value", value, Edit.SUMMARY, summary), setting.edit(setting.defaultValue()).fields());
     }
 
     @Test
-    void aUnitOfALaterReleaseIsShownAsCelsius() {
+    void unknownStoredUnitFallsBackToCelsius() {
         logbook.append("anna", Edit.put("setting", "unit", Map.of("value", "K")));
         assertEquals(TemperatureScale.C, GroupSetting.scale(logbook));
     }

@@ -71,7 +71,7 @@ class OwnProbesTest {
     }
 
     @Test
-    void afterANewCardEachProbeHasItsIdAndNoOtherDeviceGetsOne() {
+    void probesKeepTheirIdsAfterDataLossAndNewDevicesGetDifferentIds() {
         group.restart("a", false);
         meet("a", "b");
         assertEquals(List.of("a-2", "a"), ids("a", B, A));
@@ -81,7 +81,7 @@ class OwnProbesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, -365 * 86_400_000L})
-    void aHostThatWasAloneCorrectsItsGuessAndSaysSo(long clockError) {
+    void isolatedHostCorrectsWrongProbeIdsAndReportsThemAfterReconnecting(long clockError) {
         group.restart("a", false);
         meet("a");
         meet("b");
@@ -97,7 +97,7 @@ class OwnProbesTest {
     }
 
     @Test
-    void aProbeTakesItsIdToAnotherHostAndLeavesItToNobody() {
+    void probeMovedToAnotherHostKeepsItsIdAndNoNewProbeReusesIt() {
         assertEquals(List.of("a"), ids("b", A));
         start("a").idOf(new OwnProbes.Probe(A, "a", "a", true, false), false);
         assertEquals("a-" + C, start("a").idOf(new OwnProbes.Probe(C, "a", "a", true, true), true));
@@ -105,7 +105,7 @@ class OwnProbesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aProbeThatTakesOverAnIdDoesNotInheritItsCalibrationSilently(boolean isWritten) {
+    void probeTakingOverACalibratedIdRaisesAFindingUntilRecalibrated(boolean isWritten) {
         calibrate("a");
         OwnProbes probes = new OwnProbes(group.host("a"), isWritten ? Set.of() : Set.of("a"), () -> now);
         assertEquals("a", probes.idOf(new OwnProbes.Probe(C, "a", "a", true, !isWritten), true));
@@ -116,14 +116,14 @@ class OwnProbesTest {
     }
 
     @Test
-    void aHostClaimsNothingBeforeItKnowsItsGroup() {
+    void hostClaimsNoProbeIdBeforeItJoinsItsGroup() {
         group.restart("a", false);
         start("a").idOf(new OwnProbes.Probe(C, "a", "a", true, false), true);
         assertEquals(List.of(), group.host("a").all(ProbeClaim.KIND));
     }
 
     @Test
-    void onlyANewProbeOfTheSameHostMayReplaceASilentOne() {
+    void onlyANewProbeOnTheSameHostIsSuggestedToReplaceASilentOne() {
         assertEquals(List.of("b"), ids("b", C));
         assertEquals(List.of("a-28-00000000000d"), ids("a", "28-00000000000d"));
         List<Last> speaking = Stream.of("b", "a-28-00000000000d").map(id -> new Last(id, 1, "", List.of(), "", new Pace(now, 60_000)))
@@ -133,7 +133,7 @@ class OwnProbesTest {
     }
 
     @Test
-    void aProbeThatDiedAfterOneReadingMayBeReplacedToo() {
+    void replacementIsSuggestedForAProbeThatFailedAfterOneReading() {
         assertEquals(List.of("a-" + C), ids("a", C));
         List<Last> sensors = List.of(new Last("a", 1, "", List.of(), "", new Pace(now - 3_600_000, -1)),
                 new Last("a-" + C, 3, "", List.of(), "", new Pace(now, 60_000)));
@@ -142,7 +142,7 @@ class OwnProbesTest {
     }
 
     @Test
-    void neitherReadingsNorTwoHostsThatWantOneIdFillTheLogbook() {
+    void repeatedConflictingClaimsToAnIdWriteFewLogbookEvents() {
         OwnProbes one = start("a");
         OwnProbes other = start("b");
         for (int i = 0; i < 100; i++) {

@@ -46,7 +46,7 @@ class HostReportsTest {
     }
 
     @Test
-    void aFindingComesAndGoesAtOnceAndHealthWritesNothing() {
+    void findingIsPublishedAndClearedAtOnceAndAHealthyHostWritesNothing() {
         assertEquals(List.of(), told(0));
         assertEquals(List.of(fault("x", "bad")), told(1, fault("x", "bad")));
         assertEquals(List.of(), told(2));
@@ -56,7 +56,7 @@ class HostReportsTest {
 
     @Test
     @Tag("long")
-    void anUnsteadyFaultIsAlwaysToldAndSeldomWritten() {
+    void flappingFindingIsAlwaysReportedButRarelyWrittenToTheLogbook() {
         for (long now = 0; now < DAY; now += 20_000) {
             Finding present = fault("probe" + now / 20_000 % 2, "bad");
             assertTrue(told(now, present).contains(present), "at " + now);
@@ -66,7 +66,7 @@ class HostReportsTest {
     }
 
     @Test
-    void aChangingNumberIsWrittenFourTimesADay() {
+    void findingWhoseNumberKeepsChangingIsWrittenFourTimesADay() {
         for (long now = 0; now < DAY; now += 60_000) {
             told(now, fault("disk", now + " used"));
         }
@@ -74,13 +74,13 @@ class HostReportsTest {
     }
 
     @Test
-    void adviceThatBecomesTroubleIsToldAtOnce() {
+    void severityChangeFromAdviceToTroubleIsPublishedAtOnce() {
         told(0, Finding.advice("fault", "x", "bad", ""));
         assertFalse(new FindingList(told(1, fault("x", "bad"))).isWell());
     }
 
     @Test
-    void theReportOfAHostGoesAndReturnsWithIt() {
+    void findingsOfAHostAreRemovedWhenItLeavesAndReturnWhenItRejoins() {
         told(0, fault("x", "bad"));
         books.view("b");
         books.view("a");
@@ -93,7 +93,7 @@ class HostReportsTest {
 
     @Test
     @Tag("long")
-    void anyFindingsFitAnEventKeepTheirVerdictAndAreWrittenOnce() {
+    void randomFindingsAreTrimmedToFitKeepTheHealthStatusAndAreWrittenOnce() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             int longest = 1 + random.nextInt(round % 2 == 0 ? 10 : 900);
@@ -111,7 +111,7 @@ class HostReportsTest {
     }
 
     @Test
-    void aSeverityOfALaterReleaseIsTrouble() {
+    void unknownSeverityIsTreatedAsTrouble() {
         assertEquals(Finding.Severity.TROUBLE, Finding.Severity.of("grave"));
     }
 }

@@ -29,7 +29,7 @@ class SelfCheckTest {
     }
 
     @Test
-    void aPartIsStalledAtTheThirdLookAndItsRecoveryEndsAllFindings() {
+    void stallIsReportedAtTheThirdCheckAndRecoveryClearsAllFindings() {
         works = false;
         assertEquals(List.of(), kindsAfter(2));
         logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
@@ -41,7 +41,7 @@ class SelfCheckTest {
     }
 
     @Test
-    void aLapseWithoutAKnownCauseIsShownForADay() {
+    void takeoverWithoutAKnownCauseStaysAFindingForADay() {
         kindsAfter(1);
         logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
         assertEquals(List.of("host_relieved"), kindsAfter(8_639));
@@ -49,7 +49,7 @@ class SelfCheckTest {
     }
 
     @Test
-    void aHostWithoutTheLogbookVouchesForNothing() {
+    void hostCannotEvaluateRulesWhileItsOwnLogbookLags() {
         lagging = List.of("b");
         assertEquals(List.of("logbook_lags"), kindsAfter(3));
         assertTrue(check.canEvaluateRules());
@@ -60,7 +60,7 @@ class SelfCheckTest {
 
     @ParameterizedTest
     @CsvSource({"ALARM, false, a", "FEED, false, a", "NOTIFY, true, b", "LOGBOOK, true, a"})
-    void aStalledPartCostsOnlyTheDutiesThatNeedIt(Part part, boolean judges, String sweeper) {
+    void stalledComponentDisablesOnlyTheTasksThatDependOnIt(Part part, boolean judges, String sweeper) {
         logbooks.view("a", "b");
         logbooks.settle();
         SelfCheck stalled = new SelfCheck(logbook, Map.of(part, () -> false), List::of);

@@ -13,13 +13,14 @@ class MissingValuesTest {
         "a cut probe,-127,temp,c,-20,-18,true", "a probe in cold gas,-127,temp,c,-126,-120,false",
         "a negative amount,-99,rain,'',0,80,true", "only 999,999,count,'',Infinity,-Infinity,false",
         "only 9999,9999,count,'',Infinity,-Infinity,true", "only 999 degrees,999,temp,c,Infinity,-Infinity,true"})
-    void theOtherValuesOfAColumnDecide(String what, String digits, String column, String scale, double least, double most, boolean isCode) {
+    void otherValuesInTheColumnDecideWhetherANumberIsAnErrorCode(String what, String digits, String column, String scale, double least,
+            double most, boolean isCode) {
         assertEquals(isCode, MissingValues.isCode(digits, column, scale, new MissingValues.Others(least, most), 1), what);
     }
 
     @ParameterizedTest
     @CsvSource({"999.9,false", "99999,false", "3276.7,true", "999999,true", "-99.9,true"})
-    void aPressureOfAirIsNoCode(double value, boolean isCode) {
+    void plausibleAirPressureIsNotMistakenForAnErrorCode(double value, boolean isCode) {
         assertEquals(isCode, MissingValues.isCodeAlone(value, "baro", Dimension.PRESSURE));
     }
 }

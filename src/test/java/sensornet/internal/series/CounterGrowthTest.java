@@ -18,7 +18,7 @@ class CounterGrowthTest {
             a leap counts if the pace goes on       | 100 101 5101 10101       | 10001
             a leap to another meter does not count  | 100 101 9000 9001        | 2
             """)
-    void theGrowthOfReadingsAMinuteApart(String name, String readings, double total) {
+    void growthCountsAcrossResetsAndIgnoresDropoutsAndOutliers(String name, String readings, double total) {
         CounterGrowth counter = new CounterGrowth();
         double sum = 0;
         long time = 0;

@@ -33,7 +33,7 @@ class GapsTest {
     @ParameterizedTest
     @Tag("long")
     @CsvSource({"1,1,60", "3,5,600", "5,60,1800", "10,1,300", "12,30,1800", "30,2,900", "60,1,600", "2,120,1800"})
-    void burstsHaveNoGapButTheirOutage(int readings, int apart, int every) {
+    void pausesBetweenRegularBurstsAreNotGapsButAnOutageIs(int readings, int apart, int every) {
         IntPredicate isRead = s -> s % every < readings * apart && s % every % apart == 0;
         IntPredicate withOutage = isRead.and(s -> s / 14_400 != 2);
         assertEquals(0, minutesWithoutData(isRead));
@@ -44,12 +44,12 @@ class GapsTest {
     }
 
     @Test
-    void outagesInARowAreNoNewPace() {
+    void consecutiveOutagesAllCountAsGaps() {
         assertEquals(90, minutesWithoutData(s -> s % 60 == 0 && (s / 7_200 != 3 || s % 2_400 >= 1_800)));
     }
 
     @Test
-    void aGapIsJudgedByThePaceOfItsTime() {
+    void gapDetectionUsesTheReportingIntervalInEffectAtTheTime() {
         IntPredicate slowFastSlow = s -> s % (s / 28_800 == 1 ? 60 : 1_800) == 0;
         assertEquals(0, minutesWithoutData(slowFastSlow));
         assertEquals(20, minutesWithoutData(slowFastSlow.and(s -> s / 1_200 != 30)));
@@ -58,7 +58,7 @@ class GapsTest {
     /** The logger's pace ends at noon, or begins then. */
     @ParameterizedTest
     @CsvSource({"15, 2, 4", "15, 5, 10", "15, 10, 20", "5, 12, 4", "60, 5, 6"})
-    void theSlowPaceOfAnImportedLoggerHidesNoGapBesideIt(int every, int minutesFromNoon, int minutes) {
+    void gapNextToAPeriodOfSlowReadingsIsStillDetected(int every, int minutesFromNoon, int minutes) {
         int from = DAY / 2 + 60 * minutesFromNoon;
         IntPredicate isRead = s -> s < DAY / 2 ? s % 900 == 0 : s % every == 0 && (s < from || s >= from + 60 * minutes);
         assertEquals(minutes, minutesWithoutData(isRead));
@@ -71,7 +71,7 @@ class GapsTest {
     }
 
     @Test
-    void sixReadingsInFourDaysOfAWatchedSensorAreSevenGapsInAChart() {
+    void sixReadingsInFourDaysOfAMonitoredSensorGiveSevenChartGaps() {
         long[] counts = IntStream.range(0, 168).mapToLong(hour -> hour < 36 || hour > 132 ? 12 : hour % 14 == 7 ? 1 : 0).toArray();
         assertEquals(7, Gaps.inParts(counts, 3_600_000, 900_000).size());
     }

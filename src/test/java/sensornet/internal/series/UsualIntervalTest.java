@@ -26,7 +26,7 @@ class UsualIntervalTest {
         "changes between regular reports, 6x600 200x30, 600",
         "slower, 99x15 3x600, 600",
         "faster, 9x600 1000x15, 15"})
-    void onlyAPauseThatRecursIsUsual(String what, String pauses, long usual) {
+    void usualIntervalFollowsRegularPausesAndIgnoresOutages(String what, String pauses, long usual) {
         UsualInterval interval = new UsualInterval();
         long time = 0;
         interval.take(time);
@@ -41,7 +41,7 @@ class UsualIntervalTest {
     }
 
     @Test
-    void twoOutagesAndALostReadingSetNoLastingPace() {
+    void twoOutagesAndALostReadingDoNotPermanentlyChangeTheUsualInterval() {
         UsualInterval interval = new UsualInterval();
         for (int minutes : new int[] {10, 10, 10, 10, 10, 10, 10, 10, 50, 40, 10, 20, 10, 10, 10}) {
             interval.pause(minutes * 60_000L);

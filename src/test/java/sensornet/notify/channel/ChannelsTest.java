@@ -88,14 +88,14 @@ class ChannelsTest {
     }
 
     @Test
-    void theHostedServicesAreTheDefault() {
+    void telegramAndPushoverUseTheirPublicApisByDefault() {
         assertEquals("https://api.telegram.org/bot12:a-B/sendMessage",
                 ((TelegramSender) sender("tgram://bot12%3Aa-B/5/")).request(ONE, "").uri.toString());
         assertEquals("https://api.pushover.net/1/messages.json", ((PushoverSender) sender("pover://u@t")).request(ONE, "").uri.toString());
     }
 
     @Test
-    void aWebhookGetsTheJsonAndItsKey() {
+    void webhookGetsTheAlarmAsJsonWithAnIdempotencyKey() {
         assertEquals(SendResult.SENT, sender("http://u:p@" + server.address() + "/in?a=%20&after=1m&b=2").send(ONE, "http://page/"));
         StandIn.Got got = server.last();
         assertEquals("POST /in?a=%20&b=2", got.method() + " " + got.target());
@@ -108,7 +108,7 @@ class ChannelsTest {
     }
 
     @Test
-    void statusesAreToldApartAndNoRedirectIsFollowed() {
+    void httpStatusDecidesTheSendResultAndRedirectsAreNotFollowed() {
         Sender hook = sender("http://" + server.address() + "/secret");
         server.answer(404, "no /secret here");
         assertEquals(SendResult.refused("HTTP 404"), hook.send(ONE, ""));
@@ -128,7 +128,7 @@ class ChannelsTest {
 
     @Test
     @Tag("long")
-    void aServerThatTricklesIsGivenUp() throws IOException {
+    void requestTimesOutIfTheServerTricklesItsResponse() throws IOException {
         try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Threads.start("trickle", () -> {
                 try (Socket socket = slow.accept()) {
@@ -146,7 +146,7 @@ class ChannelsTest {
     }
 
     @Test
-    void noMessageGoesIntoAConnectionThatTheServerWasAskedToClose() throws IOException {
+    void secondRequestSucceedsIfTheServerClosesTheFirstConnectionLate() throws IOException {
         try (ServerSocket late = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
             Threads.start("closes-late", () -> {
                 for (int i = 0; i < 2; i++) {
@@ -180,7 +180,7 @@ class ChannelsTest {
     }
 
     @Test
-    void ntfyIsGivenAPauseThoughItNamesNone() {
+    void ntfy429WithoutRetryAfterGivesATenSecondRetryDelay() {
         server.answer(429, "{\"code\":42901,\"error\":\"limit reached for lab\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab");
         assertEquals(server.address(), ntfy.server(), "nothing may go to the real one");
@@ -200,7 +200,7 @@ class ChannelsTest {
     }
 
     @Test
-    void telegramGetsPlainTextAndIsObeyed() {
+    void telegramGetsPlainTextAndItsErrorsAndRetryDelayAreParsed() {
         Sender bot = sender("tgram://12:tok/-100:7?server=http://" + server.address());
         assertEquals(server.address(), ((TelegramSender) bot).request(ONE, "").uri.getAuthority(), "nothing may go to the real one");
         server.answer(200, "{\"ok\":true,\"result\":{}}");
@@ -236,7 +236,7 @@ class ChannelsTest {
     }
 
     @Test
-    void aBurstTellsThePresentStateWithinTheLimit() {
+    void combinedMessageShowsTheCurrentStateFirstAndFitsTheSizeLimit() {
         ReadableMessage mixed = new ReadableMessage(List.of(raised("f/1"), cleared("f/1"), raised("g/1"), cleared("g/1"), raised("g/2")));
         assertEquals("1 alarm, 2 past alarms: g/2 raised\nf/1 raised. Then: f/1 cleared\nBefore that: g/1 raised",
                 mixed.title() + ": " + mixed.text(1_024));
@@ -248,7 +248,7 @@ class ChannelsTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aCommandReadsTheJsonAndItsExitCodeDecides(@TempDir Path directory) throws IOException {
+    void commandGetsJsonOnStdinAndItsExitCodeDecidesTheResult(@TempDir Path directory) throws IOException {
         Notice notice = saying("f", "$(touch " + directory + "/ran)");
         assertEquals(SendResult.SENT, sender("run:cat > '" + directory + "/in'").send(List.of(notice), ""));
         assertEquals(NoticeJson.of(notice, "") + "\n", Files.readString(directory.resolve("in")));
@@ -260,7 +260,7 @@ class ChannelsTest {
     }
 
     @Test
-    void theMailSubjectOfADefrostsEndNamesItsSensorOnce() {
+    void mailSubjectForTheEndOfASnoozeNamesTheSensorOnce() {
         Memo memo = Memo.watchedAgain("0123456789abcdef", "a", "Freezer 1", "Freezer 1 is watched again: its snooze has ended.");
         assertEquals("Watched again: Freezer 1", new ReadableMessage(memo, Map::of).subject());
     }

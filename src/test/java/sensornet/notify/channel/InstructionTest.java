@@ -35,7 +35,7 @@ class InstructionTest {
     }
 
     @Test
-    void itEndsAlarmsAndRemindersButNothingThatIsOver() {
+    void instructionIsAppendedOnlyToOpenAlarmsAndReminders() {
         assertEquals("f raised\nWhat to do: Move the boxes.", text(raised("f")));
         assertEquals("f reminder 2\nWhat to do: Move the boxes.", text(notice("f", Notice.State.REMINDER, 2)));
         assertEquals("f cleared", text(cleared("f")));
@@ -45,14 +45,14 @@ class InstructionTest {
     }
 
     @Test
-    void eachTextComesOnceAndSaysWhoseItIs() {
+    void eachInstructionAppearsOnceAndNamesItsSensorsIfTheyDiffer() {
         assertEquals("f1 raised\nf2 raised\nWhat to do: Move the boxes.", text(raised("f1"), raised("f2")));
         assertEquals("f1 raised\ni raised\nf2 raised\nf3 cleared\nWhat to do for f1, f2: Move the boxes.\nWhat to do for i: Call Bert.",
                 text(cleared("f3"), raised("f1"), raised("i"), raised("f2")));
     }
 
     @Test
-    void inAnyRoomItDisplacesNothingAndIsNeverCut() {
+    void instructionNeverDisplacesAnAlarmAndIsNeverTruncated() {
         List<Notice> notices = IntStream.range(0, 6).mapToObj(n -> saying((n % 2 == 0 ? "f" : "i") + n, "x".repeat(90))).toList();
         ReadableMessage plain = new ReadableMessage(notices, notice -> new SensorLabel(notice.sensor(), ""), Map::of);
         String whole = plain.text(Memo.MAX_BYTES);
@@ -66,7 +66,7 @@ class InstructionTest {
     }
 
     @Test
-    void itsEscapesCostDiscordNoAlarm() throws IOException {
+    void instructionTooLongAfterDiscordEscapingIsDroppedInsteadOfAnAlarm() throws IOException {
         List<Notice> notices = IntStream.range(0, 16).mapToObj(n -> saying("f" + n, n + "x".repeat(100))).toList();
         try (StandIn server = new StandIn()) {
             ((ReadableSender) sender("discord://1/t?server=http://" + server.address())).post(

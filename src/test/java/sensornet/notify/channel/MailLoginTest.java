@@ -69,13 +69,13 @@ class MailLoginTest {
     }
 
     @Test
-    void oneLoginProvesEachReceiver() {
+    void connectionChecksOfAllRecipientsShareOneLogin() {
         assertEquals(List.of(Verdict.SENT, Verdict.SENT, Verdict.REFUSED, Verdict.SENT), prove(receivers("235 ok")));
         assertEquals(1, logins.get());
     }
 
     @Test
-    void aWrongPasswordFailsOnceForAllAlarmsAndProofs() {
+    void wrongPasswordIsTriedOnceForAllAlarmsAndConnectionChecks() {
         List<Sender> receivers = receivers("535 no");
         receivers.forEach(each -> assertEquals(Verdict.REFUSED, each.send(List.of(raised("f")), "").verdict()));
         assertEquals(List.of(Verdict.REFUSED), prove(receivers).stream().distinct().toList());

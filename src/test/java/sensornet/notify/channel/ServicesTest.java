@@ -73,7 +73,7 @@ class ServicesTest {
     }
 
     @Test
-    void onlyARecoveryLooksLikeAnAllClearAndEveryExcursionRings() {
+    void onlyARecoveryIsTitledAllClearAndPastAlarmsHaveHighPriority() {
         assertEquals("All clear|default|white_check_mark|f cleared", shown(cleared("f")));
         assertEquals("Alarm ended, not resolved|default|warning|f ended", shown(unresolved("f")));
         assertEquals("1 alarm ended, not resolved, 1 cleared|default|warning|f ended\ng cleared", shown(cleared("g"), unresolved("f")));
@@ -85,7 +85,7 @@ class ServicesTest {
     }
 
     @Test
-    void buttonsHaveAValidTopicNoLoginAndOnlyTheAlarmsThatAreShown() {
+    void buttonsUseAValidTopicOmitCredentialsAndCoverOnlyShownAlarms() {
         WebCall call = ((NtfySender) sender("ntfy://tk_secret@box/" + "t".repeat(64) + "?reply=yes"))
                 .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
         String buttons = call.headers.get("X-Actions");
@@ -93,7 +93,7 @@ class ServicesTest {
     }
 
     @Test
-    void theButtonOfAReminderGivesItsValueBack() {
+    void acknowledgeButtonOfAReminderCarriesTheShownValue() {
         ReadableMessage message = new ReadableMessage(
                 List.of(raised("aa"), notice("bb", State.REMINDER, 1), notice("cc", State.REMINDER, 1)));
         ButtonTap tap = ButtonTap.parse(ButtonTap.Button.ACKNOWLEDGE.body(message.excerpt(1_000).alarms()), 0, true);
@@ -102,7 +102,7 @@ class ServicesTest {
     }
 
     @Test
-    void equalRulesGiveOneLineThatAcknowledgesBoth() {
+    void identicalAlarmsOfTwoRulesShareOneLineThatCoversBoth() {
         ReadableMessage message = new ReadableMessage(Stream.of("f", "f*")
                 .map(rule -> new Notice(rule, State.RAISED, 0, rule + " above -15", "f", "", null, 0, "f is warm", "")).toList());
         assertEquals(new ReadableMessage.Excerpt("f is warm", List.of("f", "f*")), message.excerpt(1_000));
@@ -128,7 +128,7 @@ class ServicesTest {
     }
 
     @Test
-    void aHugeLineIsSkippedAndAnOldTapIsNotFresh() throws IOException {
+    void replyStreamContinuesAfterHugeLinesAndMarksOldTapsAsStale() throws IOException {
         String status = "{\"event\":\"message\",\"time\":%d,\"message\":\"status\"}\n";
         String lines = "x".repeat(100_000) + "\n" + "[".repeat(9_000) + "\n" + status.formatted(900) + status.formatted(1_000);
         new NtfyReplies(1_000_000, context::tapped).read(new ByteArrayInputStream(lines.getBytes(UTF_8)));
@@ -137,7 +137,7 @@ class ServicesTest {
     }
 
     @Test
-    void aShortQuotaStretchesDarkToThreeHoursAtMost() {
+    void lowQuotaExtendsTheSiteDarkDelayToAtMostThreeHours() {
         NtfyEndpoint topic = new NtfyEndpoint(new ChannelUrl("ntfy://box/lab"), "http://" + server.address(), "lab");
         NtfyQuota quota = new NtfyQuota(topic, false);
         NtfySchedule schedule = new NtfySchedule(topic, quota, "5");
@@ -153,7 +153,7 @@ class ServicesTest {
     }
 
     @Test
-    void anOldNtfyGetsNoScheduledMessageOnTheTopicThatPeopleRead() {
+    void outdatedNtfyServerGetsAScheduledMessageOnlyOnTheProbeTopic() {
         server.answer(200, "{\"id\":\"x\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=30s");
         for (int i = 0; i < 2; i++) {
@@ -163,7 +163,7 @@ class ServicesTest {
     }
 
     @Test
-    void aProofCallsNoSirenAndSendsNoMessage(@TempDir Path directory) throws IOException {
+    void connectionCheckRunsNoCommandAndSendsNoMessage(@TempDir Path directory) throws IOException {
         Errand prove = new Errand.Prove();
         server.answer(200, "{\"ok\":true,\"status\":1}");
         List<Sender> senders = List.of(sender("http://" + server.address()), WebhookSender.ping("http://" + server.address() + "/p"),
@@ -197,7 +197,7 @@ class ServicesTest {
             slack://A/B/C       | 404 | no_service                                                                | REFUSED
             slack://xoxb-1/#lab | 200 | {"ok":false,"error":"token_revoked"}                                      | REFUSED
             """)
-    void aProofFailsAsAnAlarmWould(String url, int status, String body, Verdict verdict) {
+    void connectionCheckFailsWithTheSameResultAsSendingAnAlarm(String url, int status, String body, Verdict verdict) {
         Sender sender = url.equals("ntfy") ? sender("ntfy://" + server.address() + "/lab") : relayed(url);
         server.answer(status, body);
         SendResult proof = sender.perform(new Errand.Prove(), context);
@@ -206,7 +206,7 @@ class ServicesTest {
     }
 
     @Test
-    void aProofPassesWhereOnlyItsQuestionIsDeclined() {
+    void connectionCheckPassesOnTheExpected400FromSlackOrATelegramChannel() {
         server.answer(400, "invalid_payload");
         assertEquals(SendResult.SENT, relayed("slack://A/B/C").perform(new Errand.Prove(), context));
         // One body for both questions: the action is refused, and the chat is a channel.
@@ -216,7 +216,7 @@ class ServicesTest {
     }
 
     @Test
-    void aTextCommandGetsTitleAndTextOnItsInputAndNowhereElse(@TempDir Path directory) throws IOException {
+    void textCommandGetsTitleAndTextOnStdinWithoutShellExpansion(@TempDir Path directory) throws IOException {
         assumeTrue(File.separatorChar == '/', "the command needs a POSIX shell");
         Path got = directory.resolve("got");
         Sender text = sender("text:cat >> '" + got + "'");
@@ -231,7 +231,7 @@ class ServicesTest {
     }
 
     @Test
-    void aUrlAloneShowsWhatWillNotWakeAnybody() {
+    void ntfyUrlWithALocalServerOrLowPriorityCausesFindings() {
         Map.of("localhost/t?reply=yes&dark=45m", "[buttons_local, dark_local, low_priority]", "[::1]/t?reply=yes&priority=5",
                 "[buttons_local]", "pi.local/t?reply=yes&dark=45m&priority=max", "[dark_local]", "a.invalid/t?dark=45m&priority=5", "[]")
                 .forEach((url, kinds) -> assertEquals(kinds,
@@ -239,7 +239,7 @@ class ServicesTest {
     }
 
     @Test
-    void a200ThatMeansNoDoesNotCountAsSent() {
+    void http200WithAnErrorInItsBodyDoesNotCountAsSent() {
         server.answer(200, "<html>Log in</html>");
         assertFalse(sender("ntfy://" + server.address() + "/lab").send(ONE, "").isSent());
         server.answer(200, "OK (not found)");
@@ -251,13 +251,13 @@ class ServicesTest {
     }
 
     @Test
-    void telegramNamesTheNewChat() {
+    void errorForAMigratedTelegramChatNamesTheNewChatId() {
         server.answer(400, "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}");
         assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem()).contains("chat id -1001234567890");
     }
 
     @Test
-    void anEmergencyIsAcknowledgedByItsDeviceOrCancelled() {
+    void pushoverEmergencyCanBeAcknowledgedOnTheDeviceOrCancelled() {
         Sender pushover = relayed("pover://ukey@atoken?priority=emergency");
         server.answer(200, "{\"status\":1,\"receipt\":\"r1\"}");
         ServiceAnswer.Emergency emergency = (ServiceAnswer.Emergency) pushover.send(ONE, "").answer();
@@ -271,7 +271,7 @@ class ServicesTest {
     }
 
     @Test
-    void aNameStaysTextInEachChat() {
+    void mentionsAndMarkupAreSentAsPlainTextToEachChatService() {
         assertEquals(SendResult.SENT, relayed("slack://T1/B2/c3").send(ODD_NAME, ""));
         assertEquals("/services/T1/B2/c3", server.last().target());
         assertEquals(Map.of("text", "Alarm\n&lt;!channel&gt; @everyone *[a](b)", "mrkdwn", false, "link_names", false,
@@ -304,7 +304,7 @@ class ServicesTest {
             webhook   | https://h.example/workflows/abc/triggers/manual/paths/invoke?sig=x#json
             webhook   | https://h.example/api/webhooks/123/abc
             """)
-    void urlsAreTakenAsOthersPrintThem(String service, String url) {
+    void appriseAndNativeWebhookUrlsSelectTheRightService(String service, String url) {
         assertEquals(service, sender(url).traits().service());
     }
 
@@ -315,12 +315,12 @@ class ServicesTest {
     }
 
     @Test
-    void ntfyAsAWebhookGetsAdvice() {
+    void ntfyUrlGivenAsAWebhookGetsAdviceToUseTheNtfyScheme() {
         assertThat(sender("https://ntfy.sh/secret").advice()).endsWith("write ntfy://TOPIC");
     }
 
     @Test
-    void aCalmSummaryOfSixtySensorsReachesNtfyWholeAndWithoutASound() {
+    void summaryOfSixtyHealthySensorsReachesNtfyInFullAtLowPriority() {
         String text = "Day: all is well." + "\nFreezer in room 104: -22.4 to -19.5 °C".repeat(60);
         sender("ntfy://" + server.address() + "/lab?reply=yes&priority=5")
                 .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "")), context);

@@ -41,7 +41,7 @@ class UrlParametersTest {
             a logic app has its version   | workflows://h/a/s?         | api-version=2016-06-01&
             and so has Power Automate     | workflows://h/a/s?pa=yes&  | api-version=2022-03-01-preview&
             """)
-    void aChatGetsWhatItsUrlSays(String what, String url, String expected) throws IOException {
+    void chatRequestUsesTheChannelAndParametersOfItsUrl(String what, String url, String expected) throws IOException {
         try (StandIn server = new StandIn()) {
             sender(url + "server=http://" + server.address()).send(ALARM, "");
             String request = server.last().target() + " " + server.last().body();
@@ -58,31 +58,31 @@ class UrlParametersTest {
     }
 
     @Test
-    void norIsOneOnNtfy() {
+    void allClearOnNtfyKeepsTheConfiguredMinimumPriority() {
         assertEquals("min", ((NtfySender) sender("ntfy://box/lab?priority=min")).request(ALL_CLEAR, "").headers.get("X-Priority"));
     }
 
     @ParameterizedTest
     @CsvSource({"secret@box/lab?auth=token, Bearer secret", ":secret@box/lab?auth=token, Bearer secret",
         "tk_1@box/lab?auth=basic, Basic dGtfMTo=", "tk_1:p@box/lab, Basic dGtfMTpw"})
-    void authSaysWhetherALoginIsAToken(String url, String authorization) {
+    void authParameterSelectsBearerOrBasicAuthorization(String url, String authorization) {
         assertEquals(authorization, ((NtfySender) sender("ntfy://" + url)).request(ALARM, "").headers.get("Authorization"));
     }
 
     @ParameterizedTest
     @CsvSource({"'', Sensornet", "from=l@x.org, Sensornet", "from=Lab, Lab", "from=Lab+One<l@x.org>, Lab One", "from=Lab&name=Cold, Cold"})
-    void theSenderOfAMailHasAName(String parameters, String name) {
+    void mailSenderNameComesFromTheUrlAndDefaultsToSensornet(String parameters, String name) {
         assertEquals(name, ((MailSender) sender("mailto://u:p@x.org?" + parameters)).account.fromName);
     }
 
     @Test
-    void onlyAStatusThatMayPassIsTriedAgainSoon() {
+    void transientHttpStatusesAreRetryableAnd400IsARefusal() {
         assertEquals(List.of(Verdict.FAILED, Verdict.FAILED, Verdict.FAILED, Verdict.FAILED, Verdict.REFUSED),
                 List.of(408, 425, 429, 500, 400).stream().map(status -> new WebCall.Reply(status, 0, "", 0).result("").verdict()).toList());
     }
 
     @Test
-    void theQuotaIsWhatTheServerSays() throws IOException {
+    void remainingQuotaIsReadFromTheNtfyServer() throws IOException {
         try (StandIn server = new StandIn()) {
             Sender ntfy = sender("ntfy://" + server.address() + "/lab");
             server.answer(200, "{\"id\":\"x\",\"expires\":1,\"limits\":{\"messages\":1000},\"stats\":{\"messages_remaining\":250}}");
@@ -101,7 +101,7 @@ class UrlParametersTest {
     }
 
     @Test
-    void theQuotaIsFilledAgainWhenTheServerSaysAndNotAtMidnight() throws IOException {
+    void quotaResetsAtTheServersResetTimeAndNotAtMidnight() throws IOException {
         try (StandIn server = new StandIn()) {
             NtfyQuota quota = new NtfyQuota(new NtfyEndpoint(new ChannelUrl("ntfy://lab"), "http://" + server.address(), "lab"), false);
             long resetMs = Instant.parse("2026-03-02T07:00:00Z").toEpochMilli();
@@ -131,7 +131,7 @@ class UrlParametersTest {
     }
 
     @Test
-    void aDarkMessageThatHasGoneOutIsFollowedByOneThatRingsAgain() throws IOException {
+    void siteDarkMessageGetsANewSequenceIdOnceThePreviousOneWasDelivered() throws IOException {
         try (StandIn server = new StandIn()) {
             server.answer(200, "{\"id\":\"x\",\"sequence_id\":\"probe\"}");
             Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=45m");

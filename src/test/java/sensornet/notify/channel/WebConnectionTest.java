@@ -51,12 +51,12 @@ class WebConnectionTest {
             192.0.2.7     | 192.0.2.128/25    | 2
             [::1]         | ::1               | 1
             """)
-    void noProxyIsObeyed(String host, String rules, int ways) {
+    void hostThatMatchesNoProxyBypassesTheProxy(String host, String rules, int ways) {
         assertEquals(ways, ProxyRoutes.to(URI.create("https://" + host), Map.of("HTTPS_PROXY", "p:3128", "no_proxy", rules)).size());
     }
 
     @Test
-    void theNextAddressIsTried() throws IOException {
+    void nextAddressIsTriedIfTheFirstRefusesTheConnection() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK); Socket socket = WebConnection.dial(
                 List.of(new InetSocketAddress(LOOPBACK, FreePorts.next()), new InetSocketAddress(LOOPBACK, server.getLocalPort())),
                 Socket::new, System.nanoTime() + TimeUnit.MINUTES.toNanos(1))) {
@@ -66,7 +66,7 @@ class WebConnectionTest {
 
     @Test
     @Tag("long")
-    void aTunnelLogsInAndChecksTheNameAndTheDirectWayStays(@TempDir Path directory) throws Exception {
+    void proxyTunnelAuthenticatesVerifiesTheHostnameAndFallsBackToDirect(@TempDir Path directory) throws Exception {
         SSLContext usual = SSLContext.getDefault();
         SSLContext own = certificate(directory.resolve("store.p12"));
         HttpsServer server = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);

@@ -46,7 +46,7 @@ class BurstTest {
 
     @Test
     @Tag("long")
-    void aFailureInTheMiddlePassesTheTurnAndNothingIsLostOrDoubled() {
+    void anotherHostTakesOverAFailedBurstWithoutLossOrDuplicates() {
         group.service = (host, send) -> host.equals("a") && group.now > 110 ? SendResult.failed("503") : SendResult.SENT;
         List<String> texts = hand(State.RAISED);
         group.run(2_000);
@@ -70,7 +70,7 @@ class BurstTest {
 
     @Test
     @Tag("long")
-    void aHostThatLosesItsTurnInASlowBurstSendsNoMore() {
+    void hostStopsSendingASlowBurstWhenAnotherHostTakesOver() {
         beginSlowBurst();
         long offerOfB = group.any().logbook.get(ChannelOffer.KIND, "b").orElseThrow().clock();
         group.nodes.get("b").logbook.append("", Turn.working("b", offerOfB).edit(Turn.KIND, "hook"));
@@ -98,7 +98,7 @@ class BurstTest {
 
     @Test
     @Tag("long")
-    void aHostThatStandsByFollowsEachDeliveryOfASlowBurst() {
+    void standbyHostSeesEveryDeliveryDuringASlowBurst() {
         beginSlowBurst();
         SendingGroup.Node standby = group.nodes.get("b");
         assertEquals(standby.logbook.all(SendRecord.KIND).size(), standby.state.records.size());

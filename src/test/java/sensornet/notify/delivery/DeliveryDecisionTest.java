@@ -44,7 +44,7 @@ class DeliveryDecisionTest {
         "siren      | siren due 10                                        | 10",
         "siren,Anna | siren due 10, Anna due 30                           | 10",
         "lost,Anna  | Anna sent 0, owner sent 0                           | 0"})
-    void eachIsToldWhenThePageHasSaid(String to, String expected, long firstDelayMinutes) {
+    void eachRecipientIsNotifiedAtThePredictedTime(String to, String expected, long firstDelayMinutes) {
         group.hand(addressed(raised("f"), to));
         group.run(MINUTE);
         assertEquals(expected, told());
@@ -54,7 +54,7 @@ class DeliveryDecisionTest {
     }
 
     @Test
-    void whoBecomesTheEarliestGetsNoAlarmThatIsAcknowledged() {
+    void personWhoBecomesFirstInLineDoesNotGetAnAcknowledgedAlarm() {
         group.hand(addressed(raised("f"), "Anna,Ben"));
         group.run(MINUTE);
         group.hushed.add("f");
@@ -64,7 +64,7 @@ class DeliveryDecisionTest {
     }
 
     @Test
-    void anAcknowledgementStopsThoseWhoWereNext() {
+    void acknowledgementStopsEscalationToTheRemainingRecipients() {
         group.hand(raised("f"));
         group.run(11 * MINUTE);
         group.hushed.add("f");
@@ -72,7 +72,7 @@ class DeliveryDecisionTest {
     }
 
     @Test
-    void aMessageThatWaitsForAFailingChannelSaysSo() {
+    void messageWaitingForAFailingChannelIsShownAsFailing() {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.failed("down") : SendResult.refused("no");
         group.hand(addressed(raised("f"), "owner,siren,Anna"));
         group.run(11 * MINUTE);
@@ -80,13 +80,13 @@ class DeliveryDecisionTest {
     }
 
     @Test
-    void aMessageThatWaitsForTheEndOfABurstIsNotFailing() {
+    void messageHeldForBatchingIsShownAsDueAndNotAsFailing() {
         group.hand(addressed(raised("f"), "owner"));
         assertEquals("owner due 0", told());
     }
 
     @Test
-    void aLostChannelThatHadTheAlarmNeedsNoStandIn() {
+    void deliveredAlarmIsNotReroutedWhenItsChannelIsLost() {
         group.start("d", ChannelSpec.of("boss", ChannelSpec.Kind.NTFY, 0));
         group.hand(addressed(raised("f"), "boss"));
         group.run(30_000);
@@ -97,7 +97,7 @@ class DeliveryDecisionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"Ben,Anna | Anna", "owner,Anna | owner", "siren,Ben | Ben siren"})
-    void aLateAlarmSparesThoseWithADelayOnlyIfAnotherIsToldAtOnce(String to, String expected) {
+    void pastAlarmSkipsDelayedRecipientsOnlyIfAnotherIsNotifiedAtOnce(String to, String expected) {
         group.hand(late(addressed(raised("f"), to)), late(addressed(cleared("f"), to)));
         group.run(MINUTE);
         assertEquals(List.of(expected.split(" ")),

@@ -28,14 +28,14 @@ class DeliverySeedsTest {
         ChannelSpec.of("boss", Kind.MAIL, 20_000)};
 
     @Test
-    void thePromisesHold() {
+    void deliveryGuaranteesHoldThroughRandomOutagesAndHostFailures() {
         int copies = 0;
         for (int seed = 0; seed < Integer.getInteger("seeds", 20); seed++) {
             Story story = new Story(seed);
             try {
                 story.play();
                 for (ChannelSpec channel : CHANNELS) {
-                    copies += story.check(channel);
+                    copies += story.assertGuaranteesAndCountDuplicates(channel);
                 }
             } catch (AssertionError e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
@@ -102,7 +102,7 @@ class DeliverySeedsTest {
         }
 
         /** Returns the number of copies. */
-        int check(ChannelSpec channel) {
+        int assertGuaranteesAndCountDuplicates(ChannelSpec channel) {
             Map<Notice, Try> got = new HashMap<>();
             Map<String, Notice> last = new HashMap<>();
             int copies = 0;

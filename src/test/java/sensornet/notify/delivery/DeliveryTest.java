@@ -30,7 +30,7 @@ class DeliveryTest {
     private static final ChannelSpec PING = ChannelSpec.of("ping", Kind.PING, MINUTE);
 
     @Test
-    void aWebhookGetsAMessageAtOnceAndOnceThoughTwoHostsHandItOver() {
+    void messageQueuedByTwoHostsReachesTheWebhookImmediatelyAndOnce() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.hand(raised("f"));
         assertEquals(List.of("f raised"), group.received("hook"));
@@ -41,7 +41,7 @@ class DeliveryTest {
     }
 
     @Test
-    void anOutageOf40SecondsEndsWithOneMessageSoonAfter() {
+    void alarmIsDeliveredOnceSoonAfterA40SecondOutage() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> group.now < 40_000 ? SendResult.failed("down") : SendResult.SENT;
         group.hand(raised("f"));
@@ -57,7 +57,7 @@ class DeliveryTest {
     }
 
     @Test
-    void theHostWithInternetSendsAndKeepsTheTurn() {
+    void onlyHostWithInternetTakesOverAndRemainsTheSender() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> host.equals("c") ? SendResult.SENT : SendResult.failed("no route");
         group.hand(raised("f"), raised("g"));
@@ -66,7 +66,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aSenderThatDiesBeforeItRecordsCausesOneCopyWithTheSameKey() {
+    void senderFailureBeforeRecordingADeliveryCausesOneIdenticalDuplicate() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.hand(raised("f"));
         group.kill("a");
@@ -91,7 +91,7 @@ class DeliveryTest {
 
     @Test
     @Tag("long")
-    void aBurstIsOneMessageForPeopleAndOneEachForPrograms() {
+    void burstIsCombinedForAPhoneButSentOneByOneToAWebhook() {
         SendingGroup group = SendingGroup.ofThree(HOOK, PHONE);
         for (int i = 0; i < 3; i++) {
             group.hand(IntStream.range(i * 50, i * 50 + 50).mapToObj(n -> raised("s" + n)).toArray(Notice[]::new));
@@ -104,7 +104,7 @@ class DeliveryTest {
     }
 
     @Test
-    void anEscalationHearsOnlyOfWhatNobodyAcknowledgedAndThenOfItsEnd() {
+    void escalationChannelGetsOnlyUnacknowledgedAlarmsAndTheirAllClears() {
         SendingGroup group = SendingGroup.ofThree(HOOK, BOSS);
         group.nodes.get("a").skewMs = 365 * DAY;
         group.hand(raised("acked"), raised("short"), raised("long"));
@@ -121,7 +121,7 @@ class DeliveryTest {
     }
 
     @Test
-    void theTimeOfAnEscalationSurvivesARestartOfAll() {
+    void escalationIsSentOnTimeAfterAllHostsRestart() {
         SendingGroup group = SendingGroup.ofThree(BOSS);
         group.hand(raised("f"));
         group.run(20 * MINUTE);
@@ -132,7 +132,7 @@ class DeliveryTest {
     }
 
     @Test
-    void remindersThatWaitEndWithAnAcknowledgementOrALaterMessage() {
+    void queuedRemindersAreDroppedAfterAnAcknowledgementOrANewerMessage() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> group.now < MINUTE ? SendResult.failed("down") : SendResult.SENT;
         for (String alarm : List.of("acked", "over", "open")) {
@@ -161,7 +161,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aRefusedMessageBlocksNothingAndNeverComesAfterALaterState() {
+    void refusedAlarmBlocksNoOtherMessageAndIsNotSentAfterItsAllClear() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> group.now < 60 * MINUTE && send.notices().get(0).state() == State.RAISED
                 ? SendResult.refused("400") : SendResult.SENT;
@@ -174,7 +174,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aTestSkipsBackOffAndEscalationAndEndsWithAReceiptForEachChannel() {
+    void testMessageSkipsBackoffAndDelaysAndGetsAReceiptPerChannel() {
         SendingGroup group = SendingGroup.ofThree(BOSS, PHONE, PING);
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.failed("down") : SendResult.SENT;
         group.hand(raised("f"));
@@ -188,7 +188,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aMessageWaitsForTheOnlyHostOfItsChannelAndANewChannelGetsNoOldNews() {
+    void messagesWaitForTheirChannelsOnlyHostAndANewChannelGetsOnlyOpenAlarms() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.start("d", PHONE);
         assertEquals(List.of("only d has channel phone: add its --notify option to a second host"), group.warnings());
@@ -204,7 +204,7 @@ class DeliveryTest {
     }
 
     @Test
-    void nothingStaysInTheLogbookAndNoTimerRuns() {
+    void undeliverableMessagesAndTheirTimersAreGoneAfterEightDays() {
         SendingGroup group = SendingGroup.ofThree(HOOK, PHONE);
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.forbidden("no") : SendResult.SENT;
         group.start("d", ChannelSpec.of("gone", Kind.MAIL, 0));
@@ -237,7 +237,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aFullLogbookCausesNoCopies() {
+    void fullLogbookCausesNoDuplicateMessages() {
         SendingGroup group = new SendingGroup();
         Logbook real = group.logbooks.host("a");
         AtomicBoolean full = new AtomicBoolean();
@@ -260,7 +260,7 @@ class DeliveryTest {
     }
 
     @Test
-    void eventsThatCannotBeReadAreLeftOut() {
+    void malformedLogbookEventsDoNotBlockDelivery() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         for (String kind : List.of(Notice.KIND, ChannelOffer.KIND, Turn.KIND, SendRecord.KIND)) {
             group.any().logbook.append("", Edit.put(kind, "hook", Map.of("c0", "x y pigeon 1 1", "state", "odd", "offer", "many")));

@@ -46,7 +46,7 @@ class ErrandsTest {
     }
 
     @Test
-    void oneHostListensAndAnotherWhenItCannotOrDies() {
+    void anotherHostListensForButtonTapsIfTheListenerIsOfflineOrFails() {
         group.service = (host, send) -> host.equals("c") ? SendResult.failed("no route") : SendResult.SENT;
         startThree(true, 0, PHONE);
         group.run(HOUR);
@@ -57,7 +57,7 @@ class ErrandsTest {
     }
 
     @Test
-    void aListenerThatLearnsOfAnOldAlarmAsksForTheTapsAgain() {
+    void tapStreamIsCancelledWhenItsHostLearnsOfAnOlderAlarm() {
         group.logbooks.host("away").append("", raised("f").edit());
         group.traits.put("phone", new ChannelTraits("ntfy", "t", true, 0));
         SendingGroup.Node listener = group.start("a", PHONE);
@@ -71,7 +71,7 @@ class ErrandsTest {
     }
 
     @Test
-    void thePeopleWhoWereToldHearOnceWhoAcknowledgedAndNothingStays() {
+    void notifiedPeopleGetOneMessageNamingWhoAcknowledged() {
         startThree(false, 0, HOOK, PHONE, BOSS);
         group.hand(raised("f"));
         group.run(MINUTE);
@@ -88,7 +88,7 @@ class ErrandsTest {
     }
 
     @Test
-    void aSlowSummaryHoldsUpNoAlarmAndReachesAProgramOnlyByName() {
+    void slowSummaryDelaysNoAlarmAndReachesAWebhookOnlyIfAddressedToIt() {
         startThree(false, 0, HOOK, PHONE, BOSS);
         group.requestMs = MINUTE;
         group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
@@ -101,7 +101,7 @@ class ErrandsTest {
     }
 
     @Test
-    void eachMemoArrivesThroughRandomDeathsAndOutagesAndTwiceOnlyIfItsSenderDied() {
+    void everySummaryArrivesDespiteFaultsAndTwiceOnlyIfItsSenderFailed() {
         Random random = new Random(1);
         group.service = (host, send) -> random.nextInt(3) == 0 ? SendResult.failed("down") : SendResult.SENT;
         startThree(false, 0, PHONE);
@@ -120,7 +120,7 @@ class ErrandsTest {
     }
 
     @Test
-    void darkIsRenewedEachThirdWhileTheGroupRecordsAndCancelledWhenTheOptionGoes() {
+    void siteDarkMessageIsRenewedWhileRecordingAndCancelledWhenUnconfigured() {
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Scheduled("id", group.now + 45 * MINUTE, 0));
         startThree(false, 45 * MINUTE, PHONE);
         group.run(31 * MINUTE);
@@ -133,7 +133,7 @@ class ErrandsTest {
     }
 
     @Test
-    void anotherHostFollowsAnEmergencyUntilOurAcknowledgementEndsIt() {
+    void pushoverEmergencyIsPolledAfterFailoverAndCancelledOnAcknowledgement() {
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Emergency("r", List.of("f")));
         startThree(false, 0, ChannelSpec.of("pager", Kind.PUSHOVER, 0));
         group.hand(raised("f"));
@@ -152,7 +152,7 @@ class ErrandsTest {
     }
 
     @Test
-    void eachHostProvesItsWayDailyABlipIsNoTroubleAndAFaultKeepsItsWordsUntilItEnds() {
+    void dailyConnectionCheckIgnoresABriefFailureAndReportsALastingOne() {
         group.service = (host, send) -> host.equals("a") && (group.now < 6_000 || (group.now > HOUR && group.now < 26 * HOUR))
                 ? SendResult.failed("down in hour " + group.now / HOUR) : SendResult.SENT;
         startThree(false, 0, HOOK);
@@ -174,7 +174,7 @@ class ErrandsTest {
     }
 
     @Test
-    void aTestNamesTheStandbyThatFailsAndWaitsForNoHostThatCannotProve() {
+    void testMessageReportsAFailingStandbyAndSkipsHostsWithoutConnectionChecks() {
         startThree(false, 0, HOOK);
         group.traits.clear();
         group.start("old", HOOK);
@@ -195,7 +195,7 @@ class ErrandsTest {
     }
 
     @Test
-    void darkIsRenewedAfterEachMessageOfAnyHostButSparesTheReserveAndSaysWhenItIsStretched() {
+    void siteDarkMessageIsRenewedAfterEachMessageUnlessQuotaIsLow() {
         group.service = (host, send) -> send.errand() == null && host.equals("c") ? SendResult.failed("no route")
                 : new SendResult(send.errand() instanceof Errand.AskQuota ? new ServiceAnswer.Quota(group.now < 2 * MINUTE ? 1 : 0.2)
                 : new ServiceAnswer.Scheduled("id", Long.MAX_VALUE, group.now < 2 * MINUTE ? 0 : 150 * MINUTE));
@@ -223,7 +223,7 @@ class ErrandsTest {
     }
 
     @Test
-    void aConnectionDoesNotMakeUpForAMessageThatOnlyThisHostWasRefused() {
+    void passingConnectionCheckDoesNotClearTheFindingOfARefusedMessage() {
         startThree(false, 0, HOOK);
         assertEquals(List.of("host c cannot reach channel hook (HTTP 404)"),
                 afterMessage(raised("f"), "c", SendResult.refused("HTTP 404")));
@@ -233,14 +233,14 @@ class ErrandsTest {
     }
 
     @Test
-    void aPassingFaultInATestIsListedUntilTheNextTest() {
+    void transientFailureOfATestMessageIsAFindingUntilTheNextTest() {
         startThree(false, 0, HOOK);
         assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "c", SendResult.failed("HTTP 503")).size());
         assertEquals(List.of(), afterMessage(Notice.test("u", 0, "test"), "", SendResult.SENT));
     }
 
     @Test
-    void aWebhookThatRefusedAllHostsLeavesNoFindingOnceItIsMended() {
+    void webhookThatRefusedAllHostsLeavesNoFindingOnceItIsFixed() {
         startThree(false, 0, HOOK);
         afterMessage(raised("f"), "abc", SendResult.refused("HTTP 404"));
         afterMessage(cleared("f"), "", SendResult.SENT);

@@ -58,7 +58,7 @@ class FaultsTest {
     }
 
     @Test
-    void aProofThatTheOnlyMailboxRefusesStopsThePingUntilAProofPasses() {
+    void refusedLoginOnTheOnlyChannelStopsThePingUntilACheckPasses() {
         group.service = (host, send) -> send.channel().equals(MAIL) && group.now < HOUR ? NO_LOGIN : SendResult.SENT;
         start(MAIL, PING);
         assertFalse(pingsAfter(2 * MINUTE));
@@ -70,7 +70,7 @@ class FaultsTest {
     }
 
     @Test
-    void aServerThatNobodyReachesStopsThePingAndOneThatIsBackFrom404StartsItWithinAMinute() {
+    void pingStopsWhileNtfyIsUnreachableOrReturns404AndThenResumes() {
         group.service = (host, send) -> send.channel().equals(PHONE) ? NO_WAY : SendResult.SENT;
         start(PHONE, PING);
         assertFalse(pingsAfter(3 * MINUTE));
@@ -81,7 +81,7 @@ class FaultsTest {
     }
 
     @Test
-    void oneHostThatCanSendKeepsThePingGoingAndItsDeathStopsIt() {
+    void pingContinuesUntilTheLastHostThatCanSendFails() {
         group.service = (host, send) -> send.channel().equals(MAIL) && !host.equals("b") ? NO_LOGIN : SendResult.SENT;
         start(MAIL, PING);
         assertTrue(pingsAfter(5 * MINUTE));
@@ -92,7 +92,7 @@ class FaultsTest {
     }
 
     @Test
-    void aRefusedSummaryCountsAlthoughProofsPassUntilAMessageGetsThrough() {
+    void refusedSummaryMarksTheChannelBrokenUntilAMessageIsDelivered() {
         group.service = (host, send) -> send.errand() instanceof Errand.Tell && group.now < HOUR ? SendResult.refused("SMTP 554")
                 : SendResult.SENT;
         start(MAIL, PING);
@@ -106,7 +106,7 @@ class FaultsTest {
 
     @Test
     @Tag("long")
-    void aCutUplinkIsOneLineThatEndsByItselfAndCostsTheLogbookLittle() {
+    void internetOutageCausesOneSelfClearingFindingAndFewLogbookEvents() {
         start(PHONE);
         group.run(HOUR);
         group.service = (host, send) -> SendResult.failed(NO_WAY.problem(), 5_000); // with a pause, as for Pushover
@@ -123,7 +123,7 @@ class FaultsTest {
     }
 
     @Test
-    void aFailedPingMakesAllHostsProveAllChannelsAndAnSmsStillReachesYou() {
+    void failedPingTriggersChannelChecksAndSmsAlarmsAreStillDelivered() {
         start(PHONE, SMS, PING);
         group.run(HOUR);
         group.service = (host, send) -> send.channel().equals(SMS) ? SendResult.SENT : NO_WAY;
@@ -136,7 +136,7 @@ class FaultsTest {
     }
 
     @Test
-    void aRestartEndsTheFaultOfItsHost() {
+    void restartingAHostClearsItsRecordedSendFailure() {
         group.service = (host, send) -> host.equals("b") ? NO_LOGIN : SendResult.SENT;
         start(MAIL);
         group.run(MINUTE);
@@ -150,7 +150,7 @@ class FaultsTest {
     }
 
     @Test
-    void theTurnSpeaksForAMemberOfAnEarlierRelease() {
+    void channelFailureOnAHostOfAnOlderReleaseIsStillReported() {
         group.start("old", MAIL);
         start(PHONE);
         group.service = (host, send) -> send.channel().equals(MAIL) ? NO_LOGIN : SendResult.SENT;
@@ -175,7 +175,7 @@ class FaultsTest {
     }
 
     @Test
-    void aCutUplinkHasOneHeadlineFromItsBeginning() {
+    void findingTextStaysTheSameDuringAnInternetOutage() {
         start(PHONE, PING);
         group.run(HOUR);
         group.service = (host, send) -> NO_WAY;
@@ -183,7 +183,7 @@ class FaultsTest {
     }
 
     @Test
-    void aPingThatFailsAloneIsATroubleToo() {
+    void failingPingIsReportedEvenIfOtherChannelsWork() {
         start(PHONE, PING);
         group.run(HOUR);
         group.service = (host, send) -> send.channel().equals(PING) ? NO_WAY : SendResult.SENT;

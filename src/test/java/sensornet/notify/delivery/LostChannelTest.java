@@ -32,7 +32,7 @@ class LostChannelTest {
     }
 
     @Test
-    void peopleStandInBeforeProgramsAndAmongEachAnEscalationComesLast() {
+    void fallbackPrefersPeopleToProgramsAndThenImmediateToDelayedChannels() {
         assertEquals(List.of("phone"), standIns(SIREN, HOOK, BOSS, PHONE));
         assertEquals(List.of("boss"), standIns(SIREN, HOOK, BOSS));
         assertEquals(List.of("hook"), standIns(SIREN, HOOK));
@@ -44,7 +44,7 @@ class LostChannelTest {
     }
 
     @Test
-    void aCommandThatAHostLosesWithItsDataIsMissedUntilItIsBackOrForSevenDays() {
+    void commandChannelLostWithAHostsDataIsReportedUntilRestoredOrForSevenDays() {
         ChannelSpec sms = ChannelSpec.of("sms", Kind.RUN, 0);
         SendingGroup group = SendingGroup.ofThree(PHONE);
         group.start("d", PHONE, SIREN, HOOK, sms, ChannelSpec.of("lamp", Kind.RUN, 0));
@@ -64,7 +64,7 @@ class LostChannelTest {
     }
 
     @Test
-    void peopleGetItsSummaryButNotItsOtherMemos() {
+    void summaryForALostChannelIsReroutedButAStatusReplyIsNot() {
         SendingGroup group = new SendingGroup();
         group.traits.put("phone", new ChannelTraits("ntfy", "topic", false, 0));
         group.start("a", PHONE).logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "gone", true, "").edit());
@@ -75,7 +75,7 @@ class LostChannelTest {
     }
 
     @Test
-    void aCrowdedLogbookGivesUpAnAlarmThatIsOverAfterAnHour() {
+    void largeBacklogDropsAnUndeliveredClearedAlarmAfterAnHour() {
         SendingGroup group = new SendingGroup();
         group.start("a");
         group.start("b", PHONE);

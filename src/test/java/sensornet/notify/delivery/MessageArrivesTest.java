@@ -54,7 +54,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void unansweredRemindersSlowDownForPeopleOnlyAlsoWhenHostsRestart() {
+    void unansweredRemindersSlowDownOnPhonesButNotWebhooksAcrossRestarts() {
         group.start("a", HOOK, PHONE);
         group.start("b", HOOK, PHONE);
         for (int hour = 0; hour <= 120; hour++) {
@@ -71,7 +71,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void theEndOfASnoozeWaitsForNoRound() {
+    void reminderAfterASnoozeIsSentWithoutWaitingForOtherReminders() {
         group.start("a", PHONE);
         group.hushed.add("g");
         group.hand(raised("f"), raised("g"), notice("f", State.REMINDER, 1));
@@ -83,7 +83,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void hoveringSensorsLeaveRoomForANewAlarmAndTheirAllClearStillComes() {
+    void flappingSensorsLeaveQuotaForANewAlarmAndStillGetTheirAllClear() {
         group.traits.put("phone", new ChannelTraits("ntfy", "t", false, 0));
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Quota(1 - group.received("phone").size() / 250.0));
         group.start("a", PHONE);
@@ -104,7 +104,7 @@ class MessageArrivesTest {
     /** The turn knows only what c was told, so a and b each take the other for free. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void hostsWithUnequalPausesDoNotFillTheLogbook(boolean hasSent) {
+    void hostsWithDifferentRetryDelaysDoNotFloodTheLogbook(boolean hasSent) {
         Map<String, SendResult> answers = Map.of("a", SendResult.failed("429", 60_000), "b", SendResult.failed("429", 45_000),
                 "c", hasSent ? SendResult.SENT : SendResult.failed("429", 1_000));
         group.service = (host, send) -> answers.get(host);
@@ -126,7 +126,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void aLongPauseIsShownAndBindsOnlyItsDestination() {
+    void longRetryAfterIsReportedAndAppliesOnlyToItsDestination() {
         group.traits.put("hook", new ChannelTraits("webhook", "one", false, 0));
         group.service = (host, send) -> group.now == 0 ? SendResult.failed("429", 24 * HOUR) : SendResult.SENT;
         group.start("a", HOOK);
@@ -146,7 +146,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void peopleStandInForALostChannelAndProgramsOnlyIfThereAreNone() {
+    void alarmForALostChannelGoesToAPhoneOrElseToAWebhook() {
         group.start("a", HOOK);
         group.start("b", PHONE);
         group.start("c", ChannelSpec.of("anna", Kind.MAIL, 0));
@@ -163,7 +163,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void aMemberOfTheEarlierReleaseSwallowsNothing() {
+    void alarmForSeveralChannelsIsDeliveredThoughTheSenderRunsAnOlderRelease() {
         group.logbooks.host("old").append("", Edit.put(ChannelOffer.KIND, "old", Map.of("c0", "hook hook webhook 0 0")));
         group.start("young", HOOK);
         group.logbooks.view("old", "young");
@@ -174,7 +174,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void aRefusedAlarmComesWithItsAllClear() {
+    void refusedAlarmIsRetriedTogetherWithItsAllClear() {
         group.service = (host, send) -> group.now < HOUR ? SendResult.refused("404") : SendResult.SENT;
         group.start("a", HOOK, PHONE);
         group.hand(raised("f"));
@@ -186,7 +186,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void aSirenEndsUpOnAfterAWorseAlarmAndAfterALateOne() {
+    void worseAlarmIsSentAfterTheOneItReplacesAndStaysOpenAfterAPastAlarm() {
         group.start("a", HOOK, BOSS);
         group.hand(raised("f/1"));
         group.run(HOUR);
@@ -200,7 +200,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void aSlowPingKeepsItsRate() {
+    void slowPingRequestsDoNotShiftThePingSchedule() {
         group.requestMs = 9_000;
         group.start("a", ChannelSpec.of("ping", Kind.PING, MINUTE));
         group.run(2 * MINUTE);

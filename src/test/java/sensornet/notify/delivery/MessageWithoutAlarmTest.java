@@ -26,7 +26,7 @@ class MessageWithoutAlarmTest {
     }
 
     @Test
-    void messageStopsDelayingDrillsAfterAMinuteAndIsNotEscalated() {
+    void messageWithoutItsAlarmCountsAsActiveForAMinuteAndIsNotEscalated() {
         group.hand(THAW);
         group.run(MINUTE - 1);
         assertTrue(group.any().state.isAnyRinging(alarm -> false));

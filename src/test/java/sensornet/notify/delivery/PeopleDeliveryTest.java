@@ -47,7 +47,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void sheGetsOpenAlarmsButNoPastOnesAlsoWhenTheSenderDies() {
+    void newPersonGetsOnlyOpenAlarmsAndTheAllClearAfterAFailover() {
         tell(raised("past"), cleared("past"), raised("f"));
         write(ANNA.edit(""));
         group.kill("a");
@@ -57,7 +57,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void noOfferNamesHerSoADeadHostDoesNotKeepHer() {
+    void personRemovedWhileAHostIsDownGetsNoMessagesAfterItReturns() {
         write(ANNA.edit(""));
         group.start("c", OWNER);
         group.kill("c");
@@ -70,7 +70,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void onlyARemovalEndsTheStreamOfHerButtons() {
+    void personsTapStreamEndsOnRemovalButNotOnADelayChange() {
         write(ANNA.edit(""));
         Delivery.Send stream = group.errands(Errand.Listen.class).get(0).send();
         write(ANNA_LATER.edit(""));
@@ -81,7 +81,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aTestForAGroupWithOnlyAPingIsNotTakenForThatOfARemovedPerson() {
+    void testMessageIsDeliveredWhenThePingIsTheOnlyChannel() {
         List.of("a", "b", "c").forEach(host -> group.start(host, ChannelSpec.of("ping", ChannelSpec.Kind.PING, MINUTE)));
         tell(Notices.notice("t", Notice.State.TEST, 0));
         assertThat(group.received("ping")).contains("t test");
@@ -96,7 +96,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aSlowSendToHerOldTopicDoesNotCountForTheNewOne() {
+    void slowSendToAPersonsOldTopicDoesNotCountForTheNewTopic() {
         write(ANNA.edit(""));
         group.requestMs = 10_000;
         group.hand(raised("f"));
@@ -107,7 +107,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void withoutHerDelayADeputyGetsWhatIsOpenButNothingOld() {
+    void personWhoseDelayIsRemovedGetsOpenAlarmsButNoOldMessages() {
         write(ANNA_LATER.edit(""), new Memo("1", "daily", "Summary", "All is well.", "", true, "").edit());
         tell(raised("past"), cleared("past"), raised("f"));
         assertEquals(List.of(), group.received("Anna"));
@@ -117,7 +117,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aChangeOfHerDelayLosesNoAllClear() {
+    void personStillGetsTheAllClearAfterADelayChange() {
         write(ANNA.edit(""));
         tell(raised("f"));
         write(cleared("f").edit(), ANNA_LATER.edit(""));
@@ -125,7 +125,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void bothPhonesGoOnRingingIfBothSidesOfACutHaveAddedHer() {
+    void personAddedOnBothSidesOfAPartitionIsNotifiedOnBothTopics() {
         group.logbooks.view("a");
         group.logbooks.view("b", "c");
         group.nodes.get("b").logbook.append("maria", ANNA_ANEW.edit(""));
@@ -138,7 +138,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void anOptionThatTakesHerNameDoesNotSilenceHer() {
+    void personAndNotifyChannelWithTheSameNameBothGetTheAlarm() {
         write(ANNA.edit(""));
         group.start("c", OWNER, ChannelSpec.of("Anna", ChannelSpec.Kind.MAIL, 0));
         tell(raised("f"));
@@ -147,7 +147,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void withoutHerBaseSheIsGoneAndTheOwnerStandsIn() {
+    void ownerGetsThePersonsAlarmsWhenNoHostHasTheBaseTopic() {
         write(ANNA.edit(""));
         group.traits.put("owner", new ChannelTraits("ntfy", "other", false, 0));
         List.of("a", "b").forEach(host -> group.start(host, OWNER));
@@ -160,7 +160,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void sheIsToldAfterHerDelayUnlessSomebodyAcknowledges() {
+    void personIsNotifiedAfterTheDelayUnlessTheAlarmIsAcknowledged() {
         write(ANNA_LATER.edit(""));
         tell(raised("f"), raised("taken"));
         group.hushed.add(raised("taken").alarm());
@@ -172,7 +172,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void theOwnerComesFirstWhenTheServerRationsRequests() {
+    void ownerIsNotifiedFirstWhenTheServerIsRateLimited() {
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
         nextRequestAt = group.now;
         group.service = (host, send) -> send.errand() instanceof Errand.AskQuota ? SendResult.SENT : oneInFiveSeconds(send);
@@ -186,7 +186,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void peopleTryOneAfterTheOtherWhenTheServerRationsRequests() {
+    void rateLimitedServerDeliversToAllPeopleWithFewRefusedRequests() {
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
         nextRequestAt = group.now;
         group.service = (host, send) -> send.errand() == null ? oneInFiveSeconds(send) : SendResult.SENT;
@@ -198,7 +198,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void theirStreamsOfTapsQueueBehindTheirAlarmsWhenAHostDies() {
+    void rateLimitedFailoverDeliversAllAlarmsAndReopensAllTapStreams() {
         group.traits.put("owner", new ChannelTraits("ntfy", "owner", false, 0));
         List.of("a", "b", "c").forEach(host -> group.start(host, OWNER));
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
@@ -216,7 +216,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aPersonWhoNeverGetsThroughBlocksNoOther() {
+    void failingDeliveryToOnePersonDoesNotBlockAnother() {
         write(ANNA.edit(""), new Person("Ben", 5_000, "salt3", "owner").edit(""));
         group.service = (host, send) -> send.channel().id().equals("Anna") ? TOO_MANY : SendResult.SENT;
         tell(raised("f"));
@@ -234,7 +234,7 @@ class PeopleDeliveryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 10_000, 30 * MINUTE})
-    void sheIsToldThoughTheOwnerNeverGetsThrough(long pauseMs) {
+    void personIsNotifiedEvenIfDeliveryToTheOwnerKeepsFailing(long pauseMs) {
         write(new Person("Anna", 5_000, "salt1", "owner").edit(""));
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.failed("busy", pauseMs) : SendResult.SENT;
         tell(raised("f"));
@@ -242,7 +242,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aRemovalEndsHerChecksAndLeavesTheButtonsOfOthers() {
+    void removedPersonGetsNoMoreRequestsAndOthersKeepTheirTapStreams() {
         write(ANNA.edit(""), new Person("Ben", 0, "salt3", "owner").edit(""));
         write(ANNA.removal(""));
         group.tries.clear();
@@ -253,7 +253,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aHostWithoutHerBaseMakesNoRequestForHer() {
+    void hostWithoutTheBaseChannelMakesNoRequestForAPerson() {
         group.start("a", ChannelSpec.of("other", ChannelSpec.Kind.NTFY, 0));
         write(ANNA.edit(""));
         tell(raised("f"));
@@ -262,7 +262,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void herButtonsWorkAgainWhenHerEntryComesBackFromACut() {
+    void tapStreamReopensWhenARemovedPersonIsRestored() {
         write(ANNA.edit(""));
         write(ANNA.removal(""));
         write(ANNA_LATER.edit(""));
@@ -270,7 +270,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void herFailedTestRingsNoOtherPhoneWhenSheIsRemoved() {
+    void failedTestMessageOfARemovedPersonIsNotReroutedToTheOwner() {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.SENT : SendResult.failed("down");
         write(ANNA.edit(""));
         tell(addressed(Notices.notice("t", Notice.State.TEST, 0), "Anna"));
@@ -279,7 +279,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aHostOfAnOlderReleaseIsNotGivenHerTurn() {
+    void hostOnAnOlderReleaseIsNotChosenToSendToAPerson() {
         write(ANNA.edit(""));
         group.logbooks.noDeputies.add("a");
         group.newView();
@@ -287,7 +287,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void herFaultsAndTurnsLeaveTheLogbookWithHer() {
+    void removingAPersonStopsRetriesAndDeletesTheirDeliveryState() {
         group.service = (host, send) -> send.channel().id().equals("Anna") ? SendResult.failed("down") : SendResult.SENT;
         write(ANNA.edit(""));
         tell(raised("f"));

@@ -54,7 +54,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void eachHostChecksTheBaseDailyAndOneChecksHer() {
+    void everyHostChecksTheBaseChannelDailyAndOneHostChecksEachPerson() {
         List<String> daily = List.of("a Anna", "a Ben", "a owner", "b owner", "c owner");
         assertEquals(daily, checks());
         group.run(DAY);
@@ -65,7 +65,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aTestForAllChecksOnlyTheBaseAndGivesItsResultAsHers() {
+    void testOfAllChannelsChecksOnlyTheBaseAndReusesItsResultForPeople() {
         assertEquals(List.of(), test("a", ""));
         assertEquals(List.of("a owner", "b owner", "c owner"), checks());
         group.service = (host, send) -> host.equals("c") ? NO_WAY : SendResult.SENT;
@@ -76,7 +76,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aTestOfHerPhoneChecksHerOnTheHostThatWasAsked() {
+    void testOfOnePersonChecksTheirTopicOnlyOnTheRequestingHost() {
         assertEquals(List.of(), test("b", "Anna"));
         assertEquals(List.of("a owner", "b Anna", "c owner"), checks());
         assertEquals(List.of(), test("b", "Ben"));
@@ -84,7 +84,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aTestOfHerPhoneSaysHowTheOtherHostsAreNow() {
+    void testOfOnePersonReportsTheCurrentFailuresOfOtherHosts() {
         group.service = (host, send) -> host.equals("c") ? SendResult.refused("HTTP 401") : SendResult.SENT;
         assertEquals(List.of("Anna FAILED c"), test("b", "Anna"));
         group.service = (host, send) -> SendResult.SENT;
@@ -92,14 +92,14 @@ class PersonCheckTest {
     }
 
     @Test
-    void aDenialOfOnlyTheOwnersTopicIsNotHers() {
+    void refusalOfOnlyTheOwnersTopicCausesNoFindingForOtherPeople() {
         group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused("HTTP 403") : SendResult.SENT;
         group.run(DAY);
         assertEquals(List.of("owner"), group.troubles("a").stream().map(Finding::subject).toList());
     }
 
     @Test
-    void aDenialThatOneDailyCheckFindsIsCheckedByAllEvenAfterATimeout() {
+    void dailyCheckReportsAPersonsRefusedTopicEvenIfTheFirstTryCannotConnect() {
         int[] checksOfHer = {0};
         group.service = (host, send) -> {
             if (!send.channel().id().equals("Anna") || !(send.errand() instanceof Errand.Prove)) {
@@ -113,7 +113,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aServerThatStaysBusyIsATroubleAlsoWhenTheTestHasExpired() {
+    void lastingRateLimitIsStillReportedAfterTheTestMessageExpires() {
         group.service = (host, send) -> send.errand() == null ? TOO_MANY : SendResult.SENT;
         test("a", "owner");
         group.run(10 * MINUTE);
@@ -121,7 +121,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aDeadServerStopsThePingAlthoughSheIsNotChecked() {
+    void unreachableServerStopsThePingWithoutCheckingEachPerson() {
         checks();
         group.service = (host, send) -> send.channel().id().equals("ping") ? SendResult.SENT : NO_WAY;
         group.hand(Notices.addressed(Notices.raised("f"), "Anna"), Notices.addressed(Notices.cleared("f"), "Anna"));
@@ -135,7 +135,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aRefusalOfHerTopicOutlastsTheGoodChecksOfHerBaseAndEndsWithItsCause() {
+    void refusedTopicOfAPersonIsReportedUntilFixedThoughTheBaseChannelWorks() {
         group.service = (host, send) -> send.channel().id().equals("Anna") && !(send.errand() instanceof Errand.Listen)
                 ? SendResult.refused("HTTP 403") : SendResult.SENT;
         group.run(DAY);
@@ -147,7 +147,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void refusedButtonsAreCheckedAgainByTheHostThatFoundThem() {
+    void channelCheckThatAsksForARetryIsRepeatedOnlyByTheSameHost() {
         group.service = (host, send) -> new SendResult(SendResult.Verdict.SENT, "", send.channel().id().equals("Anna") ? 5 * MINUTE : 0);
         test("b", "Anna");
         checks();
@@ -157,7 +157,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void aBusyServerIsNotCheckedAndATestWaitsForIt() {
+    void testMessageWaitsOutARateLimitWithoutExtraChecksOrFindings() {
         long busyUntil = group.now + 5_000;
         group.service = (host, send) -> group.now < busyUntil && send.errand() == null ? TOO_MANY : SendResult.SENT;
         assertEquals(List.of(), test("a", ""));
@@ -166,7 +166,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void hostsWithDifferentTopicsUnderOneNameAreNamed() {
+    void channelWithDifferentTopicsOnDifferentHostsCausesAFinding() {
         assertEquals(List.of(), group.any().state.differences());
         group.traits.put("owner", new ChannelTraits("ntfy", "other", true, 0));
         group.start("b", OWNER);

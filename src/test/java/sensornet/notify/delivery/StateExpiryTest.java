@@ -12,20 +12,20 @@ class StateExpiryTest {
     private final StepTimer timer = new StepTimer(7_000);
 
     @Test
-    void aSmallLabNeverReusesItsState() {
+    void cachedStateExpiresImmediatelyWithFewMessages() {
         expiry.renew(99, timer);
         assertEquals(StepTimer.AT_ONCE, expiry.expiresAt(true));
     }
 
     @Test
-    void onlyAnUnchangedBurstReusesTheStateForASecond() {
+    void stateIsCachedForASecondInAnUnchangedBurstAndOtherwiseFor50Ms() {
         expiry.renew(500, timer);
         assertEquals(timer.now + 50, expiry.expiresAt(false));
         assertEquals(timer.now + 1_000, expiry.expiresAt(true));
     }
 
     @Test
-    void anEarlyTimerDoesNotShortenTheMinimumReuse() {
+    void earlyTimerDoesNotShortenTheMinimumCacheTime() {
         expiry.renew(500, timer);
         timer.lookAgainAt(timer.now + 1);
         assertEquals(timer.now + 50, expiry.expiresAt(true));

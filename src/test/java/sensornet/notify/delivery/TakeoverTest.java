@@ -54,7 +54,7 @@ class TakeoverTest {
     }
 
     @Test
-    void theNextHostSendsAfterAMinuteAndThenListensAndPingsToo() {
+    void nextHostTakesOverAlarmsTapsAndPingsAMinuteAfterTheSenderStalls() {
         start(0);
         group.nodes.remove("a");
         group.hand(raised("f"));
@@ -68,7 +68,7 @@ class TakeoverTest {
     }
 
     @Test
-    void theThirdHostSendsIfTheSecondDoesNotEither() {
+    void thirdHostSendsTheAlarmIfTheFirstTwoStall() {
         start(0);
         group.nodes.keySet().retainAll(List.of("c"));
         group.hand(raised("f"));
@@ -77,7 +77,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aSummaryIsSentAndDarkIsRenewedInTime() {
+    void nextHostTakesOverTheSummaryAndSiteDarkRenewalFromAStalledHost() {
         start(45 * MINUTE);
         group.nodes.remove("a");
         group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
@@ -87,7 +87,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aHostThatIsSlowOrSparesTheQuotaKeepsItsTurn() {
+    void senderThatIsSlowOrSavingQuotaIsNotReplaced() {
         quota = 0.3;
         group.requestMs = 25_000;
         start(0);
@@ -117,7 +117,7 @@ class TakeoverTest {
     }
 
     @Test
-    void pingAndDarkStopWhileAnAlarmReachesNobody() {
+    void pingsAndSiteDarkRenewalsStopWhileAnAlarmIsUndeliverable() {
         start(3 * MINUTE);
         toAlarms = SendResult.failed("503");
         group.hand(raised("f"));
@@ -146,7 +146,7 @@ class TakeoverTest {
     }
 
     @Test
-    void allThatATakeoverWritesIsInTheShareOfTheAlarms() {
+    void takeoverEventsCountTowardsTheLogbookSpaceReservedForAlarms() {
         start(45 * MINUTE);
         group.nodes.remove("a");
         group.hand(raised("f"));

@@ -19,7 +19,7 @@ class DriverUnitsTest {
     private int trees;
 
     @Test
-    void driversThatGiveDegreesAndPercent() {
+    void driversThatScaleToDegreesAndPercentAreReadCorrectly() {
         assertEquals("21.500|46.400|", iio("hts221", "temp_raw=300 temp_offset=1076 temp_scale=0.015625000"
                 + " humidityrelative_raw=-5000 humidityrelative_offset=-6600 humidityrelative_scale=-0.004000000"));
         assertEquals("21.500||1013.250", iio("mpl3115", "temp_raw=344 temp_scale=0.062500 pressure_raw=405300 pressure_scale=0.000250"));
@@ -30,7 +30,7 @@ class DriverUnitsTest {
     }
 
     @Test
-    void driversThatGiveThousandths() {
+    void driverValuesInThousandthsAreConvertedToDegreesAndPercent() {
         assertEquals("21.501|46.400|", iio("hdc3020", "temp_raw=24904 temp_offset=-16852 temp_scale=2.670288085"
                 + " humidityrelative_raw=30409 humidityrelative_scale=1.525878906"));
         assertEquals("21.500||", iio("lps25h", "temp_raw=-10080 temp_offset=20400 temp_scale=2.083333333"));
@@ -39,21 +39,21 @@ class DriverUnitsTest {
     }
 
     @Test
-    void theScaleAndNotTheValueSaysTheUnitOfHumidity() {
+    void humidityUnitIsInferredFromTheScaleAndNotFromTheValue() {
         assertEquals("|0.076|", iio("si7020", "humidityrelative_raw=796 humidityrelative_offset=-786 humidityrelative_scale=7.629394531"));
         assertEquals("21.500||", iio("hts221", "temp_raw=1376 temp_scale=0.015625 humidityrelative_raw=25100 humidityrelative_scale=0.004"),
                 "100.4 % is out of range, and not 0.1 %");
     }
 
     @Test
-    void driversWithOddUnits() {
+    void nonStandardUnitsOfBme680AndIcp10100AreConverted() {
         assertEquals("21.370|46.333|1013.2500", iio("bme680", "temp_input=21.370 humidityrelative_input=46.333 pressure_input=1013.2500"));
         assertEquals("21.370||1013.25", iio("bme680", "temp_input=21370 pressure_input=101.325"));
         assertEquals("21.501||", iio("icp10100", "temp_raw=24904 temp_offset=-45000 temp_scale=2.670288"));
     }
 
     @Test
-    void gasSensors() {
+    void gasConcentrationsAreRecordedAsPpmPpbOrAnIndex() {
         assertEquals("|||resistance_raw=30000|voc_index=120.500000", iio("sgp40", "concentration_input=120.500000 resistance_raw=30000"));
         assertEquals("|||co2_ppm=412|voc_ppb=50", iio("sgp30", "concentration_co2_input=0.000412 concentration_voc_input=0.000000050"));
         assertEquals("|||co2_ppm=450", iio("ams-iaq-core", "concentration_co2_input=0.000450"));
@@ -61,20 +61,20 @@ class DriverUnitsTest {
     }
 
     @Test
-    void theUnitOfTemperatureCanBeGiven() {
+    void temperatureUnitOptionOverridesTheDriversUnit() {
         assertEquals("21.500||", iio("other", "temp_raw=344 temp_scale=0.0625000", "temperature-unit=celsius"));
         assertEquals("21.5||", iio("other", "temp_input=21.5", "temperature-unit=celsius"));
         assertEquals("0.022||", iio("mpl3115", "temp_raw=344 temp_scale=0.0625", "temperature-unit=milli-celsius"));
     }
 
     @Test
-    void theFanOfAnAmdCardIsReadWhileItIsAutomatic() {
+    void amdGpuFanSpeedIsReadInAutomaticMode() {
         new FakeSysfs(dir).hwmon(0, "card", "amdgpu", "temp1_input", "45000", "fan1_input", "900", "fan1_enable", "0");
         assertEquals("45.000|||fan1_rpm=900", first(dir, "hwmon"));
     }
 
     @Test
-    void serialPortsAreListedOnceByTheirLastingNames() throws Exception {
+    void serialPortsAreListedOncePreferringTheirStableNames() throws Exception {
         Needs.unix("symbolic links");
         Path byId = Files.createDirectories(dir.resolve("dev/serial/by-id"));
         Files.createSymbolicLink(byId.resolve("usb-Uno"), Files.createFile(dir.resolve("dev/ttyACM0")));

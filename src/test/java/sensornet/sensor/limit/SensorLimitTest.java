@@ -42,7 +42,7 @@ class SensorLimitTest {
     };
 
     @Test
-    void newSensorsBeyondTheLimitAreRefusedAndExistingOnesGoOn() throws Exception {
+    void newSensorsBeyondTheLimitAreRefusedAndExistingOnesKeepRecording() throws Exception {
         SensorLimit limit = limit(2, () -> true);
         assertNull(limit.warning());
         List<Refusal> refused = submit(limit, "a", "b", "c", "a", "d", "b");
@@ -55,7 +55,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void sensorsOfEarlierRunsAndOfOtherHostsCountAndGoOnAlsoAboveTheLimit() throws Exception {
+    void sensorsOfEarlierRunsAndOtherHostsCountTowardsTheLimitButAreAccepted() throws Exception {
         file("old");
         SensorLimit limit = limit(3, () -> true);
         submit(limit, "mine");
@@ -89,7 +89,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void aJoinerWaitsForTheRecordBeforeItDecides() throws Exception {
+    void joiningPeerWaitsForTheHistoryBeforeAdmittingNewSensors() throws Exception {
         AtomicInteger asked = new AtomicInteger();
         SensorLimit limit = limit(2, () -> {
             if (asked.incrementAndGet() == 3) {
@@ -103,7 +103,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void withoutAGroupSensorsGoOnAfterOneWaitAndTheLimitStillHolds() throws Exception {
+    void peerWithoutAGroupAdmitsSensorsUpToTheLimit() throws Exception {
         SensorLimit limit = limit(3, () -> false);
         assertEquals(1, limit.submit(batch("a", "b", "c", "d"), taken, Duration.ofMillis(300)).size());
         assertEquals(List.of("a", "b", "c"), ids());
@@ -111,7 +111,7 @@ class SensorLimitTest {
 
     @Test
     @Tag("long")
-    void aFloodOfNewIdsWaitsForALongJoin() throws Exception {
+    void onlyAHundredNewIdsAreAdmittedBeforeASlowJoinCompletes() throws Exception {
         AtomicInteger askedAtHundred = new AtomicInteger();
         SensorLimit limit = new SensorLimit(dir, 300, () -> {
             boolean hasJoined = ids().size() >= 100 && askedAtHundred.incrementAndGet() >= 4;
@@ -125,7 +125,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void hostsThatAddSensorsAtOnceSeeEachOther() throws Exception {
+    void sensorsAddedConcurrentlyByAnotherHostCountTowardsTheLimit() throws Exception {
         AtomicInteger theirs = new AtomicInteger();
         ReadingSink busy = (payloads, count) -> {
             IntStream.range(0, count).forEach(i -> file("other" + theirs.incrementAndGet()));
@@ -137,7 +137,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void stoppedIdsAreRefusedAlsoIfTheyPassedBeforeAndTakeNoPlace() throws Exception {
+    void stoppedIdsAreRefusedEvenIfKnownAndRefusalsDoNotUseUpTheLimit() throws Exception {
         SensorLimit limit = limit(2, () -> true);
         submit(limit, "tyre1");
         limit.stopRecording(id -> id.startsWith("tyre"));
@@ -160,7 +160,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void whateverIsRefusedTheRestKeepsItsOrder() throws Exception {
+    void acceptedReadingsKeepTheirOrderWhenOthersAreRefused() throws Exception {
         Random random = new Random(1);
         SensorLimit limit = limit(20_000, () -> true);
         limit.stopRecording(id -> id.hashCode() % 3 == 0);
@@ -174,7 +174,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void aPeerHasCaughtUpWhenItHasWrittenWhatTheGroupHadAtItsJoin() {
+    void peerIsCaughtUpOnceItHasWrittenTheHistoryUpToItsJoin() {
         AtomicLong end = new AtomicLong(CaughtUp.NO_GROUP);
         AtomicLong written = new AtomicLong();
         CaughtUp caughtUp = new CaughtUp(end::get, written::get);

@@ -35,7 +35,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void eachProblemHasItsLine() throws IOException {
+    void checkListsEachAdapterPythonAndDecoderProblem() throws IOException {
         assertEquals(List.of("there is no Bluetooth adapter: plug one in, or let another host listen", BluetoothRadio.NO_PYTHON),
                 new BluetoothRadio(dir, dir.resolve("none").toString()).check().problems());
         adapter(0, 0);
@@ -46,7 +46,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void aBlockIsLifted() throws IOException {
+    void unblockClearsTheAdaptersRfkillSoftBlock() throws IOException {
         BluetoothRadio radio = new BluetoothRadio(dir);
         assertFalse(radio.isBlocked());
         Path soft = adapter(0, 0);
@@ -55,7 +55,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void onlyAddressesReachTheCommand() {
+    void bluetoothSourceAcceptsOnlyAListOfValidAddresses() {
         String two = "a4:C1:38:00:00:01,A4:C1:38:00:00:02";
         assertEquals(two, SensorSpec.parse("bluetooth:" + two, "a").argument());
         for (String list : List.of("A4:C1:38:00:00", "A4:C1:38:00:00:01,", "A4:C1:38:00:00:01;true", "--check")) {
@@ -65,7 +65,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void onlyThisSourceIsSharedByDefault() {
+    void bluetoothSensorsAreSharedByDefaultButStdinSensorsAreNot() {
         List<SensorSpec> specs = SensorSpec.parseAll(List.of("bluetooth", "stdin"), "a");
         assertEquals(List.of(true, false), specs.stream().map(spec -> spec.options().isShared("ble-a4c138000001", spec.id())).toList());
         assertFalse(SensorSpec.withOption(specs, "shared=false", Duration::parse).get(0).options().isShared("ble-a4c138000001", "a"));

@@ -31,7 +31,7 @@ class SerialSourceTest {
 
     @Test
     @Tag("long")
-    void aDeviceMayComeLateAndBeUnpluggedAndNoHalfLineIsRecorded() throws Exception {
+    void devicePluggedInLateOrRepluggedIsReadWithoutPartialLines() throws Exception {
         Path port = dir.resolve("usb-O'Board $x");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("serial:" + port + "@115200"))) {
             log.await("is not there");
@@ -52,7 +52,7 @@ class SerialSourceTest {
     /** Ctrl-C reaches the reader of the port before the peer has begun to stop. */
     @Test
     @Tag("long")
-    void aSignalToTheReaderIsNoUnplugging() throws Exception {
+    void killedReaderProcessIsRestartedWithoutLoggingAnUnpluggedDevice() throws Exception {
         Path port = dir.resolve("port");
         try (Logged log = new Logged(); Pty device = new Pty(port);
                 Measuring measuring = new Measuring(dir, List.of("serial:" + port + "@115200"))) {
@@ -84,7 +84,7 @@ class SerialSourceTest {
     }
 
     @Test
-    void aWrongRateIsBadUsage() {
+    void invalidBaudRateOrMissingPortIsRefused() {
         assertEquals(new SerialPort("/dev/a@b/c", 9600), SerialPort.parse("/dev/a@b/c"));
         for (String source : List.of("serial:/dev/x@fast", "serial:/dev/x@", "serial:/dev/x@9601", "serial:@9600", "serial")) {
             String message = assertThrows(IllegalArgumentException.class, () -> SensorSpec.parse(source, "p")).getMessage();

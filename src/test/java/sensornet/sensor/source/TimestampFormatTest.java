@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class TimestampFormatTest {
     @Test
-    void writesWhatTheFormatterOfTheJdkWrites() {
+    void formattedTimestampsMatchTheJdkFormatter() {
         DateTimeFormatter expected = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {

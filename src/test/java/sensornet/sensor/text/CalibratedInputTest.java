@@ -21,7 +21,7 @@ class CalibratedInputTest {
     /** A line that is copied allocates its id at most. One that is taken apart allocates kilobytes. */
     @ParameterizedTest
     @ValueSource(strings = {"DATA|%s|2025-04-17T06:00:00Z|4.5||", "%s,2025-04-17T06:00:00Z,4.5,,"})
-    void onlyTheLinesOfACalibratedSensorAreTakenApart(String form) throws InterruptedException {
+    void calibrationAppliesToItsSensorAndOtherSensorsStayOnTheFastPath(String form) throws InterruptedException {
         SeededInput input = new SeededInput(0);
         input.calibrate("a", "-0.5");
         StdinParser parser = parser(input);
@@ -45,7 +45,7 @@ class CalibratedInputTest {
 
     @Test
     @Tag("long")
-    void bothPathsAgreeUnderOptionsAndChangingCalibrations() throws InterruptedException {
+    void fastPathMatchesTheFullParserUnderOptionsAndChangingCalibrations() throws InterruptedException {
         for (int seed = 0; seed < 18; seed++) {
             SeededInput input = new SeededInput(seed);
             StdinParser choosing = parser(input);

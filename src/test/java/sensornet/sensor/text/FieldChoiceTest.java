@@ -27,7 +27,7 @@ class FieldChoiceTest {
     private static final List<String> TARGETS = List.of("temperature_c", "temperature", "temp", "humidity", "pressure_hpa", "co2_ppm");
 
     @Test
-    void theTargetOfAMapHoldsOnlyTheMappedFieldOnceThatWasSeen() {
+    void targetColumnHoldsOnlyTheMappedFieldOnceThatFieldWasSeen() {
         for (int seed = 0; seed < 2000; seed++) {
             Random random = new Random(seed);
             List<String> names = new ArrayList<>(NAMES);
@@ -121,7 +121,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aMapAppliesToAFieldThatWasSentBeforeItAndEndsWithItsOption() {
+    void mapOptionReservesTheColumnForAPreviouslySeenFieldUntilRemoved() {
         ParserHost host = new ParserHost();
         assertEquals("12", host.temperature("{`temp`:12,`bed`:2}"));
         host.restart("map=bed:temperature_c");
@@ -131,7 +131,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aMapAppliesToTheTitleThatHadTheColumnBeforeIt() {
+    void mapOptionReservesTheColumnForTheFieldThatAlreadyFilledIt() {
         ParserHost host = new ParserHost();
         assertEquals("2", host.temperature("{`box_temp`:2}"));
         host.restart("map=box_temp:temperature_c");
@@ -152,7 +152,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void theLogbookListsASubstituteUntilTheMeasuredFieldReturns() {
+    void logbookListsASubstituteFieldUntilTheMeasuredFieldReturns() {
         ParserHost host = new ParserHost();
         host.read("{`temp_current`:2}");
         host.read("{`temp`:9}");
@@ -163,7 +163,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop=battery", "drop=temp", "only=temperature_c", "map=temp_current:temperature_c"})
-    void aSetPointOfAnEarlierReleaseStaysExtraAndRaisesADoubtAtOnce(String option) {
+    void loneSetPointAfterAnUpgradeIsNotTheTemperatureAndRaisesAFinding(String option) {
         ParserHost host = new ParserHost(option);
         assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
         host.upgradeWithout("fields", option);
@@ -172,12 +172,12 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aMapMakesTheTyrePressureTheMainOne() {
+    void mapOptionPutsTyrePressureIntoTheMainPressureColumn() {
         assertEquals("990", new ParserHost("map=p:pressure_hpa").read("{`type`:`TPMS`,`p`:990}").get(0).pressure());
     }
 
     @Test
-    void aDisplacedFieldCanBeRenamedByItsNumberedColumn() {
+    void fieldDisplacedToANumberedColumnCanBeRenamedWithASecondMap() {
         ParserHost host = new ParserHost("map=bed:temperature_c", "map=temperature_c_2:housing_c");
         assertEquals(Map.of("housing_c", "9"), host.read("{`bed`:2,`temperature_C`:9}").get(0).further());
     }
@@ -189,7 +189,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aMeasuredFieldThatStopsRaisesADoubtUntilItReturns() {
+    void missingMeasuredFieldRaisesAFindingAfterFiveMessagesUntilItReturns() {
         ParserHost host = new ParserHost();
         for (int round = 0; round < 2; round++) {
             assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
@@ -217,7 +217,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aStatusLabelNeverSplitsABacklog(boolean restarts) {
+    void statusLabelsDoNotSplitABacklogIntoSeveralSensors(boolean restarts) {
         ParserHost host = new ParserHost();
         assertEquals("own own own", sensors(host, "normal1 normal2 warm3"));
         if (restarts) {
@@ -229,7 +229,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"front1 rear2", "front1 rear1 front2 rear3", "front1"})
-    void probesAreToldApartByTheirLabelsAndKeepTheirIds(String first) {
+    void labelledProbesBecomeSeparateSensorsAlsoAfterARestart(String first) {
         ParserHost host = new ParserHost();
         assertEquals(first.replaceAll("\\d", ""), sensors(host, first));
         assertEquals("front rear front", sensors(host, "front4 rear5 front6"));
@@ -239,7 +239,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop=label", "drop=readings_label"})
-    void droppingTheLabelEndsASplit(String option) {
+    void droppingTheLabelFieldRecordsAllItemsUnderOneSensorAgain(String option) {
         ParserHost host = new ParserHost();
         assertEquals("normal warm", sensors(host, "normal1 warm2"));
         host.restart(option);
@@ -264,7 +264,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aStatusMakesNoSensorsBesideTheSendersOwnValue() {
+    void statusLabelsBesideATopLevelValueCreateNoExtraSensors() {
         String line = "{`temp`:5,`readings`:[{`ts`:1772344000,`temp`:4,`label`:`ok`},{`ts`:1772344060,`temp`:5,`label`:`ok`}]}";
         assertEquals(List.of("own"), new ParserHost().read(line).stream().map(Reading::sensor).toList());
     }

@@ -24,7 +24,7 @@ class InfluxAndRadioTest {
     }
 
     @Test
-    void quotesAndEqualsSignsAreTakenWhereInfluxDbTakesThem() {
+    void quotesAndEqualsSignsInInfluxNamesAndTagsAreAccepted() {
         for (String line : List.of("m,place=\"attic\" temp=1", "m,size=5\" temp=1,note=\"a=b, c\"", "a=b temp=1",
                 "a=1,k=v temp=1 1704366331", "\"m\" temp=1")) {
             List<String> readings = Fed.stdin(line).readings();
@@ -33,7 +33,7 @@ class InfluxAndRadioTest {
     }
 
     @Test
-    void theOrderOfTagsDoesNotMatter() {
+    void influxTagOrderDoesNotChangeTheSensorId() {
         assertEquals(List.of("m-pi-attic|now|1||", "m-pi-attic|now|2||", "m-pi-attic|now|3||", "m-attic-pi|now|4||"), Fed.stdin("""
                 m,room=attic,host=pi temp=1
                 m,host=pi,room=attic temp=2

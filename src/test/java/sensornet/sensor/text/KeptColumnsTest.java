@@ -51,7 +51,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void theDiskIsAskedOnlyWhenItHasTheRecord() {
+    void existingColumnsAreLookedUpOnlyAfterThePeerHasCaughtUp() {
         AtomicInteger asked = new AtomicInteger();
         FormerIds filling = new FormerIds(id -> asked.get() > 2, null, id -> asked.get() > 2 ? Set.of("freezer_temp") : Set.of());
         assertEquals(Map.of("freezer_temp", "-3"),
@@ -59,7 +59,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aChoiceOutlivesARestartUntilTheOwnerMakesOne() {
+    void chosenTemperatureFieldSurvivesARestartUntilAMapOptionOverridesIt() {
         assertEquals("16", start(FormerIds.NONE, () -> true).reading("Box temp: 16 C").temperature());
         assertEquals("", start(FormerIds.NONE, () -> true).reading("Bed temp: 2 C").temperature());
         assertEquals(List.of("bed_temp_c"), FirstChoices.titles(logbook).get("own").get(0).rivals());
@@ -82,13 +82,13 @@ class KeptColumnsTest {
     }
 
     @Test
-    void otherVesselsCostNoChoice() {
+    void messageFromAnotherVesselWritesNoChoiceToTheLogbook() {
         assertEquals("own-230000001-navigation", sensor(start(), MMSI + 1, "ais.AI", "navigation.headingTrue"));
         assertEquals(List.of(), logbook.all(FirstChoices.KIND));
     }
 
     @Test
-    void theFirstVesselWithAUuidIsOursAlsoAfterARestart() {
+    void firstVesselWithAUuidKeepsThePlainSensorIdAfterARestart() {
         assertEquals("own-water", water(start(), UUID + 1, "a"));
         StdinParser again = start();
         assertEquals("own-c0d79334-4e25-4245-8892-54e8ccc80212-water", water(again, UUID + 2, "a"));
@@ -96,7 +96,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aVesselWithAnMmsiContinuesItsThermometerAndNoOtherDoes() {
+    void onlyTheFirstMmsiVesselWithAThermometerKeepsTheExistingSensorId() {
         StdinParser parser = start(new FormerIds(Set.of("own-water", "own-navigation")::contains, null), () -> true);
         assertEquals("own-230000002-navigation", sensor(parser, MMSI + 2, "ais.AI", "navigation.headingTrue"));
         assertEquals("own-water", water(parser, MMSI + 1, "a"));
@@ -104,7 +104,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aSourceIsASensorOfItsOwnOnlyIfAnEarlierOneGoesOn() {
+    void newSignalKSourceGetsItsOwnSensorOnlyIfAnEarlierSourceKeepsSending() {
         StdinParser parser = start();
         assertEquals(List.of("own-water", "own-water", "own-water", "own-water", "own-water-c", "own-water"),
                 Stream.of("a", "b", "c", "b", "c", "b").map(source -> water(parser, "vessels.self", source)).toList());
@@ -114,7 +114,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void titlesIdsAndModelsHaveALimitEach() {
+    void storedChoicesAreCappedSeparatelyForFieldsIdsAndModels() {
         FirstChoices choices = new FirstChoices();
         choices.follow(logbook, () -> true);
         for (String subject : List.of("model", "id", "temperature_c")) {
@@ -127,7 +127,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aTitleThatLosesItsColumnToAPlainNameIsStillWatched() {
+    void fieldDisplacedByTempBecomesAnExtraFieldAndIsListedAsCompeting() {
         for (String id : List.of("running", "restarted")) {
             StdinParser first = start();
             first.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-19}");
@@ -143,14 +143,14 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aPartOfATitleThatHasAColumnIsNoRival() {
+    void existingExtraFieldWithTempInItsNameIsNotListedAsCompeting() {
         start(new FormerIds(id -> true, null, id -> Set.of("temp_lid"), id -> Set.of(Quantity.TEMPERATURE)), () -> true)
                 .reading("{\"freezer_temp\":-19,\"temp_lid\":30}");
         assertEquals(List.of(), FirstChoices.titles(logbook).get("own").get(0).rivals());
     }
 
     @Test
-    void aTemperatureThatNoRuleWatchedBeforeAnUpgradeIsNoRival() {
+    void extraTemperatureFieldFromBeforeAnUpgradeIsNotListedAsCompeting() {
         StdinParser parser = start(new FormerIds(id -> true, null, id -> Set.of("fridge_temperature"), id -> Set.of(Quantity.TEMPERATURE)),
                 () -> true);
         for (int round = 0; round < 2; round++) {
@@ -161,7 +161,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aRivalIsWrittenOnce() {
+    void competingTemperatureFieldIsWrittenToTheLogbookOnlyOnce() {
         StdinParser parser = start();
         parser.reading("Box temp: 16 C");
         parser.reading("Bed temp: 2 C");
@@ -171,13 +171,13 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aRivalInAnOptionIsNotToldWithEachMessage() {
+    void competingFieldNamedInADropOptionLogsNoConflictWarning() {
         assertEquals(List.of(), Fed.follow("Box temp: 16.5 C\n" + "{\"bed_temp_c\":2}\n".repeat(3), "drop=bed_temp").said().stream()
                 .filter(line -> line.contains("same claim")).toList());
     }
 
     @Test
-    void aRuleOnTheNameOfATitleJudgesItsUnit() {
+    void lookupByOriginalFieldNameReturnsTheValueInThatFieldsUnit() {
         String celsius = start().reading("{\"freezer_temp_f\":5}").temperature();
         CommittedReading reading = new CommittedReading(1, "own", "2026-03-01T06:00:00Z",
                 List.of(new CommittedReading.Value("temperature_c", celsius)), "a/1", 1);
@@ -197,7 +197,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aDeadProbeIsNotContinuedByItsNeighbour() {
+    void remainingProbesKeepTheirColumnsWhenAProbeFails() {
         StdinParser running = start();
         assertEquals("1{ds18b20_2_temperature=2, ds18b20_3_temperature=3}", values(running, 1, 2, 3));
         FormerIds file = new FormerIds(id -> true, null, id -> Set.of("ds18b20_2_temperature", "ds18b20_3_temperature"));
@@ -219,14 +219,14 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aNewProbeAmongSeveralTakesNoColumnUntilTheOwnerSaysSo() {
+    void newProbeAmongSeveralTakesTheMainColumnOnlyWithAMapOption() {
         values(start(), 1, 2);
         assertEquals("{ds18b20_2_temperature=2, probe_0000a1000014_temperature=4}", values(start(), 4, 2));
         assertEquals("4{ds18b20_2_temperature=2}", values(start("map=probe_0000a1000014_temperature:temperature_c"), 2, 4));
     }
 
     @Test
-    void aLoneProbeIsContinuedByItsReplacementAndNotByAFurtherOne() {
+    void replacementOfASingleProbeTakesItsColumnButAnAdditionalProbeDoesNot() {
         StdinParser parser = start();
         assertEquals(List.of("1{}", "2{}", "3{}"), List.of(values(parser, 1), values(parser, 2), values(start(), 3)));
         assertEquals("3{ds18b20_1_temperature=4}", values(start(), 4, 3));
@@ -242,20 +242,20 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aProbeThatComesBeforeALoneOneDoesNotReplaceIt() {
+    void newProbeListedFirstDoesNotTakeTheExistingProbesColumn() {
         StdinParser parser = start();
         parser.reading(tasmota(1).replace("DS18B20", "DS18B20-1"));
         assertEquals("1{probe_0000a1000012_temperature=2}", values(parser, 2, 1));
     }
 
     @Test
-    void aProbeThatTheOwnerGivesAnotherNameLetsGoOfTheMainColumn() {
+    void probeMappedToAnotherNameFreesTheMainColumn() {
         values(start(), 1, 2);
         assertEquals("2{door=1}", values(start("map=ds18b20_1_temperature:door"), 1, 2));
     }
 
     @Test
-    void aProbeThatComesWhileAnotherIsGoneIsNamedByItsSerialNumber() {
+    void probeAddedWhileAnotherIsMissingIsNamedByItsSerialNumber() {
         StdinParser parser = start();
         values(parser, 1);
         values(parser, 1, 2);
@@ -263,7 +263,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aProbeKeepsItsNumberIfNoKnownOneIsLeft() {
+    void newProbeKeepsItsPositionalNameIfNoKnownProbeRemains() {
         StdinParser parser = start();
         values(parser, 1);
         values(parser, 2, 3);
@@ -271,14 +271,14 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aDeviceThatChangesItsScaleDoesNotChangeThatOfItsRules() {
+    void storedUnitStaysFahrenheitWhenTheDeviceSwitchesToCelsius() {
         read(start(), "{`box_temp`:41,`unit`:`F`}");
         assertEquals("5", read(start(), "{`box_temp`:5,`unit`:`C`}").temperature());
         assertEquals(List.of(UnitOfMeasure.FAHRENHEIT), FirstChoices.titles(logbook).get("own").stream().map(ChosenTitle::unit).toList());
     }
 
     @Test
-    void aUnitThatWasReadFromASerialNumberGivesWayToAStatedOne() {
+    void statedUnitReplacesAUnitGuessedFromASerialNumber() {
         String name = "atc_3f2a1b_temperature";
         ChosenTitle misread = new ChosenTitle("temperature_c", name, UnitOfMeasure.FAHRENHEIT, true, List.of("box_temp"));
         logbook.append("", Edit.put(FirstChoices.KIND, "own temperature_c", misread.fields()));
@@ -288,7 +288,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aFileUnderAPositionGoesOnUntilTheDeviceHasMoved() {
+    void existingIdWithCoordinatesIsKeptUntilTheDeviceMoves() {
         String parked = "{`device`:`van`,`data`:{`temp`:4,`location`:`48.13,11.57`}}";
         Set<String> files = new HashSet<>(Set.of(NamedIds.checked("van-48.13,11.57")));
         StdinParser parser = start(new FormerIds(files::contains, null), () -> true);
@@ -303,7 +303,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void aSensorThatBeginsWithATimeBesideItsMeasurementKeepsUsingIt() {
+    void newSensorUsesTheNestedTimeBesideItsValueAlsoAfterARestart() {
         for (FormerIds files : List.of(FormerIds.NONE, new FormerIds(id -> true, null))) {
             for (String time : List.of("1758178800", "`2025-09-18T07:00:00Z`")) {
                 Reading reading = read(start(files, () -> true), "{`ok`:1,`data`:{`timestamp`:" + time + ",`temp`:-3}}");
@@ -313,7 +313,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void noOtherInnerTimeIsThatOfTheReading() {
+    void nestedTimeIsIgnoredIfUnrelatedDroppedOrFromAnOlderSensor() {
         String now = read(start(), "{`temp`:-3}").timestamp();
         String line = "{`data`:{`time`:`2025-09-18T07:00:00Z`,`temp`:-3}}";
         assertEquals(now, read(start(new FormerIds(id -> true, null), () -> true), line).timestamp(), "of an earlier release");
@@ -333,20 +333,20 @@ class KeptColumnsTest {
     }
 
     @Test
-    void anInnerPlaceTakesNoDeviceOutOfItsFile() {
+    void nestedLocationExtendsTheIdOfNewSensorsButNotOfExistingOnes() {
         assertEquals(List.of("own-hall", "own-shed"), places(Set.of()));
         assertEquals(List.of("own", "own"), places(Set.of("own")));
         assertEquals(List.of("own-hall", "own"), places(Set.of("own", "own-hall")));
     }
 
     @Test
-    void aMessageWithOnlyTheBatteryIsOfTheSamePlace() {
+    void batteryOnlyMessageGoesToTheSensorOfItsLocation() {
         StdinParser parser = start(new FormerIds("own-hall"::equals, null), () -> true);
         assertEquals("own-hall", read(parser, "{`rssi`:-60,`data`:{`location`:`hall`,`battery`:90}}").sensor());
     }
 
     @Test
-    void theOwnerLetsAnOlderSensorUseItsInnerTimeAndPlace() {
+    void mapOptionLetsAnExistingSensorUseItsNestedTimeAndLocation() {
         assertEquals(List.of("own-hall", "own-shed"), places(Set.of("own"), "map=data_location:location"));
         assertEquals("2025-09-18T07:00:00Z", read(start(new FormerIds(id -> true, null), () -> true, "map=data_timestamp:time"),
                 "{`data`:{`timestamp`:1758178800,`temp`:-3}}").timestamp());

@@ -39,7 +39,7 @@ class ListLabelsTest {
     @ParameterizedTest
     @CsvSource({"label,map=label:name", "label,gw:map=label:name", "label,gw:map=readings_label:name", "Title,gw:map=Title:name",
         "zone,gw:map=zone:name"})
-    void aMapToNameGivesOneSensorPerLabelWhateverWasStored(String key, String option) {
+    void mappingTheLabelToNameGivesOneSensorPerLabelDespiteEarlierChoices(String key, String option) {
         String batch = BATCH.replace("label", key);
         ParserHost fresh = new ParserHost(option);
         assertEquals(SPLIT, post(fresh, batch));
@@ -55,7 +55,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"label|label", "probeLabel|probelabel"})
-    void aStoredStatusRaisesADoubtThatBothOptionsSettle(String key, String inOption) {
+    void labelTreatedAsAStatusRaisesAFindingThatMapOrDropResolves(String key, String inOption) {
         String batch = BATCH.replace("label", key);
         for (int choice = 0; choice < 2; choice++) {
             ParserHost host = new ParserHost();
@@ -72,7 +72,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void probesThatAreLeftOutBesideTheGatewaysOwnValueRaiseTheDoubt() {
+    void probesIgnoredBesideTheGatewaysValueRaiseAFindingWhoseAdviceWorks() {
         ParserHost host = new ParserHost();
         assertEquals("gw=23.5", post(host, BESIDE));
         host.restart(host.remedies().get(0));
@@ -82,7 +82,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void singleProbeThatIsLeftOutBesideTheGatewaysOwnValueRaisesTheDoubt() {
+    void singleProbeIgnoredBesideTheGatewaysValueRaisesAFinding() {
         String body = BESIDE.replace("Dairy", "Chest");
         ParserHost host = new ParserHost();
         assertEquals("gw=23.5", post(host, body));
@@ -92,7 +92,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void constantLabelsOfDifferentArraysRaiseNoDoubt() {
+    void constantLabelsInDifferentArraysRaiseNoFinding() {
         ParserHost host = new ParserHost();
         post(host, BATCH.replace("Dairy", "Chest"));
         post(host, BATCH.replace("Chest", "Dairy").replace("readings", "samples"));
@@ -100,7 +100,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void aListThatHasFilledItsSenderAsksOnlyIfItsLabelsDiffer() {
+    void listFromAnExistingSensorRaisesAFindingOnlyIfItsLabelsDiffer() {
         ParserHost host = new ParserHost();
         post(host, "{`temp`:20}");
         host.restart();
@@ -113,7 +113,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"probe_name", "displayName", "channel_name", "nickname"})
-    void aKeyThatSaysNameIsAStatusOnlyIfThatIsStored(String key) {
+    void nameKeySplitsAListIntoSensorsUnlessItWasStoredAsAStatus(String key) {
         String batch = BATCH.replace("label", key);
         ParserHost fresh = new ParserHost();
         assertEquals(SPLIT, post(fresh, batch));
@@ -128,12 +128,12 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @CsvSource({"map=label:name,gw:drop=label," + WHOLE, "drop=label,gw:map=label:name," + SPLIT, "map=label:name,drop=label," + WHOLE})
-    void ofMapAndDropTheMoreSpecificWinsAndOtherwiseDrop(String one, String other, String expected) {
+    void moreSpecificOfMapAndDropWinsAndDropWinsATie(String one, String other, String expected) {
         assertEquals(expected, post(new ParserHost(one, other), BATCH));
     }
 
     @Test
-    void aMapSeparatesProbesThatShareAnotherName() {
+    void mappedLabelSeparatesProbesThatShareARoomName() {
         String batch = BATCH.replace("`label`", "`room`:`cellar`,`label`");
         ParserHost host = new ParserHost();
         assertEquals(WHOLE.replace("gw", "gw-cellar"), post(host, batch));
@@ -144,7 +144,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @CsvSource({"sensor_id,hub,hub", "sensorId,hub,hub", "mac,A4:C1:38:11:22:33,A4C138112233"})
-    void aMapSeparatesProbesThatShareASensorIdOrAnAddress(String key, String value, String inId) {
+    void mappedLabelSeparatesProbesThatShareASensorIdOrMacAddress(String key, String value, String inId) {
         String batch = BATCH.replace("`label`", '`' + key + "`:`" + value + "`,`label`");
         ParserHost host = new ParserHost();
         assertEquals(WHOLE.replace("gw", "gw-" + inId), post(host, batch));
@@ -155,7 +155,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"id", "sensor_id"})
-    void aNewProbeThatFirstComesAloneLeavesTheOthersTheirIds(String key) {
+    void existingProbeKeepsItsIdWhenANewProbeFirstReportsAlone(String key) {
         String chest = "{`" + key + "`:1,`label`:`Chest`,`temp`:-20}";
         String dairy = "{`" + key + "`:2,`label`:`Dairy`,`temp`:4}";
         ParserHost host = new ParserHost();
@@ -166,7 +166,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void probesThatAreSeparateAlreadyKeepTheirIdsUnderAMap() {
+    void probesThatAlreadyHaveIdsKeepThemWhenTheLabelIsMapped() {
         String numbered = "{`sensors`:[{`id`:1,`label`:`Chest`,`temp`:-20},{`id`:2,`label`:`Dairy`,`temp`:4}]}";
         ParserHost host = new ParserHost();
         assertEquals("gw-1=-20 gw-2=4", post(host, numbered));
@@ -183,13 +183,13 @@ class ListLabelsTest {
     }
 
     @Test
-    void aFieldMappedToAnIdDoesNotMixAListIntoItsSendersOwnValue() {
+    void listWithAFieldMappedToDeviceIsNotMixedIntoTheGatewaysReadings() {
         assertEquals("gw=20", post(new ParserHost("map=x:device"), "{`temp`:20,`readings`:[{`ts`:1767225600,`x`:`Chest`,`temp`:4}]}"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"map=temperature_chn1:temperature_c", "gw:map=temperature_chn1:temp"})
-    void aMappedFieldCountsInABacklog(String option) {
+    void mapOptionAppliesToEachItemOfABacklog(String option) {
         List<Reading> rows = new ParserHost(option).post("gw", BACKLOG);
         assertEquals("gw=-18.25 gw=-9.5", shown(rows));
         assertEquals(List.of("2026-01-01T00:00:00Z", "2026-01-01T00:10:00Z"), rows.stream().map(Reading::timestamp).toList());
@@ -197,7 +197,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void aMapCountsInABacklogWhoseItemsNameItsSensor() {
+    void perSensorMapAppliesToBacklogItemsThatNameThatSensor() {
         String backlog = BACKLOG.replace("{`timestamp`", "{`sensor_id`:`bed`,`timestamp`");
         assertEquals("bed=-18.25 bed=-9.5", shown(new ParserHost("bed:map=temperature_chn1:temp").post(null, backlog)));
         assertEquals("gw-bed=-18.25 gw-bed=-9.5", post(new ParserHost("gw-bed:map=temperature_chn1:temp"), backlog));
@@ -205,7 +205,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "gw:"})
-    void aMappedTimeAndAnInnerFieldCountInABacklogToo(String id) {
+    void mappedTimeAndMappedNestedFieldApplyToBacklogItems(String id) {
         ParserHost host = new ParserHost(id + "map=at:timestamp", id + "map=a.x:temperature_f");
         String items = "{`at`:1767225600,`a`:{`x`:23}},{`at`:1767226200,`a`:{`x`:41}}";
         List<Reading> rows = host.post("gw", "{`timestamp`:1767229000,`log`:[" + items + "]}");
@@ -221,7 +221,7 @@ class ListLabelsTest {
         "{`log`:[{`ts`:1767225600,`label`:`Chest`,`x`:-20},{`ts`:1767225600,`label`:`Dairy`,`x`:4}]}|gw-Chest=-20 gw-Dairy=4",
         "{`x`:4,`tomorrow`:[{`ts`:1767225600,`x`:9}]}|gw=4",
         "{`x`:20,`presets`:[{`label`:`Eco`,`x`:17}]}|gw=20"})
-    void aMappedFieldSplitsAMessageAsItsTargetWould(String body, String expected) {
+    void fieldMappedToTemperatureSplitsAMessageIntoSensorsLikeATemperature(String body, String expected) {
         assertEquals(expected, post(new ParserHost("map=x:temperature_c"), body));
     }
 
@@ -240,7 +240,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void aLabelNeverTakesABacklogAwayFromTheMapOfItsSender() {
+    void backlogWithAPerSensorMapIsNotSplitByLabelsAndRaisesAFinding() {
         ParserHost host = new ParserHost("gw:map=x:temperature_c");
         assertEquals("gw=4 gw=9", post(host, "{`log`:[{`ts`:1767225600,`label`:`ok`,`x`:4},{`ts`:1767225660,`label`:`warm`,`x`:9}]}"));
         assertEquals(List.of("gw:map=label:name", "gw:drop=label"), host.remedies());
@@ -248,7 +248,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-    void constantLabelRaisesNoDoubtUntilAnotherBatchHasASecond(boolean hasEarlierRows, boolean restarts) {
+    void constantLabelRaisesNoFindingUntilALaterBatchHasADifferentLabel(boolean hasEarlierRows, boolean restarts) {
         ParserHost host = new ParserHost();
         if (hasEarlierRows) {
             post(host, "{`temp`:20}");

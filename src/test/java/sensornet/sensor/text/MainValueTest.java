@@ -13,25 +13,25 @@ class MainValueTest {
     }
 
     @Test
-    void thePlainestNameCounts() {
+    void mostStandardFieldNameIsChosenAsTheTemperature() {
         assertEquals(List.of("4"), temperatures("{`air_temp`:1,`temp_f`:2,`temp`:3,`temperature_c`:4}"));
         assertEquals(List.of("3"), temperatures("{`air_temp`:1,`temp_f`:2,`temp`:3}"));
         assertEquals(List.of("5.00"), temperatures("{`air_temp`:1,`temp_f`:41}"));
     }
 
     @Test
-    void theTitleOfThePresentValueCounts() {
+    void currentTempIsPreferredAndThenAnUnqualifiedTemperatureName() {
         assertEquals(List.of("3"), temperatures("{`Box temp`:1,`Temperatur`:2,`current_temp`:3}"));
         assertEquals(List.of("2"), temperatures("{`t`:0,`Box temp`:1,`Temperatur`:2,`hum`:40}"));
     }
 
     @Test
-    void aNeighbourDoesNotTakeTheColumnOfADeadProbe() {
+    void secondProbeDoesNotTakeTheColumnOfAMissingProbe() {
         assertEquals(List.of("-20", ""), temperatures("{`a`:{`temp`:-20},`b`:{`temp`:-30}}", "{`b`:{`temp`:-30}}"));
     }
 
     @Test
-    void aListedLimitIsNotTheTemperature() {
+    void thresholdInAListIsNotRecordedAsTheTemperature() {
         String limit = "{`name`:`temperature`,`value`:-15,`condition`:`above`}";
         assertEquals(List.of(""), temperatures("{`values`:[" + limit + "]}"));
     }
@@ -44,7 +44,7 @@ class MainValueTest {
     }
 
     @Test
-    void aCutProbeIsNoTemperatureBesideTheUnitFahrenheit() {
+    void errorCodeOfADisconnectedProbeIsDroppedWhenTheUnitIsFahrenheit() {
         assertEquals(List.of("own|now||||rssi=-60"), Fed.stdin("{\"temp\":-196.6,\"unit\":\"F\",\"rssi\":-60}").readings());
     }
 }

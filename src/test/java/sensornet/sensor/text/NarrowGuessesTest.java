@@ -36,7 +36,7 @@ class NarrowGuessesTest {
     }
 
     @Test
-    void onlyAWrapperHoldsTheTime() {
+    void timeObjectSuppliesTheTimestampFromNowOrDateButNotFromBoot() {
         assertEquals(read(FormerIds.NONE, "{`temp`:-3}").timestamp(),
                 read(FormerIds.NONE, "{`temp`:-3,`time`:{`boot`:1758000000,`uptime`:500}}").timestamp());
         for (String time : List.of("{`boot`:1758000000,`now`:1758178800}", "{`$date`:{`$numberLong`:`1758178800000`}}")) {
@@ -51,7 +51,7 @@ class NarrowGuessesTest {
         "{`data`:{`id`:471@,`temperature`:-3}}", "{`gateway`:{`location`:`dock@`},`data`:{`temperature`:-3}}",
         "{`instance`:`run@`,`temp`:-3}", "{`id`:7,`data`:{`location`:`dock@`,`temp`:-3}}",
         "{`data`:{`mac`:`C20000000A01`,`location`:`dock@`,`temp`:-3}}"})
-    void whatMayChangeWithEachMessageSplitsNoSensor(String form) {
+    void changingMessageIdOrStateDoesNotCreateNewSensors(String form) {
         assertEquals(1, sensors(form, "0", "1", "2"));
     }
 
@@ -60,7 +60,7 @@ class NarrowGuessesTest {
         "{`result`:{`mac`:`C20000000A0@`,`temperature`:-3}}", "{`data`:{`name`:`Freezer@`,`temperature`:-3}}",
         "{`data`:{`location`:`dock@`,`temperature`:-3}}", "{`v`:1,`env`:{`room`:`lab@`,`temperature`:-3}}",
         "{`data`:{`location`:`room@`,`co2`:600}}"})
-    void whatNamesAProbeMakesASensor(String form) {
+    void fieldThatIdentifiesAProbeCreatesOneSensorPerValue(String form) {
         assertEquals(2, sensors(form, "0", "1"));
     }
 
@@ -68,19 +68,19 @@ class NarrowGuessesTest {
     @CsvSource(delimiter = '|', value = {"{`temp`:229,`humidity`:20}|229", "{`temp`:230,`humidity`:20}|''", "{`temp`:330,`humidity`:20}|''",
         "{`temp`:331,`humidity`:20}|331", "{`temp`:250,`outside_temp`:12}|250", "{`temp`:250,`humidity`:20,`outside_temp`:12}|''",
         "{`temperature`:285.65,`source`:`Sea Temperature`}|''"})
-    void aDoubtAboutKelvinGivesTheColumnToNoOther(String line, String temperature) {
+    void valueThatMayBeKelvinLeavesTheTemperatureColumnEmpty(String line, String temperature) {
         assertEquals(temperature, read(FormerIds.NONE, line).temperature());
     }
 
     @Test
-    void anOvenOfTheRecordIsNotInKelvin() {
+    void highTemperatureOfAnExistingSensorIsNotMistakenForKelvin() {
         assertEquals("250", read(measuring(), "{`temp`:250,`humidity`:20}").temperature());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"`state`:-3,`min`:-25,`max`:-15|-3", "`state`:4,`accuracy_decimals`:1|4",
         "`state`:4,`max_value`:8|4", "`state`:2,`measured`:14.5|''"})
-    void aStateIsTheValueUnlessAnotherMemberIs(String members, String temperature) {
+    void stateMemberIsTheTemperatureUnlessAMeasuredMemberIsPresent(String members, String temperature) {
         assertEquals(temperature, read(FormerIds.NONE, "{`door`:0,`sensors`:[{`name`:`temperature`," + members + "}]}").temperature());
     }
 
@@ -90,12 +90,12 @@ class NarrowGuessesTest {
         "{`temperature`:35.6,`temperature_unit`:`fahrenheit`}|2.00", "{`battery`:87,`temperature`:35.6,`temperature_unit`:`F`}|2.00",
         "{`battery`:87,`temperature`:2.5,`temperature_units`:`fahrenheit`}|2.5",
         "{`lqi`:87,`temperature`:2.5,`temperature_unit`:`fahrenheit`}|2.5", "{`temperature`:2.5,`settings`:{`temp_unit`:`F`}}|2.5"})
-    void onlyTheUnitOfADisplayIsIgnored(String line, String temperature) {
+    void statedFahrenheitIsConvertedUnlessItIsOnlyADisplaySetting(String line, String temperature) {
         assertEquals(temperature, read(FormerIds.NONE, line).temperature());
     }
 
     @Test
-    void neitherASettingNorAnExtraFieldOfTheRecordContinuesAMainColumn() {
+    void settingsAndExistingExtraFieldsDoNotFillAMainColumn() {
         Reading settings = read(measuring(), "{`humidity_control`:1,`temp_wait`:30}");
         assertEquals("", settings.temperature() + settings.humidity());
         assertEquals("4", read(measuring("temp_lid"), "{`temp_lid`:30,`temp_chest`:4}").temperature());
@@ -107,7 +107,7 @@ class NarrowGuessesTest {
         "{`range`:{`temperature`:8},`freezer_temp`:-19}|-19",
         "{`door`:0,`events`:[{`type`:`temperature`,`value`:7,`condition`:`above`}]}|''",
         "{`door`:0,`events`:[{`type`:`temperature`,`value`:7,`condition`:`good`}]}|7"})
-    void aSwitchOrALimitIsNoMainValue(String line, String main) {
+    void switchOrThresholdIsNotRecordedAsTemperatureOrHumidity(String line, String main) {
         Reading reading = read(FormerIds.NONE, line);
         assertEquals(main, reading.temperature() + reading.humidity());
     }

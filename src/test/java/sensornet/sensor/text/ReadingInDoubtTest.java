@@ -93,14 +93,14 @@ class ReadingInDoubtTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"temp_bed1F", "atc_3f2a1b_temperature", "Temperature SN12345F", "Temperature TL0451F"})
-    void aUnitThatWasGuessedFromTheNameStays(String title) {
+    void storedFahrenheitGuessIsKeptAndRaisesAFinding(String title) {
         stored(title, UnitOfMeasure.FAHRENHEIT);
         assertInDoubt("-2.22", "28", "{`" + title + "`:28}");
     }
 
     @ParameterizedTest
     @CsvSource({"temperature_f,FAHRENHEIT", "temperature_c,CELSIUS"})
-    void rulesStillFindAFieldThatTheOwnerHasConfirmed(String column, UnitOfMeasure unit) {
+    void fieldConfirmedByAMapOptionStaysStoredWithTheConfirmedUnit(String column, UnitOfMeasure unit) {
         stored("temp_bed1F", UnitOfMeasure.FAHRENHEIT);
         read("{`temp_bed1F`:28}", "map=temp_bed1f:" + column);
         assertEquals(List.of(new ChosenTitle("temperature_c", "temp_bed1f", unit, false, List.of())),
@@ -109,34 +109,34 @@ class ReadingInDoubtTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"upper_shelf_temp", "dewar_temp", "temp_sn12345", "temp_serial", "humidity_sn12345f"})
-    void aListedProbeKeepsItsId(String name) {
+    void probeInAListUsesItsNameAsItsSensorId(String name) {
         assertEquals(name, read("{`sensors`:[{`type`:`ntc`,`name`:`" + name + "`,`value`:4}]}").get(0).sensor());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{`sensors`:[{`type`:`ntc`,`name`:`Temperature TL0451F`,`value`:28}]}",
         "[{`bn`:`Temperature TL0451F`,`v`:28}]"})
-    void aListedTitleWithASerialNumberStaysTheTemperatureOfItsSender(String line) {
+    void storedListItemWithASerialNumberStaysTheSendersTemperature(String line) {
         stored("Temperature TL0451F", UnitOfMeasure.FAHRENHEIT);
         assertEquals("own", read(line).get(0).sensor());
         assertInDoubt("-2.22", "28", line);
     }
 
     @Test
-    void aGuessOfCelsiusStaysToo() {
+    void storedCelsiusGuessIsKeptAndRaisesAFinding() {
         stored("atc_3c2a1b_temp_f", UnitOfMeasure.CELSIUS);
         assertEquals(List.of(), assertInDoubt("28", "-2.22", "{`atc_3c2a1b_temp_f`:28}").candidates());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"28,`unit`:`C`|28", "28,`unit`:`F`|-2.22"})
-    void aStatedUnitWins(String value, String temperature) {
+    void unitInTheMessageOverridesTheStoredGuessWithoutAFinding(String value, String temperature) {
         stored("temp_bed1F", UnitOfMeasure.FAHRENHEIT);
         assertSure(temperature, "{`temp_bed1F`:" + value + "}");
     }
 
     @Test
-    void rulesLearnAStatedUnitThatDiffersFromTheGuess() {
+    void unitInTheMessageReplacesTheGuessInTheLogbook() {
         stored("temp_bed1F", UnitOfMeasure.FAHRENHEIT, "box_c");
         assertSure("28", "{`temp_bed1F`:28,`unit`:`C`}");
         assertEquals(List.of(new ChosenTitle("temperature_c", "temp_bed1f", UnitOfMeasure.CELSIUS, true, List.of("box_c"))),
@@ -144,21 +144,21 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aUnitThatWasSentBesideTheValueIsNoGuess() {
+    void storedUnitThatWasNotGuessedFromTheNameIsNotAppliedToABareValue() {
         stored("box_temp", UnitOfMeasure.FAHRENHEIT);
         assertSure("5", "{`box_temp`:5}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{`Dewar (°C)`:-188,`Room (°C)`:21}", "{`Dewar (°C)`:-188}\n{`Room (°C)`:21}\n{`Dewar (°C)`:-188}"})
-    void theRoomKeepsItsColumnBesideAPlaceThatWasPassedOver(String lines) {
+    void storedFieldKeepsTheColumnAndASecondTemperatureRaisesAFinding(String lines) {
         stored("Room (°C)", UnitOfMeasure.CELSIUS);
         fileWith("dewar_c");
         assertEquals(List.of("temperature_c", "dewar_c"), assertInDoubt("21", "-188", lines).candidates());
     }
 
     @Test
-    void aWatchedRivalASecondUnitAndALimitRaiseNoDoubt() {
+    void knownCompetingFieldSecondUnitAndMaximumRaiseNoFinding() {
         stored("Room (°C)", UnitOfMeasure.CELSIUS, "box_c");
         fileWith("box_c", "room_f", "room_max_c");
         assertSure("20", "{`Room (°C)`:20,`Box (°C)`:4,`Room (°F)`:68,`Room max (°C)`:25}");
@@ -170,14 +170,14 @@ class ReadingInDoubtTest {
         "`v`:2.9,`last`:-18.5|{last_temperature=-18.5, v_temperature=2.9}", "`v`:4,`last`:1772344800|4{}",
         "`latestValue`:-18.5,`v`:2.9|{latestvalue_temperature=-18.5, v_temperature=2.9}", "`v`:4,`battery`:90|4{}",
         "`v`:2.9,`value`:-18.5|-18.5{}", "`value`:4,`raw`:512|4{}", "`v`:4,`max`:8,`state`:`ok`|4{}"})
-    void ofTwoNumbersThatCouldBeTheValueANewSensorKeepsBoth(String members, String recorded) {
+    void newSensorRecordsBothNumbersIfEitherCouldBeTheValue(String members, String recorded) {
         Reading reading = read("{`sensors`:[{`type`:`temperature`," + members + "}]}").get(0);
         assertEquals(recorded, reading.temperature() + reading.further());
         assertEquals(List.of(), choices.doubts());
     }
 
     @Test
-    void aListedValueThatWasRecordedGoesOn() {
+    void existingSensorKeepsItsAmbiguousListValueAndRaisesAFinding() {
         fileWith();
         assertEquals(List.of("temperature_c", "current_temperature"), assertInDoubt("2.9", "-18.5", LISTED).candidates());
         fileWith("current_temperature");
@@ -197,7 +197,7 @@ class ReadingInDoubtTest {
         "{@}|Temperature|CurrentTemperature", "{@}|temp|temp_current", "{@}|temperature|cur_temp", "{@}|temperature|Ist-Temperatur",
         "{@}|temperature_c|actual_temperature_c", "{`state`:`heat`,`attributes`:{@}}|temperature|current_temperature",
         "{`new_state`:{`attributes`:{@}},`outdoor`:{`temp_max`:3}}|temperature|measured_temperature"})
-    void aSetPointIsNeverTheTemperatureOfANewThermostat(String form, String set, String measured) {
+    void newThermostatThatSendsBothRecordsItsMeasurementAndNotItsSetPoint(String form, String set, String measured) {
         String setPoint = form.replace("@", "`" + set + "`:9");
         String both = form.replace("@", "`" + set + "`:9,`" + measured + "`:2.75");
         String turned = form.replace("@", "`" + measured + "`:1.25,`" + set + "`:9");
@@ -216,12 +216,12 @@ class ReadingInDoubtTest {
         "{`temperature`:{`value`:9},`current_temperature`:{`value`:2}}|2",
         "{`temperature`:9,`weather`:{`current_temperature`:2}}|9",
         "{`status`:[{`code`:`temperature`,`value`:9},{`code`:`current_temperature`,`value`:2}]}|2"})
-    void onlyThePresentValueOfTheSamePlaceMakesASetPoint(String line, String temperature) {
+    void temperatureIsASetPointOnlyBesideItsOwnCurrentTemperature(String line, String temperature) {
         assertSure(temperature, line);
     }
 
     @Test
-    void ofTwoThermostatsInOneLineNeitherGivesItsSetPoint() {
+    void twoThermostatsInOneMessageLeaveTheTemperatureColumnEmpty() {
         String line = "{`a`:{`temperature`:9,`current_temperature`:2},`b`:{`temperature`:19,`current_temperature`:12}}\n";
         assertSure("", line + line);
         files = new FormerIds(id -> true, null,
@@ -230,20 +230,20 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aMeasurementWhoseNameIsCutKeepsTheColumn() {
+    void deeplyNestedMeasurementWithATruncatedNameStaysTheTemperature() {
         String line = "{`event`:{`data`:{`new_state`:{`attributes`:{`temperature`:9,`current_temperature`:2}}}}}\n";
         assertSure("2", line + line);
     }
 
     @Test
-    void aThermostatWhoseHistoryWasImportedGoesOnWithItsMeasurement() {
+    void thermostatWithImportedHistoryRecordsItsMeasurementAndNotItsSetPoint() {
         fileWith("temperature");
         assertSure("2", "{`temperature`:9,`current_temperature`:2}\n{`temperature`:9}");
         assertSure("2", "{`temperature`:9}\n{`temperature`:9,`current_temperature`:2}");
     }
 
     @Test
-    void theLogSaysHowAnotherDeviceUnderTheSameIdGetsTheColumn() {
+    void fieldTreatedAsASetPointIsLoggedOnceWithAMapOptionThatWorks() {
         assertEquals("4 - -", each("{`temp_current`:4,`temp`:9}\n{`temp`:14}\n{`temp`:15}"));
         assertEquals(1, logged.stream().filter(line -> line.contains("set point") && line.contains("map=temp:temperature ")).count(),
                 logged::toString);
@@ -251,24 +251,24 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aMeasurementThatIsMappedAwayLeavesTheColumnToThePlainName() {
+    void mappingTheStoredFieldElsewhereFreesTheTemperatureColumn() {
         stored("temp_current", UnitOfMeasure.CELSIUS);
         assertSure("14", "{`temp`:14}", "map=temp_current:former");
     }
 
     @Test
-    void aSetPointThatCameFirstKeepsTheColumnAndAsks() {
+    void setPointThatArrivedFirstKeepsTheColumnAndRaisesAFinding() {
         assertEquals("9 9", each("{`temperature`:9}\n{`temperature`:9,`current_temperature`:2}"));
         assertEquals(1, choices.doubts().size());
     }
 
     @Test
-    void twoShelvesAreExtraFieldsWithoutAQuestion() {
+    void upperAndLowerTemperaturesFillNoMainColumnAndRaiseNoFinding() {
         assertSure("", "{`fridge_upper_temp`:5,`fridge_lower_temp`:3}");
     }
 
     @Test
-    void aHumidifierHasASetPointToo() {
+    void humiditySetPointIsNotRecordedAsTheHumidity() {
         List<Reading> rows = read("{`humidity`:55,`current_humidity`:38}\n{`humidity`:55}");
         assertEquals(List.of("38", ""), rows.stream().map(Reading::humidity).toList());
     }
@@ -277,7 +277,7 @@ class ReadingInDoubtTest {
     @ValueSource(strings = {"{`temperature`:9,`current_temperature`:2.75}",
         "{`current_temperature`:2.75,`temperature`:9}\n{`temperature`:9}",
         "{`temperature`:9}\n{`current_temperature`:2.75}", "{`attributes`:{`temperature`:9,`current_temperature`:2.75}}"})
-    void aThermostatThatHasAFileKeepsItsColumnAndAsks(String lines) {
+    void existingThermostatKeepsItsSetPointAsTheTemperatureAndRaisesAFinding(String lines) {
         fileWith("current_temperature", "attributes_current_temperature");
         assertInDoubt("9", "2.75", lines);
     }
@@ -288,7 +288,7 @@ class ReadingInDoubtTest {
         "{`chillerLowerTemp`:5.25,`roomTemp`:20.25}|chillerlowertemp roomtemp|5.25|20.25",
         "{`Low temp chamber (°C)`:-40}\\n{`Room (°C)`:20.25}|low_temp_chamber_c room_c|-40|20.25",
         "{`temp_ws2902f`:70}|temp_ws2902f|70|21.11", "{`Temperature TL0451F`:28}|temperature_tl0451f|28|-2.22"})
-    void aTitleWithTwoReadingsGivesANewSensorNoTemperatureUntilTheOwnerChooses(String text, String columns, String one, String other) {
+    void ambiguousFieldNameGivesANewSensorNoTemperatureUntilItIsMapped(String text, String columns, String one, String other) {
         String lines = text.replace("\\n", "\n");
         assertEquals("", temperature(lines));
         assertEquals(1, choices.doubts().size());
@@ -302,14 +302,14 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aRoomThatHasTheColumnKeepsItBesideATitleWithTwoReadings() {
+    void storedFieldKeepsTheColumnAndAnAmbiguousFieldRaisesAFinding() {
         stored("Room (°C)", UnitOfMeasure.CELSIUS);
         fileWith("fridge_upper_c");
         assertInDoubt("20.25", "5.25", "{`Fridge upper (°C)`:5.25,`Room (°C)`:20.25}");
     }
 
     @Test
-    void aModelThatWasReadAsCelsiusStaysSo() {
+    void modelNameEndingInFStaysCelsiusIfStoredSoAndRaisesAFinding() {
         stored("temp_ws2902f", UnitOfMeasure.CELSIUS);
         fileWith();
         assertInDoubt("70", "21.11", "{`temp_ws2902f`:70}");
@@ -321,7 +321,7 @@ class ReadingInDoubtTest {
         "{`box_temp`:4,`freezer_temp_high`:false}", "{`box_temp`:4,`Fridge max (°C)`:8}", "{`temp`:4,`Fridge upper (°C)`:8}",
         "{`fridge_temp`:4}\n{`fridge_temp_upper`:8}", "{`temp_ws2902f`:4,`unit`:`C`}", "{`temp_a4b1383f`:4}", "{`temp_sn12345f`:4}",
         "{`temp_ws2902f`:`4 °C`}", "{`temp_ws2902f`:`4C`}", "{`box_temp`:4,`relay`:{`fridge_upper_temp`:8}}"})
-    void aTrueLimitAndAKnownUnitRaiseNoDoubt(String lines) {
+    void unambiguousThresholdsAndUnitsRaiseNoFinding(String lines) {
         assertSure("4", lines);
         fileWith(Pattern.compile("`([^`]+)`:[82f]").matcher(lines).results().map(found -> FieldNames.of(found.group(1)))
                 .toArray(String[]::new));
@@ -329,7 +329,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aSecondHygrometerRaisesNoDoubtAfterARestart() {
+    void secondHumidityFieldRaisesNoFindingAfterARestart() {
         String lines = "{`temp`:4,`indoor_humidity`:40}\n{`temp`:4,`indoor_humidity`:40,`outdoor_humidity`:80}";
         assertSure("4", lines);
         fileWith("outdoor_humidity");
@@ -348,7 +348,7 @@ class ReadingInDoubtTest {
     @ValueSource(strings = {"{`port`:8080,`refresh`:30,`probe`:[{`@`:`Rack front`,`tempc`:`23.25`},{`@`:`Rack rear`,`tempc`:`31.75`}]}",
         "{`data`:{`inputs`:[{`temp_f`:41,`@`:`a`,`ts`:1772344800},{`temp_f`:50,`@`:`b`,`ts`:1772344800}]}}",
         "{`sensors`:[{`@`:`only`,`temp`:4}]}", "{`temp`:20,`probes`:[{`@`:`front`,`temp`:4},{`@`:`rear`,`temp`:5}]}"})
-    void aLabelTellsProbesApartAsANameDoes(String form) {
+    void labelKeySeparatesProbesLikeANameKey(String form) {
         String named = probes(form.replace("@", "name"));
         assertEquals(form.split("`temp").length - 1, named.split(" ").length, named);
         for (String key : List.of("label", "Label", "probeLabel", "title", "display_name")) {
@@ -357,7 +357,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void aLabelNamesNeitherAPresetNorAProbeThatHasAnIdOrAFile() {
+    void labelIsNotUsedAsTheIdOfAPresetANumberedProbeOrAnExistingSensor() {
         assertEquals("own=20", probes("{`temp`:20,`presets`:[{`label`:`Eco`,`temp`:17}]}"));
         assertEquals("front=4 own=20", probes("{`temp`:20,`probe`:[{`label`:`front`,`temp`:4}]}"));
         assertEquals("own", read("{`readings`:[{`label`:`good`,`co2`:400}]}").get(0).sensor());

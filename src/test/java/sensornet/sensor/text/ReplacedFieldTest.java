@@ -42,13 +42,13 @@ class ReplacedFieldTest {
         "temp_current:9 temp:4 temp:4 temp:4 temp:4 temperature:4 temperature:4|0111111",
         "current_humidity:40 humidity:55 current_humidity:41|010",
         "temp:4 temp:4|00"})
-    void aNewSubstituteIsInDoubtUntilTheMeasuredFieldReturnsOrFiveMessagesHaveCome(String lines, String doubts) {
+    void substituteFieldRaisesAFindingUntilTheOriginalReturnsOrFiveMessagesPass(String lines, String doubts) {
         assertEquals(doubts, doubtsAfter(new ParserHost(), lines));
     }
 
     @ParameterizedTest
     @CsvSource({"temp_current,9,own:map=temp_current:temperature", "temp_f_current,48.2,own:map=temp_f_current:temperature_f"})
-    void theRemedyKeepsASetPointOutOfTheTemperature(String field, String value, String remedy) {
+    void suggestedMapOptionKeepsASetPointOutOfTheTemperatureColumn(String field, String value, String remedy) {
         ParserHost host = new ParserHost();
         String measured = "{`" + field + "`:" + value + '}';
         String temperature = host.temperature(measured);
@@ -61,7 +61,7 @@ class ReplacedFieldTest {
     }
 
     @Test
-    void aSubstituteThatAnEarlierReleaseStoredRaisesNoDoubt() {
+    void substituteFieldStoredByAnEarlierReleaseRaisesNoFinding() {
         ParserHost host = new ParserHost();
         host.read("{`temp_current`:9}");
         host.logbook().append("", Edit.put(FirstChoices.KIND, "own fields", Map.of(SeenFields.SUBSTITUTES + "temperature_c", "temp")));
@@ -69,7 +69,7 @@ class ReplacedFieldTest {
     }
 
     @Test
-    void theLongestListThatAnEarlierReleaseStoredStaysWhole() {
+    void longSetPointListStoredByAnEarlierReleaseIsNotTruncated() {
         List<String> names = IntStream.range(10, 99).mapToObj(i -> "field_" + i).toList();
         ParserHost host = new ParserHost();
         host.logbook().append("", Edit.put(FirstChoices.KIND, "own fields", Map.of(SeenFields.SET_POINTS, String.join(" ", names))));
@@ -88,14 +88,14 @@ class ReplacedFieldTest {
         "map=contact:door map=door_2:lid|contact:0 door:1 door:1 door:1 door:1 door:1|000000",
         "map=contact:door drop=door_2|contact:0 door:1 door:1 door:1 door:1 door:1|000000",
         "map=x:temperature_c|x:0 temperature_c:1 temperature_c:1 temperature_c:1 temperature_c:1 temperature_c:1|000000"})
-    void anExtraFieldThatIsNumberedFiveTimesWithoutTheMappedOneIsInDoubt(String given, String lines, String doubts) {
+    void displacedFieldRaisesAFindingAfterFiveMessagesWithoutTheMappedField(String given, String lines, String doubts) {
         String[] options = given.split(" ");
         assertEquals(doubts, doubtsAfter(new ParserHost(options), lines, options));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theRemedyGivesANewDoorContactItsColumn(boolean keepsEarlierMap) {
+    void suggestedMapOptionGivesANewDoorContactTheDoorColumn(boolean keepsEarlierMap) {
         ParserHost host = new ParserHost("map=contact:door");
         doubtsAfter(host, "contact:0 door:1 door:1 door:1 door:1 door:1");
         assertEquals(List.of("own:map=door:door"), host.remedies());
@@ -115,7 +115,7 @@ class ReplacedFieldTest {
     }
 
     @Test
-    void aMapThatHasMatchedOrMayServeOtherSensorsIsNotLogged() {
+    void mapThatHasMatchedOrMayServeOtherSensorsIsNotLoggedAsUnmatched() {
         String[] options = {"bed:map=x:temperature_c", "bed:map=temperature_c_2:housing_c", "map=y:humidity", "own:map=z:door"};
         ParserHost host = new ParserHost(options);
         host.post("bed", "{`x`:2,`temperature_c`:12}");

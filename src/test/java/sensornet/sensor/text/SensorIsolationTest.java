@@ -31,7 +31,7 @@ class SensorIsolationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("long")
-    void aSensorRecordsTheSameWithAndWithoutItsNeighbour(boolean isIdInPath) {
+    void readingsDoNotDependOnAnotherSensorsOptionsOrMessages(boolean isIdInPath) {
         int seeds = Integer.getInteger("isolation.seeds", 600);
         for (int seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
@@ -96,7 +96,7 @@ class SensorIsolationTest {
     }
 
     @Test
-    void aSensorKeepsTheNumberedNameThatItsFieldGot() {
+    void numberedColumnForAClashingFieldNameAppliesOnlyToThatSensor() {
         ParserHost host = new ParserHost();
         host.post("lab", "{`co2_ppm`:1,`CO2 (ppm)`:2}");
         assertEquals(Map.of("co2_ppm_2", "3"), host.post("lab", "{`CO2 (ppm)`:3}").get(0).further());
@@ -104,7 +104,7 @@ class SensorIsolationTest {
     }
 
     @Test
-    void aTimeColumnBelongsToTheSensorIdOfItsRow() {
+    void timeColumnIsDetectedSeparatelyForEachSensorId() {
         ParserHost host = new ParserHost();
         host.post(null, "sensor_id,temp,on_time");
         assertEquals("2026-01-01T00:00:00Z", host.read("logger,4,1767225600").get(0).timestamp());
@@ -125,7 +125,7 @@ class SensorIsolationTest {
     }
 
     @Test
-    void theTimeColumnOfOneDeviceIsAValueOfAnother() {
+    void fieldUsedAsTheTimeOfOneDeviceStaysAValueForAnother() {
         ParserHost host = new ParserHost();
         host.post("logger", "temp,on_time");
         assertEquals("2026-01-01T00:00:00Z", host.read("4,1767225600").get(0).timestamp());
@@ -138,7 +138,7 @@ class SensorIsolationTest {
         "|`device`:`board`,`room`:21.5|`room`:101|101", "board|`room`:21.5|`room`:101|101", "|`probe`:21.5|`probe`:`7`|7",
         "|`model`:`esp`,`room`:21.5|`model`:`esp`,`room`:`pantry`|pantry",
         "|`id`:7,`sn`:`12`|`sn`:`AB123456`|AB123456"})
-    void nameStaysANameAfterAnotherDeviceSentAValueThere(String path, String measuring, String named, String name) {
+    void fieldStillNamesASensorAfterAnotherDeviceUsedItForAMeasurement(String path, String measuring, String named, String name) {
         ParserHost host = new ParserHost();
         host.post(path, "{`temp`:-20.5," + measuring + "}");
         String message = "{`temp`:4," + named + "}";
@@ -149,7 +149,7 @@ class SensorIsolationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"''|21", "''|null", "''|`nan`", "''|`ERR`", "`device`:`board`,|`unplugged`",
         "`location`:`attic`,|21"})
-    void deviceThatMeasuresARoomKeepsItsId(String id, String later) {
+    void deviceWithAMeasurementNamedRoomKeepsItsSensorId(String id, String later) {
         ParserHost host = new ParserHost();
         String sensor = host.read("{" + id + "`temp`:-20,`room`:21.5}").get(0).sensor();
         host.read("{`room`:`pantry`,`temp`:12}");

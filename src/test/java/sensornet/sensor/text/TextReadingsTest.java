@@ -18,7 +18,7 @@ class TextReadingsTest {
     private static final String RADIO = "{\"model\":\"Acurite tower sensor\",\"id\":7,\"channel\":\"A\",\"temperature_C\":1}";
 
     @Test
-    void aTextGivesReadingsAndReasons() {
+    void parsingReturnsValidReadingsAndACappedListOfBadLines() {
         TextReadings.Result result = reader().lines(null, "temp,hum\n1,2\nrubbish\n3,400");
         assertEquals(List.of("1|2", "3|"), result.readings().stream().map(r -> r.temperature() + "|" + r.humidity()).toList());
         assertEquals(List.of(3), result.bad().stream().map(TextReadings.BadLine::number).toList());
@@ -26,7 +26,7 @@ class TextReadingsTest {
     }
 
     @Test
-    void aGivenIdAndAHeaderHoldForOneText() {
+    void givenSensorIdAndHeaderDoNotCarryOverToTheNextText() {
         TextReadings reader = reader();
         assertEquals(List.of("attic", "attic"), ids(reader.lines("attic", RADIO + "\ntemp,hum\n1,2")));
         assertEquals(List.of("a"), ids(reader.lines(null, "a,,1,2,1000")));
@@ -35,7 +35,7 @@ class TextReadingsTest {
     }
 
     @Test
-    void influxHasItsPrecision() {
+    void influxTimestampsAreReadWithTheGivenPrecision() {
         TextReadings.Result result = reader().influx("# note\nT1=5 temp=1 60\ntemp: 1", TimeUnit.SECONDS);
         assertEquals("1970-01-01T00:01:00Z", result.readings().get(0).timestamp());
         assertEquals(1, result.bad().size());
@@ -43,7 +43,7 @@ class TextReadingsTest {
     }
 
     @Test
-    void aRadioSensorContinuesItsFileOfTheFirstRelease() {
+    void radioSensorKeepsItsLegacyIdIfOnlyThatIdHasAFile() {
         String old = "Acurite-tower-sensor-7-A";
         String present = ids(reader().lines(null, RADIO)).get(0);
         assertEquals(old.length() + 9, present.length());
@@ -54,7 +54,7 @@ class TextReadingsTest {
     }
 
     @Test
-    void aSeriesContinuesTheFileOfItsTagsAsWritten() {
+    void influxSeriesKeepsAnExistingIdWithUnsortedTags() {
         String lines = "m,room=attic,host=pi temp=1\nm,host=pi,room=attic temp=2";
         assertEquals(List.of("m-attic-pi", "m-attic-pi"), ids(reader("m-attic-pi").lines(null, lines)));
         assertEquals(List.of("m-attic-pi", "m-pi-attic"), ids(reader("m-attic-pi", "m-pi-attic").lines(null, lines)));

@@ -34,7 +34,7 @@ class RandomRowsTest {
     private final Random random = new Random(1);
 
     @Test
-    void theFilesDoNotDependOnWhereRunsEnd() throws IOException {
+    void csvFilesAreTheSameForBatchedAndSingleReadings() throws IOException {
         for (int round = 0; round < 100; round++) {
             List<String> payloads = payloads(round % 50 == 0 ? FORMS.size() : FORMS.size() - 1); // the last form is no reading
             long first = Math.max(1, (long) Math.pow(10, random.nextInt(13)) - random.nextInt(300));
@@ -53,7 +53,7 @@ class RandomRowsTest {
 
     @Test
     @Tag("long")
-    void aStartTakesNoFileForChangedWhereverItEndsAndWhereverTheMarkIs() throws IOException {
+    void startupSilentlyAlignsShorterOrLongerCsvFilesWithTheCommitPoint() throws IOException {
         for (int round = 0; round < 100; round++) {
             List<String> payloads = payloads(FORMS.size() - 1);
             int mark = 1 + random.nextInt(payloads.size());
@@ -65,7 +65,7 @@ class RandomRowsTest {
     }
 
     @Test
-    void aStartFindsOneChangedDigitInAnyRow() throws IOException {
+    void startupFindsAndRepairsOneChangedDigitInARow() throws IOException {
         List<String> payloads = Stream.generate(() -> filled(FORMS.get(0))).limit(400).toList();
         for (int row = 161; row <= 240; row++) {
             StoreFixture f = record(payloads, payloads.size());
@@ -79,7 +79,7 @@ class RandomRowsTest {
     }
 
     @Test
-    void aStartRepairsAFileWhoseFurtherColumnWasRemoved() throws IOException {
+    void startupRepairsACsvFileWhoseExtraColumnWasRemoved() throws IOException {
         List<String> payloads = Stream.generate(() -> filled(FORMS.get(0) + "|carbon_dioxide_ppm=###")).limit(400).toList();
         StoreFixture f = record(payloads, payloads.size());
         String whole = f.csv("s1");
@@ -108,7 +108,7 @@ class RandomRowsTest {
     }
 
     @Test
-    void aFileThatIsRebuiltGetsNoRowMeanwhile() throws IOException {
+    void noRowIsAppendedToAFileThatAwaitsARebuild() throws IOException {
         MemoryDisk disk = new MemoryDisk();
         CsvFiles files = new CsvFiles(disk, Integer.MAX_VALUE);
         byte[] run = bytes((filled(FORMS.get(0)) + ";").repeat(30) + filled(FORMS.get(0)));

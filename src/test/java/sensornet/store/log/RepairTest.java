@@ -27,7 +27,7 @@ import sensornet.store.StoreFixture;
 class RepairTest extends DamagedRecord {
     @ParameterizedTest
     @EnumSource(Harm.class)
-    void aSealedFileComesBackWithItsViewsAndCounters(Harm harm) throws IOException {
+    void damagedSealedFileIsRestoredWithItsViewsAndCounters(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, 3_000);
             Random random = new Random(seed);
@@ -41,7 +41,7 @@ class RepairTest extends DamagedRecord {
 
     @ParameterizedTest
     @EnumSource(Harm.class)
-    void theGrowingFileLosesNoReadingAndNeverPassesForAViewThatItMayNotBe(Harm harm) throws IOException {
+    void repairOfTheActiveJournalLosesNoReadingAndNeverGuessesAView(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, UNSEALED);
             Random random = new Random(seed);
@@ -59,7 +59,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void oneBitInARunCostsNeitherTheViewNorTheHistory() throws IOException {
+    void singleFlippedBitIsRepairedWithOriginsViewsAndHistoryIntact() throws IOException {
         record(1, 3_000);
         String text = f.text(Journal.NAME);
         harm(Harm.BIT, Journal.NAME, text.indexOf("|2026", text.length() / 2), new Random(1));
@@ -70,7 +70,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void theSensorsTellWhoseReadingsABlockHeld() throws IOException {
+    void originsInADamagedBlockAreRecoveredFromTheSensorIds() throws IOException {
         record(2, 3_000);
         String name = parts().get(1).name();
         harm(Harm.BIT, name, f.disk.content(name).length / 2, new Random(1));
@@ -79,7 +79,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void severalDamagedFilesComeBackAtOneStart() throws IOException {
+    void severalDamagedFilesAreRepairedInOneStartup() throws IOException {
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
             record(seed, 3_000);
             Random random = new Random(seed);
@@ -99,7 +99,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aRowThatTheDamagedLineContradictsIsNotProven() throws IOException {
+    void csvRowThatContradictsTheDamagedJournalLineIsNotMarkedAsVerified() throws IOException {
         record(16, UNSEALED);
         harm(Harm.BIT, Journal.NAME, f.text(Journal.NAME).indexOf("|200.50|") + 8, new Random(1));
         rows.forEach((name, text) -> f.disk.put(name, text.replace(",200.50,", ",000.50,").getBytes(StandardCharsets.US_ASCII)));
@@ -107,7 +107,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void ofTwoRowsWithOneNumberNeitherIsBelieved() throws IOException {
+    void repairUsesNeitherOfTwoCsvRowsWithTheSameSequenceNumber() throws IOException {
         record(17, UNSEALED);
         harm(Harm.ZEROS, Journal.NAME, f.text(Journal.NAME).lastIndexOf(" E ", f.text(Journal.NAME).indexOf("|200.50|")), new Random(1));
         f.disk.put("twin.csv", (StoreFixture.HEADER + "200,2026-01-01T00:00:10Z,twin,1,,\n").getBytes(StandardCharsets.US_ASCII));
@@ -116,7 +116,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aBadLastSectorStopsNoStart() throws IOException {
+    void startupRecoversAllReadingsDespiteABadFirstOrLastJournalSector() throws IOException {
         for (int at : new int[] {0, 1}) {
             record(18, UNSEALED);
             f.disk.failSector(Journal.NAME, at * (f.disk.content(Journal.NAME).length - 1));
@@ -143,7 +143,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aDamagedLastRunBeforeATornLineComesBack() throws IOException {
+    void damagedLastEntryBeforeATornLineIsRestored() throws IOException {
         record(19, UNSEALED);
         f.disk.put(Journal.NAME, (f.text(Journal.NAME) + "torn").getBytes(StandardCharsets.US_ASCII));
         harm(Harm.BIT, Journal.NAME, f.text(Journal.NAME).lastIndexOf("|2026"), new Random(1));
@@ -151,7 +151,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void missingFilesComeBack() throws IOException {
+    void missingSealedFilesAreRebuiltWithoutLoss() throws IOException {
         record(3, 3_000);
         List<SealedFiles.Part> parts = parts();
         List.of(0, 2, 3).forEach(i -> f.disk.remove(parts.get(i).name()));
@@ -159,7 +159,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void damageAmongExpiredEntriesCostsNothing() throws IOException {
+    void damageAmongExpiredEntriesOfSealedFilesLosesNoReading() throws IOException {
         record(4, 3_000);
         SealedFiles.Part partly = parts().get(1);
         f.execute(new StoreOp.Trim(partly.last() - 3));
@@ -173,7 +173,7 @@ class RepairTest extends DamagedRecord {
 
     @ParameterizedTest
     @EnumSource(Harm.class)
-    void damageAmongExpiredEntriesOfTheGrowingFileCostsNothing(Harm harm) throws IOException {
+    void damageAmongExpiredEntriesOfTheActiveJournalLosesNoReading(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, UNSEALED);
             f.execute(new StoreOp.Trim(200));
@@ -188,7 +188,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aRowThatIsDamagedTooDoesNotGetIntoASealedFile() throws IOException {
+    void missingSealedFileIsNotRebuiltFromADamagedCsvRow() throws IOException {
         record(5, 3_000);
         f.joinAQuorum();
         SealedFiles.Part part = parts().get(2);
@@ -203,7 +203,7 @@ class RepairTest extends DamagedRecord {
 
     @ParameterizedTest
     @EnumSource(Harm.class)
-    void theHeadOfTheGrowingFileComesBackFromTheSealedOnes(Harm harm) throws IOException {
+    void damagedHeaderOfTheActiveJournalIsRestoredFromSealedFiles(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, 5_000);
             if (seed % 2 == 0) {
@@ -220,7 +220,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aDiskThatReadsNothingChangesNothing() throws IOException {
+    void startupOnAnUnreadableDiskFailsWithoutLosingData() throws IOException {
         record(7, 3_000);
         List<String> names = f.disk.list();
         f.disk.failReads(true);
@@ -231,7 +231,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aBadSectorInAnyOtherFileStopsNoStart() throws IOException {
+    void badSectorOutsideTheJournalDoesNotPreventStartup() throws IOException {
         record(14, 3_000);
         f.execute(new StoreOp.Trim(50));
         f.finish();
@@ -246,7 +246,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void aPowerCutAtAnyStepOfARepairLosesNothing() throws IOException {
+    void powerFailureAtAnyStepOfARepairLosesNothing() throws IOException {
         record(10, 3_000);
         harm(Harm.ZEROS, parts().get(1).name(), 200, new Random(1));
         harm(Harm.ZEROS, Journal.NAME, f.disk.content(Journal.NAME).length / 2, new Random(1));

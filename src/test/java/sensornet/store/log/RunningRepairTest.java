@@ -24,7 +24,7 @@ import sensornet.store.StoreFixture;
 /** A running store finds damage and repairs it. */
 class RunningRepairTest extends DamagedRecord {
     @Test
-    void aRunningStoreFindsDamageWithinAWeekAndTellsOnce() throws IOException {
+    void runningStoreRepairsDamageWithinAWeekAndReportsItOnce() throws IOException {
         record(8, 3_000);
         f.disk.failSector(parts().get(1).name(), 0);
         f.finish();
@@ -40,7 +40,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aReadRepairsWhatTheCheckHasNotComeTo() throws IOException {
+    void readRepairsDamageBeforeThePeriodicCheckFindsIt() throws IOException {
         record(9, 3_000);
         f.disk.failSector(parts().get(1).name(), 0);
         assertEquals(all, f.payloads(1 << 20));
@@ -49,7 +49,7 @@ class RunningRepairTest extends DamagedRecord {
     @ParameterizedTest
     @EnumSource(Harm.class)
     @Tag("long")
-    void aRunningStoreRepairsItsGrowingFileExactly(Harm harm) throws IOException {
+    void runningStoreRestoresItsDamagedActiveJournalExactly(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
             if (seed % 3 == 0) {
@@ -84,7 +84,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aCutAndARebuiltFileGetPastDamage() throws IOException {
+    void replayAndTruncationSucceedOnADamagedJournal() throws IOException {
         record(11, UNSEALED);
         int size = f.disk.content(Journal.NAME).length;
         harmInPlace(Harm.BIT, size / 2, new Random(1));
@@ -101,7 +101,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aReaderBringsTheNextCheckForwardAndDamagePastRepairIsToldOnce() throws IOException {
+    void requestedCheckRunsEarlyAndReportsUnrepairableDamageOnce() throws IOException {
         record(12, UNSEALED);
         harmInPlace(Harm.ZEROS, 9_000, new Random(1));
         rows.keySet().forEach(name -> f.disk.rot(name, f.text(name).replace(".50,", ".51,").getBytes(StandardCharsets.US_ASCII)));
@@ -116,7 +116,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aCheckOnAFullDiskTellsAndStopsNobody() throws IOException {
+    void repairOnAFullDiskReportsItsFailureWithoutThrowing() throws IOException {
         record(14, UNSEALED);
         MemoryDisk full = new MemoryDisk() {
             @Override
@@ -150,7 +150,7 @@ class RunningRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aSealedFileThatRotsBetweenTwoReadsIsRepaired() throws IOException {
+    void sealedFileDamagedBetweenTwoReadsIsRepaired() throws IOException {
         record(13, 3_000);
         f.execute(new StoreOp.Read(1, 0, 100, null));
         f.disk.failSector(parts().get(0).name(), 0);

@@ -22,7 +22,7 @@ import sensornet.store.StoreFixture;
 class TailRepairTest extends DamagedRecord {
     @Test
     @Tag("long")
-    void onlyAHostWithoutAQuorumTakesTheEndOfItsJournalFromTheRows() throws IOException {
+    void lostJournalTailIsRebuiltFromCsvOnlyIfNoQuorumIsConfigured() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, seed % 2 == 0 ? UNSEALED : 5_000);
             byte[] journal = f.disk.content(Journal.NAME);
@@ -46,7 +46,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
-    void behindARowThatIsLostTwiceTheOthersMoveUp() throws IOException {
+    void rowsAfterOneMissingFromBothJournalAndCsvAreRecovered() throws IOException {
         record(15, UNSEALED);
         f.disk.put(Journal.NAME, new byte[0]);
         rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));
@@ -65,7 +65,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aFileOfAnotherRecordStaysOutOfThisOne() throws IOException {
+    void csvFileFromAnotherHistoryIsSetAsideAndNotImported() throws IOException {
         record(18, UNSEALED);
         List<String> readings = LongStream.rangeClosed(1, 900).mapToObj(n -> StoreFixture.payload("cellar", n)).toList();
         String foreign = StoreFixture.expectedCsv(readings, 900).get("cellar.csv");
@@ -81,7 +81,7 @@ class TailRepairTest extends DamagedRecord {
 
     @Test
     @Tag("long")
-    void afterExpiryTheRowsKeepTheirNumbers() throws IOException {
+    void journalRebuiltAfterExpiryKeepsTheSequenceNumbers() throws IOException {
         longRecord();
         f.execute(new StoreOp.Trim(10_000));
         f.finish();
@@ -100,7 +100,7 @@ class TailRepairTest extends DamagedRecord {
 
     @Test
     @Tag("long")
-    void withoutTheBaseTheyAreNumberedAnew() throws IOException {
+    void rowsAreRenumberedIfTheJournalAndTheBaseFileAreBothLost() throws IOException {
         longRecord();
         f.execute(new StoreOp.Trim(10_000));
         f.finish();
@@ -109,7 +109,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
-    void readingsThatAreKeptMayBeThoseRowsAndTheLossIsTold() throws IOException {
+    void lostJournalIsReportedAndNotRebuiltWhileReadingsAwaitResubmission() throws IOException {
         record(17, UNSEALED);
         f.execute(new StoreOp.Park(List.of(StoreFixture.run(StoreFixture.A, 1_000, 1_001))));
         f.disk.remove(Journal.NAME);

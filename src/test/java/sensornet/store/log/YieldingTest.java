@@ -38,17 +38,17 @@ class YieldingTest {
     }
 
     @Test
-    void aStandInYieldsToTheSameReadingAtThatNumberOrALaterOne() throws IOException {
+    void rebuiltReadingIsNotResubmittedIfTheMergeWinnerAlreadyHasIt() throws IOException {
         assertEquals(List.of("0:3", "0:5"), submitted(of(STAND_IN, 1, 3, 4, 5, 6), of(A, 1, 2, 3, 5, 7), 0));
     }
 
     @Test
-    void aTrueOriginIsNotRecordedBesideItsStandIn() throws IOException {
+    void originalReadingIsNotResubmittedIfTheMergeWinnerHasARebuiltCopy() throws IOException {
         assertEquals(List.of("a:3"), submitted(of(A, 1, 2, 3), of(STAND_IN, 1, 2), 0));
     }
 
     @Test
-    void norBesideOneThatHasMovedUp() throws IOException {
+    void originalReadingIsNotResubmittedIfARebuiltCopyHasAnEarlierNumber() throws IOException {
         StoreFixture f = new StoreFixture();
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         f.append(1, of(STAND_IN, 2));
@@ -59,24 +59,24 @@ class YieldingTest {
     }
 
     @Test
-    void betweenTrueOriginsOnlyTheCountersDecide() throws IOException {
+    void identicalReadingsFromDifferentKnownOriginsAreStillResubmitted() throws IOException {
         assertEquals(List.of("a:1", "a:2"), submitted(of(A, 1, 2), of(B, 1, 2), 0));
     }
 
     @Test
-    void oneEntryStandsForOneReading() throws IOException {
+    void oneEntryOfTheMergeWinnerSuppressesOnlyOneOfTwoIdenticalReadings() throws IOException {
         assertEquals(List.of("0:2"), submitted(of(STAND_IN, 1, 1), of(A, 1, 2), 0));
     }
 
     @Test
-    void aWrongValueYieldsToTheProvenOneAndNeverTheOtherWay() throws IOException {
+    void ifValuesDifferTheOriginalReadingIsResubmittedButTheRebuiltOneIsNot() throws IOException {
         Run wrong = run(STAND_IN, 1, payload("s1", 1).replace("|1.50", "|9.50"));
         assertEquals(List.of(), submitted(wrong, of(A, 1), 0));
         assertEquals(List.of("a:1"), submitted(of(A, 1), wrong, 0));
     }
 
     @Test
-    void aStandInBringsNoExpiredRowBack() throws IOException {
+    void rebuiltReadingsThatHaveExpiredAreNotResubmitted() throws IOException {
         assertEquals(List.of("0:4"), submitted(of(STAND_IN, 1, 2, 3, 4), of(A, 1, 2, 3), 2));
     }
 }

@@ -41,7 +41,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void theFormatIsPinned() throws IOException {
+    void logbookFileIsWrittenInTheReleasedFormat() throws IOException {
         assertEquals("""
                 d8e9d60d logbook 1
                 f5ab0c17 1-1|1|1700000000001|attic||put|example|freezer-1||summary=freezer-1+is+at+-12.5+%C2%B0C
@@ -55,7 +55,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void itIsReadFromAnyPositionInPiecesThatFitAMessage() throws IOException {
+    void eventsAreReadFromAnyPositionInChunksThatFitAMessage() throws IOException {
         List<String> all = churnTexts(1, 1, 2_000);
         open().append(all.subList(0, 100));
         LogbookFile file = open();
@@ -68,7 +68,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void aTailThatIsTornAtAnyByteCostsOnlyItself() throws IOException {
+    void fileTruncatedAtAnyByteKeepsAllCompleteEvents() throws IOException {
         byte[] whole = withEvents(3);
         for (int length = 0; length < whole.length; length++) {
             byte[] torn = Arrays.copyOf(whole, length);
@@ -83,7 +83,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void whatWasAppendedSurvivesAPowerCutAtAnyStep() throws IOException {
+    void appendedEventsSurviveAPowerFailureAtAnyStep() throws IOException {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             disk.crash(random, MemoryDisk.Loss.ALL);
@@ -137,7 +137,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void aLossIsAsLongAsTheLinesOfItsEventsAndATornEndIsNone() throws IOException {
+    void reportedLossEqualsTheDroppedBytesAndIsZeroForATornTail() throws IOException {
         byte[] whole = withEvents(12);
         for (int at = whole.length - 1; at >= 0; at -= at < 20 ? 1 : 17) {
             byte[] flipped = whole.clone();
@@ -197,7 +197,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void aBadSectorStopsNoStart() throws IOException {
+    void fileWithABadSectorOpensAndKeepsTheReadableEvents() throws IOException {
         withEvents(200);
         disk.failSector(NAME, 5_000);
         open();

@@ -33,16 +33,16 @@ public final class LogbookFuzz {
             file.open(event -> log.recover(event) && found.add(EventText.encode(event)));
             List<String> read = new ArrayList<>();
             while (read.size() < file.count()) {
-                check(read.addAll(file.read(read.size())), "nothing is read at " + read.size());
+                assertHolds(read.addAll(file.read(read.size())), "nothing is read at " + read.size());
             }
-            check(read.equals(found), "other events are read than were found");
-            check(LogbookScan.of(disk.open(LogbookFile.NAME), event -> true).equals(new LogbookScan(log.end(), 0, -1)), "not whole");
+            assertHolds(read.equals(found), "other events are read than were found");
+            assertHolds(LogbookScan.of(disk.open(LogbookFile.NAME), event -> true).equals(new LogbookScan(log.end(), 0, -1)), "not whole");
         } catch (IOException e) {
-            check(e.getMessage().contains("later version"), e.toString());
+            assertHolds(e.getMessage().contains("later version"), e.toString());
         }
     }
 
-    private static void check(boolean holds, String otherwise) {
+    private static void assertHolds(boolean holds, String otherwise) {
         if (!holds) {
             throw new AssertionError(otherwise);
         }

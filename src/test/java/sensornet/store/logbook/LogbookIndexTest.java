@@ -30,7 +30,7 @@ class LogbookIndexTest {
     });
 
     @Test
-    void anEventIsOutlinedOnceAndOtherKindsAreNotDecoded() throws IOException {
+    void eachEventIsIndexedOnceAndOtherKindsAreNotDecoded() throws IOException {
         Past.Indexed index = LogbookScan.index(dir);
         assertEquals(List.of(), counters(index));
         String other = line("1-9|9|9|attic||put|other|that cannot be decoded|");
@@ -44,7 +44,7 @@ class LogbookIndexTest {
     }
 
     @Test
-    void beyondItsLimitTheIndexReadsTheFile() throws IOException {
+    void eventsBeyondTheIndexCapacityAreReadFromTheFileAgain() throws IOException {
         Past.Indexed index = new LogbookIndex(dir, 3);
         write(lines(1, 5));
         counters(index);
@@ -78,7 +78,7 @@ class LogbookIndexTest {
     }
 
     @Test
-    void theLastEventsAreFoundWithoutDecodingTheFirstAndBeyondLongDamage() throws IOException {
+    void lastEventsAreFoundAcrossLongDamageWithoutDecodingTheFirstLine() throws IOException {
         write(line("cannot be decoded") + lines(1, 1_000) + "\0".repeat(100_000) + "\n" + lines(1_001, 1_001) + "unfinished");
         assertEquals(List.of(Events.churn(1, 1_000), Events.churn(1, 1_001)),
                 LogbookScan.index(dir).ask(past -> past.last(0, Long.MAX_VALUE, event -> true, 2)));
@@ -86,7 +86,7 @@ class LogbookIndexTest {
 
     @Test
     @Tag("long")
-    void theLastEventsAreThoseOfAFullScan() throws IOException {
+    void indexReturnsTheSameLastEventsAsAFullScan() throws IOException {
         for (int seed = 0; seed < 10; seed++) {
             MadeUpPast made = new MadeUpPast(dir, new Random(seed));
             for (int most : List.of(1, 500, 7, 5_000, 200, 5_000)) {

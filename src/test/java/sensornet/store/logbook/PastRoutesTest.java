@@ -16,7 +16,7 @@ import sensornet.store.RealDisk;
 /** A question that goes round the index still gives the right answer, only slowly. Here it fails, on an event that cannot be decoded. */
 class PastRoutesTest {
     @Test
-    void noQuestionOfAPeerDecodesAnOldEventOfAnotherKind(@TempDir Path dir) throws IOException {
+    void httpQueriesDoNotDecodeOldUnrelatedLogbookEvents(@TempDir Path dir) throws IOException {
         Path data = Files.createDirectories(dir.resolve("data/a"));
         List<String> events = Events.churnTexts(1, 1, 2_000);
         try (LogbookFile file = new LogbookFile(new RealDisk(data))) {

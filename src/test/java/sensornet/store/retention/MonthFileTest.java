@@ -41,7 +41,7 @@ class MonthFileTest {
     }
 
     @Test
-    void whatIsThereIsNotWrittenAgain() throws IOException {
+    void onlyNewRowsAreAppendedToAnExistingArchiveFile() throws IOException {
         add(1, 1_500);
         byte[] before = archive.content(MONTH);
         archive.fillUp(before.length / 4);
@@ -53,7 +53,7 @@ class MonthFileTest {
     }
 
     @Test
-    void earlierRowsStillFindTheirPlace() throws IOException {
+    void rowsOlderThanTheArchivedOnesAreInsertedInOrder() throws IOException {
         add(101, 1_500);
         assertEquals(200, add(1, 1_600));
         assertEquals(rows(1, 1_600), archived());

@@ -77,7 +77,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void aClockThatIsBehindDoesNotTakeYoungReadingsForFutureOnes() throws IOException {
+    void clockThatIsBehindExpiresNoRecentReadings() throws IOException {
         record(START - DAY, 0, START - DAY);
         assertEquals(0, tooOld());
         assertEquals(0, boot(START - YEAR));
@@ -87,7 +87,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void afterAYearOffShortRunsAddUpToADay() throws IOException {
+    void clockJumpOfAYearIsTrustedAfterADayOfUptimeAcrossRestarts() throws IOException {
         record(START - DAY, START - DAY);
         tooOld();
         for (int week = 0; week < 3; week++) {
@@ -98,7 +98,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void aFurtherLeapGetsAWaitOfItsOwn() throws IOException {
+    void secondClockJumpNeedsItsOwnWaitBeforeItIsTrusted() throws IOException {
         record(START - DAY);
         tooOld();
         boot(START + YEAR);
@@ -108,7 +108,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void aPersonCanConfirmTheClockOnce() throws IOException {
+    void manualConfirmationTrustsTheCurrentClockJumpButNotTheNext() throws IOException {
         record(START - DAY);
         assertEquals(0, boot(START + YEAR));
         f.disk.put(TrustedClock.CONFIRMED, new byte[0]);
@@ -118,13 +118,13 @@ class TrustedClockTest {
     }
 
     @Test
-    void whatIsOldByTheTrustedTimeExpiresMeanwhile() throws IOException {
+    void readingsOldByTheLastTrustedTimeExpireDespiteAClockJump() throws IOException {
         record(START - 40 * DAY, START - DAY);
         assertEquals(1, boot(START + YEAR));
     }
 
     @Test
-    void aDamagedFileIsNeverBelieved() throws IOException {
+    void damagedClockFileIsIgnoredAndExpiresNoReading() throws IOException {
         record(START - DAY);
         tooOld();
         byte[] sound = f.disk.content(ClockFile.NAME);
@@ -140,14 +140,14 @@ class TrustedClockTest {
     }
 
     @Test
-    void readingsDatedAheadHoldUpNoOldOnes() throws IOException {
+    void futureDatedReadingsDoNotBlockTheExpiryOfOldOnes() throws IOException {
         record(START + 25 * DAY, START - 50 * DAY, START + 2 * DAY, START + 29 * DAY, START - 40 * DAY, START - DAY);
         assertEquals(5, tooOld());
     }
 
     /** By the time that it is the oldest one, its date has come, and it looks young. */
     @Test
-    void aReadingDatedAheadExpiresWithThoseThatCameWithIt() throws IOException {
+    void futureDatedReadingExpiresWithThoseRecordedAtTheSameTime() throws IOException {
         record(START, START + 25 * DAY);
         for (int day = 1; day <= 60; day++) {
             record(f.millis);
@@ -162,7 +162,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void entriesThatGotTheNumbersOfCutOnesDoNotInheritTheirAge() throws IOException {
+    void entryThatReusesATruncatedSequenceNumberDoesNotInheritItsAge() throws IOException {
         record(START, START);
         tooOld();
         pass(20 * DAY);
@@ -173,7 +173,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void aPeerThatLacksYoungReadingsOfOthersSaysSo() throws IOException {
+    void peerWarnsIfItLacksUnexpiredReadingsThatOthersHold() throws IOException {
         record(START - 40 * DAY, START - 35 * DAY, START - 2 * DAY, START - DAY);
         f.execute(new StoreOp.Trim(3));
         f.finish();
