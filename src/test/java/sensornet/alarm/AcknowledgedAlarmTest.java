@@ -46,7 +46,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void acknowledgedAlarmIsRaisedAgainFiveThenTenDegreesWorseAndAtTheOtherLimit() throws RuleException {
+    void acknowledgedAlarmIsRaisedAgainIfItWorsensBy5Then10DegreesOrCrossesTheOtherLimit() throws RuleException {
         acknowledge();
         assertReadingSendsNothing(-9.5);
         assertRaisedAgainAt(-9);
@@ -140,7 +140,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void riseBelowTheAcknowledgedValueRaisesANewAlarmOnlyAfterTheRuleDelay() throws RuleException {
+    void relapseMilderThanTheAcknowledgedValueRaisesANewAlarmOnlyAfterTheRuleDelay() throws RuleException {
         g.reports("vat", 4);
         g.add("vat above -15 for 20m");
         assertSentOnlyAfter(20 * MINUTE, "raised");
@@ -198,7 +198,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void alarmEndsAsUnresolvedWhileTheSensorIsStillOutOfRange() throws RuleException {
+    void endOfASilenceOrRuleRemovalEndsTheAlarmAsUnresolvedIfTheValueIsOutOfRange() throws RuleException {
         g.stops("freezer");
         assertSentOnlyAfter(MINUTE, "raised");
         assertReadingSends(-10, "cleared");
@@ -236,7 +236,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void acknowledgedTankLevelRaisesANewAlarmBeforeTheTankIsFull() throws RuleException {
+    void tankLevelAcknowledgedAt81PercentRaisesANewAlarmAt90Percent() throws RuleException {
         g.reports("c", "tank", "level_pct", 81);
         g.add("tank level_pct outside 10..80");
         g.run(MINUTE);

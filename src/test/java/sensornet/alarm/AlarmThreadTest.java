@@ -55,7 +55,7 @@ class AlarmThreadTest {
     }
 
     @Test
-    void stalledThreadRefusesChangesUnlessItsStepsMerelyFail() {
+    void threadReportedAsStalledRefusesChangesUntilItRunsAStepEvenOneThatThrows() {
         AlarmWatcher watcher = watcher(() -> {
             throw new IllegalStateException("broken");
         });

@@ -57,7 +57,7 @@ class DefrostMishapTest extends DefrostScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "takeover", "prolonged"})
-    void defrostEndsTwoHoursAfterTheLastBriefExcursionDespiteRestarts(String fault) throws RuleException {
+    void defrostEndsTwoHoursAfterTheLastBriefExcursionDespiteRestartFailoverOrExtension(String fault) throws RuleException {
         defrost("freezer", "24h");
         reads(15, 10 * SECOND);
         reads(-20, HOUR);
@@ -70,7 +70,7 @@ class DefrostMishapTest extends DefrostScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "takeover", "prolonged"})
-    void defrostEndsTwoHoursAfterTheLastSilenceDespiteRestarts(String fault) throws RuleException {
+    void defrostEndsTwoHoursAfterTheLastSilenceDespiteRestartFailoverOrExtension(String fault) throws RuleException {
         defrost("freezer", "24h");
         pauses(11 * MINUTE);
         reads(-20, HOUR);

@@ -149,7 +149,7 @@ class DrillTest {
     }
 
     @Test
-    void phonesRingAMinuteApartDespiteAFailingPhoneAndAChangeOfHost() {
+    void phonesRingAMinuteApartDespiteAnUnreachablePhoneAndAFailover() {
         append(List.of(new Person("Cleo", 0, "3", "owner").edit("Added"), new Person("Dan", 0, "4", "owner").edit("Added")));
         set(MONTHLY);
         g.unreachable.add("Ben");

@@ -65,7 +65,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void snoozeSuppressesOnlyTheLateReadingsMeasuredDuringIt() throws RuleException {
+    void lateUploadRaisesAnAlarmForAThawBeforeASnoozeButNotForAThawDuringIt() throws RuleException {
         offlineForAnHour();
         g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
         g.run(2 * HOUR);

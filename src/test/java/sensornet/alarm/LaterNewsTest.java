@@ -124,7 +124,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void worseBacklogRaisesAnAlarmAtOnceIfTheCurrentValueIsAlsoOutOfRange() throws RuleException {
+    void worseBufferedValuesRaiseANewAlarmAtOnceIfTheCurrentValueIsAlsoOutOfRange() throws RuleException {
         watch();
         online(HOUR, -13);
         offline(2 * HOUR, 8);
@@ -136,7 +136,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void worseBacklogAfterTheAllClearOfAnAcknowledgedAlarmRaisesANewAlarm() throws RuleException {
+    void worseBufferedValuesUploadedAfterAnAcknowledgedAlarmHasClearedRaiseANewAlarm() throws RuleException {
         watch();
         online(HOUR, -13);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
@@ -360,7 +360,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void worseBacklogFromBeforeAnAlarmRaisesItAgainWithAnEarlierStartTime() throws RuleException {
+    void worseBufferedValuesFromBeforeAnAlarmRaiseItAgainWithAnEarlierStartTime() throws RuleException {
         watch();
         offline(3 * HOUR, 8);
         List<Row> backlog = List.copyOf(buffer);
@@ -384,7 +384,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void twoBufferedOutagesDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
+    void twoUploadsAfterSixHoursOfflineDoNotRaiseTheSilenceLimitAboveFourHours() throws RuleException {
         watch();
         for (int i = 0; i < 2; i++) {
             offline(6 * HOUR, -20);

@@ -299,7 +299,7 @@ class NetworkOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @CsvSource({"5, abc", "50, abc", "50, cab"})
-    void theReminderOfAnAlarmThatEndedMeanwhileIsNeverSent(int minutesSinceItsEnd, String order) {
+    void reconnectingHostSendsNoReminderForAnAlarmThatEndedDuringThePartition(int minutesSinceItsEnd, String order) {
         reads("a", -5);
         g.run(5 * MINUTE);
         dropWifiOfC();
@@ -333,7 +333,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void phoneAddedLaterGetsAnOldAlarmInThePastTenseButAWebhookDoesNot() throws RuleException {
+    void dayOldAlarmReachesANewPhoneInThePastTenseAndANewWebhookInThePresentTense() throws RuleException {
         reads("a", -5);
         g.run(2 * MINUTE);
         g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));

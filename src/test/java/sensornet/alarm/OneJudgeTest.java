@@ -66,7 +66,7 @@ class OneJudgeTest extends FreezerScenario {
     }
 
     @Test
-    void lastValueOfAnIncompleteBacklogCountsUntilTheSilenceLimit() throws RuleException {
+    void backlogThatEndsOutOfRangeIsReportedAsAnExcursionLastingUntilTheSilenceLimit() throws RuleException {
         long began = awayForHours(false);
         upload(0, -20);
         backlog(began, 0, DOOR_SHUTS);

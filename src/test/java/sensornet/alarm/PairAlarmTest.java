@@ -251,7 +251,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void failedProbeCanBeMarkedLostAlthoughOnlyItReportedTheMonitoredBattery() throws RuleException {
+    void failedProbeCanBeMarkedLostEvenIfABatteryRuleHasNoOtherProbeToMonitor() throws RuleException {
         g.record("b", "p1", g.wall("b"), "battery_pct", 80);
         g.add("freezer battery_pct below 10 for 5m");
         for (int i = 0; i < 6; i++) {
@@ -274,7 +274,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void changingProbeDoesNotClearTheStuckValueAlarmOfTheOtherProbe() throws RuleException {
+    void varyingValuesOfOneProbeDoNotClearTheStuckValueAlarmOfTheOtherProbe() throws RuleException {
         reads("p1", -19);
         g.add("freezer unchanged for 3m");
         for (int minute = 0; minute < 8; minute++) {

@@ -35,7 +35,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void sameLimitGivenInFahrenheitDoesNotSplitThePatternRule() {
+    void narrowerRangeInFahrenheitThatKeepsOneLimitDoesNotSplitThePatternRule() {
         lab.edit("1", "Freezer* outside -30.1..-15.3");
         lab.alarm((desk, now) -> desk.putForOne("1", "Freezer* outside -22.18..0", "lab1", TemperatureScale.F, now));
         lab.alarm((desk, now) -> desk.putForOne("1", "Freezer* outside -10..4.46", "lab2", TemperatureScale.F, now));

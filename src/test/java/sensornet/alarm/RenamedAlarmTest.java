@@ -78,7 +78,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void probeWhoseIdEqualsAMonitoredSensorsNameRaisesNoAlarmUnderThatRule() throws RuleException {
+    void patternRuleIgnoresAProbeWhoseIdEqualsTheNameOfAMatchingSensor() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("p1", 1);
         names.give("p1", "fridge");

@@ -64,7 +64,7 @@ class RetiredProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "rule", "undo"})
-    void renameRuleOrUndoByProbeIdMakesARetiredProbeMonitoredAgain(String how) {
+    void retiredProbeIsMonitoredAgainWhenItsIdIsGivenANameOrARuleOrIsUnretired(String how) {
         replace();
         switch (how) {
             case "name" -> lab.name("lab1-2", "Freezer 1");

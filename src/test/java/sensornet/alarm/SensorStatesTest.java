@@ -87,7 +87,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void pastLimitFindingReflectsASnoozeAndALaterSilence() throws RuleException {
+    void pastLimitFindingCountsDownToTheEndOfASnoozeAndMentionsALaterSilence() throws RuleException {
         g.reports("other", 1);
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 20m");

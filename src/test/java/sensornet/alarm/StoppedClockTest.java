@@ -101,7 +101,7 @@ class StoppedClockTest {
 
     @ParameterizedTest
     @CsvSource({"30, 0", "30, 60", "30, -10", "200, 0", "200, -60", "600, 0", "600, 60"})
-    void hostThatWasOffAloneReportsNoOutage(int secondsWithoutNetwork, int setAfterSeconds) throws RuleException {
+    void hostThatWasOffWhileAnotherKeptRunningReportsNoOutage(int secondsWithoutNetwork, int setAfterSeconds) throws RuleException {
         monitorFreezersOf(List.of("a"));
         g.kill("a");
         g.run(3 * HOUR);
@@ -192,7 +192,7 @@ class StoppedClockTest {
     }
 
     @Test
-    void hostThatWasOffAloneReportsNoOutageBeforeItsClockIsSet() {
+    void hostThatWasOffWhileAnotherKeptRunningReportsNoOutageEvenIfItsClockStaysBehind() {
         g.recordsWhileOff = false;
         g.start("a", "b");
         runDevice(0, 5 * MINUTE);

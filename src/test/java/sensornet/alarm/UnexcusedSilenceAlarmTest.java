@@ -81,7 +81,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void longHostRuleDoesNotDelayTheAlarmForAHostWithAMonitoredSensor() throws RuleException {
+    void failedHostWithAMonitoredSensorRaisesAnAlarmInTwoMinutesDespiteAOneDayHostRule() throws RuleException {
         g.add("host c missing for 1d");
         g.kill("c");
         assertSentOnlyAfter(2 * MINUTE, "raised");

@@ -112,7 +112,7 @@ class UploadAlarmTest extends FreezerScenario {
     /** The upload that ends with a good value clears the alarm, and the next ones show that it never was over. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aThawThatGoesOnAfterItsAllClearIsANewAlarm(boolean comesAtOnce) throws RuleException {
+    void thawThatResumesAfterItsAllClearRaisesAnAlarmWithANewId(boolean comesAtOnce) throws RuleException {
         watch("freezer above -15 for 20m");
         g.add("freezer silent for 2d");
         g.stops("freezer");

@@ -93,7 +93,7 @@ class CatalogTest {
     }
 
     @Test
-    void aNewIdIsSuggestedOnlyIfItIsOfTheSameModelAndBeganAfterTheOldOneEnded() {
+    void replacementProbeIsSuggestedOnlyIfOfTheSameModelAndFirstSeenAfterTheOldOneStopped() {
         ask(desk -> desk.name("Nexus-TH-1-181", "Freezer 1"));
         List<Last> sensors = List.of(heard("Nexus-TH-1-181", 1_000_000), heard("Nexus-TH-1-42", 2_000_000),
                 heard("Nexus-TH-2-7", 2_000_000), heard("Toyota-f1", 2_000_000));

@@ -94,7 +94,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void probeInAnotherApplianceGetsANewIdAndLeavesItsSensorReplaceable() {
+    void probeMovedToAnotherApplianceGetsANewIdAndItsFormerSensorCanGetAReplacement() {
         connect("b", OLD);
         waitAMinute();
         assertWarnsAboutFreezer(apply(desk(OLD).add("b", true)));
@@ -157,7 +157,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void secondSilentProbeOfAPairStaysReplaceableAfterTheAlarmEngineHasDroppedIt() {
+    void replacingOneOfTwoSilentProbesOfAPairLeavesTheOtherReplaceable() {
         read("a", "28-0000075d1a03", "a-2");
         apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
         logbook.append("", Edit.put(SensorOrigins.MEMO, "a", Map.of("twin", "true")));

@@ -25,7 +25,7 @@ class SensorProbesTest {
     @ParameterizedTest
     @CsvSource({"3, 1, 1, false, a b", "4, 1, 1, false, b", "600, 1, 1, true, a b", "20, 10, 1, false, a b", "4, -1, 1, false, b",
         "60, -1, -1, false, a b", "61, -1, -1, false, b"})
-    void silentProbeIsDroppedAfterThreeMissedReadingsUnlessAlarmsExpectIt(long silentMinutes, long every, long otherEvery,
+    void probeIsOmittedFromItsSensorAfterThreeMissedReadingsUnlessMonitoredAsPartOfAPair(long silentMinutes, long every, long otherEvery,
             boolean isExpected, String probes) {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("lab1");
         List.of("a", "b").forEach(id -> logbook.append("anna", Edit.put("name", id, Map.of("name", "Freezer"))));

@@ -71,7 +71,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void followerReceivesReadingsRewindsAndExpiry() throws IOException {
+    void listenerIsNotifiedOfNewReadingsLogTruncationAndExpiry() throws IOException {
         assertEquals(List.of(), news());
         record.commit(payload("s", now - 3, "1.0||"), payload("s", now - 2, "2.0||"), payload("s", now - 1, "3.0||"));
         assertEquals(List.of("1 s 1.0 LIVE a1", "2 s 2.0 LIVE a2", "3 s 3.0 LIVE a3"), news());
@@ -104,7 +104,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void floodFromOneSensorIsSkippedWithoutLosingASlowSensorsReadings() throws IOException {
+    void floodFromOneSensorIsCutToItsRecentReadingsWithoutLosingASlowSensorsReadings() throws IOException {
         news();
         record.commit(payload("slow", now - 1, "1||"), payload("slow", now, "2||"));
         record.commit(many("fast", RecordFeed.BURST, now - RecordFeed.BURST));
@@ -137,7 +137,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void blockedFollowerDelaysNoCommitAndItsFailureDoesNotStopTheFeed() throws Exception {
+    void blockedListenerDelaysNoCommitAndItsExceptionDoesNotStopTheFeed() throws Exception {
         CompletableFuture<Void> started = new CompletableFuture<>();
         CompletableFuture<Void> goOn = new CompletableFuture<Void>().completeOnTimeout(null, 60, TimeUnit.SECONDS);
         feed.add(new Listener() {

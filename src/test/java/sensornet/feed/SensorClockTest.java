@@ -87,7 +87,7 @@ class SensorClockTest {
     }
 
     @Test
-    void afterTheClockStepsBackBurstsEndInALiveReadingFromTheSecondBurstOn() {
+    void lastReadingOfABurstIsLiveAgainFromTheSecondBurstAfterTheClockIsSetBack() {
         run(1, SECOND, 0);
         List<Kind> ends = new ArrayList<>();
         for (int burst = 0; burst < 3; burst++) {

@@ -39,7 +39,7 @@ class MemberFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"follow,,true", "follow,exit code 1,false", "exec,,false"})
-    void bufferingIsSuggestedOnlyForAFollowedProgramThatHasNotFailed(String source, String reason, boolean isSuggested) {
+    void outputBufferingIsNamedAsAPossibleCauseOnlyForASilentFollowSourceWithNoError(String source, String reason, boolean isSuggested) {
         StatusSource.Troubles troubles = new StatusSource.Troubles(null, List.of(new SilentSensor("s", source, reason)), Set.of());
         assertEquals(isSuggested, MemberFindings.ofSelf("a", troubles, Catalog.EMPTY).get(0).remedy().contains("buffering"));
     }

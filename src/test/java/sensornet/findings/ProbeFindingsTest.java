@@ -18,7 +18,7 @@ class ProbeFindingsTest {
     }
 
     @Test
-    void aRuleForTheNewProbeEndsTheFinding() {
+    void findingAboutAnUnmonitoredNewProbeDisappearsOnceARuleCoversTheProbe() {
         assertEquals(1, findingsWithRulesFor("temperature_c").size());
         assertEquals(0, findingsWithRulesFor("temperature_c", NEW_PROBE).size());
     }

@@ -139,7 +139,7 @@ class ImportIntoPeerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void lateExcursionDuringAnUndoneImportIsLoggedButImportedValuesAreNot(boolean comesBeforeTheUndo) throws Exception {
+    void lateExcursionInTheTimeRangeOfAnUndoneImportIsLoggedButImportedValuesAreNot(boolean comesBeforeTheUndo) throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "run:true")) {
             peer.record(List.of("DATA|freezer|" + Instant.now() + "|-19.5||"));
             run(peer, new AlarmCommand(), "add", "freezer above -15");

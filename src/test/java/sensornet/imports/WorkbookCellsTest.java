@@ -82,7 +82,7 @@ class WorkbookCellsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rowThatSharedTextsMakeTooLongIsRefused(boolean hasIsoDates) throws IOException {
+    void rowThatExceedsTheLengthLimitOnceSharedStringsAreExpandedIsRefused(boolean hasIsoDates) throws IOException {
         Path file = workbookWithNotes(20, hasIsoDates);
         String refusal = assertThrows(UnreadableFile.class, () -> Imported.of(file, List.of())).getMessage();
         assertTrue(refusal.contains("line 2 of sheet 'Sheet' is longer than 65536"), refusal);

@@ -128,7 +128,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void validInfluxWritesAreRecordedAndAnsweredWith204() throws IOException {
+    void influxApiRecordsValidLinesRejectsInvalidWritesAndAnswersHealthChecks() throws IOException {
         assertStatus(204, rig.post("/write?db=x&precision=s", "air,room=lab temp=21.5,co2=612i 1767225600\nsystem uptime=\"1 day\"\n"));
         assertStatus(204, rig.post("/api/v2/write?org=o&bucket=b&precision=ms",
                 gzip("air,room=lab temp=22 1767225601500".getBytes(StandardCharsets.UTF_8)), "Content-Encoding: gzip"));

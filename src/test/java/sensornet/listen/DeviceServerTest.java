@@ -100,7 +100,7 @@ class DeviceServerTest {
 
     @Test
     @Tag("long")
-    void aSenderThatStopsIsTimedOut() throws IOException {
+    void clientThatStallsInTheRequestBodyGets408AndNothingIsRecorded() throws IOException {
         rig.serve(new DeviceServer.Bounds(2, Duration.ofMillis(200)), Duration.ofSeconds(30));
         try (Socket socket = rig.connect()) {
             send(socket, "POST /in/a HTTP/1.1\r\nContent-Length: 9\r\n\r\ntemp=2");

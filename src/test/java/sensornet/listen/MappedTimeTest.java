@@ -18,7 +18,7 @@ class MappedTimeTest {
     @ParameterizedTest
     @CsvSource({"cooler:map=epoch:timestamp,1767225600,00", "map=epoch:timestamp,1767225600,00", "other:map=epoch:timestamp,1767225600,06",
         "cooler:map=bat:battery,1767225600,06", "cooler:map=epoch:timestamp,null,06", "cooler:map=epoch:timestamp,0,06"})
-    void uplinkHasTheNetworksTimeUnlessAValidTimeIsMapped(String option, String epoch, String hour) {
+    void loRaWanUplinkUsesItsReceiveTimeUnlessAValidTimeFieldIsMapped(String option, String epoch, String hour) {
         assertEquals("2026-01-01T" + hour + ":00:00Z", time(option, "{`end_device_ids`:{`device_id`:`cooler`},`uplink_message`:{"
                 + "`received_at`:`2026-01-01T06:00:00Z`,`decoded_payload`:{`epoch`:" + epoch + ",`temperature`:4.25}}}"));
     }

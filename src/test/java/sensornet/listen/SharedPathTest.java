@@ -71,7 +71,7 @@ class SharedPathTest {
         "{`sensor_id`:`p%d`,`temp`:-20};sensor_id", "p%d,NOW,-20,,;sensor_id", "DATA|p%d|NOW|-20||;sensor_id", "id=p%d temp=-20;id",
         "{`id`:%d,`name`:`n%<d`,`temp`:-20};id,name", "{`id`:`board`,`probe`:%d,`temp`:-20};probe",
         "{`sensor_id`:`board`,`channel`:%d,`temp`:-20};channel", "{`data`:{`id`:`p%d`,`temp`:-20}};data_id"})
-    void alternatingIdsRaiseAFindingWhoseAdviceWorks(String format, String keys) {
+    void alternatingIdsOnOnePathRaiseAFindingThatTheSuggestedDropOptionClears(String format, String keys) {
         postRounds(3, format.formatted(1), format.formatted(2));
         assertEquals(1, choices.doubts().size());
         String remedy = choices.doubts().get(0).remedy();
@@ -181,7 +181,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"room,21,22,-20,false", "probe,-18,-20,-20,false", "room,101,102,-4,true", "id,21,22,-20,true"})
-    void ambiguousIntegerFieldCountsAsAProbeIdOnlyIfTheTemperaturesDiffer(String key, int one, int other, int degrees, boolean expected) {
+    void integerFieldCountsAsAProbeIdOnlyIfNamedIdOrTheTemperaturesDiffer(String key, int one, int other, int degrees, boolean expected) {
         postRounds(9, "{`temp`:-20,`" + key + "`:" + one + "}", "{`temp`:" + degrees + ",`" + key + "`:" + other + "}");
         assertEquals(expected, hasFinding());
     }

@@ -23,7 +23,7 @@ class NotifierTest {
     private final MemoryLogbooks logbooks = new MemoryLogbooks(System::currentTimeMillis);
 
     @Test
-    void theSecondHostSendsWhenTheFirstCannotAndAChannelThatHangsDelaysNoOther() throws IOException {
+    void secondHostSendsAfterTheFirstGets503EvenWhileAnotherChannelHangs() throws IOException {
         try (StandIn broken = new StandIn(); StandIn good = new StandIn(); StandIn ping = new StandIn();
                 Notifier b = notifier("b", null, "ops=http://" + good.address() + "/s3cret")) {
             broken.answer(503, "/s3cret is down");

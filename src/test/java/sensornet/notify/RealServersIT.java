@@ -105,7 +105,7 @@ class RealServersIT {
     }
 
     @Test
-    void scheduledOutageMessageIsReplacedOnRenewalAndRenewedLessOftenOnLowQuota() throws IOException {
+    void siteDarkMessageIsReplacedOnRenewalAndRenewedLessOftenOnLowQuota() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "visitor-message-daily-limit: 12\nvisitor-request-limit-burst: 20")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab?dark=30s");
             ErrandContext context = new ErrandContext();

@@ -70,7 +70,7 @@ class ButtonsIT {
     }
 
     @Test
-    void scheduledSiteDownMessageHasLastValuesAndUnreachableNtfyIsOneFinding() throws IOException {
+    void scheduledSiteDarkMessageHasLastValuesAndUnreachableNtfyIsOneFinding() throws IOException {
         List<PeerProcess> all;
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             all = start(ntfy, "reply=yes&dark=45m");

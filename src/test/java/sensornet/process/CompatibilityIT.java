@@ -50,7 +50,7 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @EnumSource
-    void upgradeFromAnOldReleaseKeepsAllRowsAndRouteAndCommandOutput(OldRelease release) throws IOException {
+    void upgradeFromAnOldReleasePreservesRowsHttpResponsesAndCommandOutput(OldRelease release) throws IOException {
         List<String> lines = new ArrayList<>(LINES);
         if (release != OldRelease.V0_1_0) {
             lines.add("DATA|hall|2024-01-01T00:00:05Z|21|||co2_ppm=612");
@@ -189,7 +189,7 @@ class CompatibilityIT {
     }
 
     @Test
-    void aGroupIsDowngradedToTheLastReleaseHostByHost() throws IOException {
+    void rollingDowngradeToTheLastReleaseKeepsTheGroupsState() throws IOException {
         OldRelease[] releases = OldRelease.values();
         new RollingDowngrade(peers, this::start).assertDowngradeKeepsState(releases[releases.length - 1].launch());
     }

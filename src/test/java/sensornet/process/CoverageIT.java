@@ -69,7 +69,7 @@ class CoverageIT {
     }
 
     @Test
-    void snoozingASensorWithItsHostsIdWarnsIfAMemberRunsAnOldRelease() throws IOException {
+    void snoozingASensorWhoseIdEqualsItsHostsIdWarnsIfAMemberRunsAnOldRelease() throws IOException {
         PeerProcess old = start("lab2", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
         assertThat(run(lab1, "alarm", "snooze", "Freezer 1", "2h")).contains("Warning: upgrade lab2.");

@@ -93,7 +93,7 @@ class DialogsIT {
     }
 
     @Test
-    void applianceFillsInEditableLimitsAndItsDelay() {
+    void choosingAnApplianceTypePrefillsEditableLimitsAndAlarmDelay() {
         choose("[data-sensor=spare]", "Set a limit");
         assertRuleAfter("high", "-10", "spare above -10 for 20m");
         assertEquals("", valueOf("appliance"));

@@ -109,7 +109,7 @@ class HungAlarmThreadIT {
     }
 
     @Test
-    void processPauseDuringAStepDoesNotCountAsAHang() throws Exception {
+    void pauseOfTheWholeProcessDoesNotCountAsAHungAlarmThread() throws Exception {
         start();
         VirtualMachine debugger = hang();
         host.pause();

@@ -37,7 +37,7 @@ class JoinProblemsIT {
     }
 
     @Test
-    void hostRefusedForADifferentRetentionPeriodLogsBothFixesAndKeepsItsRows() throws IOException {
+    void hostRefusedForADifferentRetentionPeriodLogsHowToFixItAndKeepsItsRows() throws IOException {
         PeerProcess host = start("lab1");
         Peers.awaitOneGroup(List.of(host));
         host.feed(Readings.lines("s", 1, ROWS));

@@ -116,7 +116,7 @@ class LocalPeerIT {
 
     /** A stand-in for the local peer says that it is ready, and then drops the connection of every other request. */
     @Test
-    void readMovesOnFromAFailingLocalPeerButAChangeIsNotSentAgain() throws IOException {
+    void ifTheLocalPeerFailsAReadIsRetriedOnAnotherHostButAChangeIsNot() throws IOException {
         awaitReady(start("a"), start("b"));
         HttpServer failing = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         failing.createContext("/", HttpExchange::close);

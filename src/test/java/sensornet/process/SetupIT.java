@@ -357,7 +357,7 @@ class SetupIT {
     }
 
     @Test
-    void setupTestsOnlyANewChannelAndJoiningRemovesOnlyChannelsTheOtherHostHad() throws IOException {
+    void setupTestsOnlyANewChannelAndRejoiningKeepsAChannelAddedOnlyOnThisHost() throws IOException {
         firstSetup("--notify 'anna=run:touch " + etc.resolve("anna") + "' --notify ntfy://127.0.0.1:1/lab");
         Files.createFile(etc.resolve("restarting"));
         try (TerminalSession setup = setup("--yes --notify 'ben=run:touch " + etc.resolve("ben") + "'")) {

@@ -141,7 +141,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void aProgramThatRunsAPeerKeepsItsExitCode() throws IOException {
+    void programWithAnEmbeddedPeerExitsWithItsOwnExitCode() throws IOException {
         PeerProcess peer = start("a", PeerProcess.Launch.of("-cp", System.getProperty("java.class.path"),
                 EmbeddingProgram.class.getName()));
         Peers.awaitOneGroup(List.of(peer));

@@ -54,7 +54,7 @@ class PeerSensorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hwmon", "hwmon:w1_slave_temp", "hwmon:" + SERIAL, "hwmon:" + SERIAL + "/temp1", "hwmon:PATH"})
-    void addedProbeThatAnOptionAlsoSelectsHasOneReaderAndLosesItsAddedState(String option) {
+    void sensorOptionTakesOverAProbeAddedOnTheDashboardWithoutASecondReader(String option) {
         Path chip = plug();
         write(SERIAL, ProbeState.ADDED, "a");
         start(option.replace("PATH", chip.toString()));

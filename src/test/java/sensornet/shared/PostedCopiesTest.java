@@ -64,7 +64,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void duplicatesAreSuppressedDespiteClockSkewOrSlowCommitsButNotByABacklog() {
+    void rowSuppressesADuplicateDespiteClockSkewOrASlowCommitButNotIfAnHourLate() {
         posted.committed(row("a", HOUR), OPEN, 0);
         posted.committed(row("a", HOUR + 10_000), OPEN, 10_000);
         assertTrue(tryToCancel(OPEN, 10_100, 0));

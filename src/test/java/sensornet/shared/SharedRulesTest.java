@@ -111,7 +111,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void aReceiverIsDownWhenItMissesEverythingAndFaintWhenItMissesOneSensor() {
+    void receiverThatMissesAllSensorsIsDownButMissingOneCountsAsWeakReception() {
         OwnClaims claims = new OwnClaims();
         claims.heard("radio", "far", "0", -60_000);
         for (int i = 0; i < OwnClaims.MISSES; i++) {
@@ -129,7 +129,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void receiverThatLosesItsOnlyBluetoothThermometerIsFaintAndNotDown() {
+    void receiverThatLosesItsOnlyBluetoothThermometerHasWeakReceptionAndIsNotDown() {
         OwnClaims claims = new OwnClaims();
         claims.heard("lab1", "ble-a4c13800ab01", "0", -60_000);
         IntStream.range(0, 2 * OwnClaims.MISSES).forEach(i -> claims.heardElsewhere("ble-a4c13800ab01", 3, 0));
@@ -137,7 +137,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void reportWarnsOfMissingDownOrMismatchedReceiversButNotFaintOnes() {
+    void reportWarnsOfMissingDownOrMismatchedReceiversButNotOfWeakReception() {
         assertEquals(List.of(), report(claim("s", State.FAINT), "a", "b").warnings());
         assertEquals(List.of(), report(claim("s", State.FAINT), "a").warnings());
         assertEquals(List.of(), report(claim("other", State.OK), "a").warnings());
@@ -159,7 +159,7 @@ class SharedRulesTest {
 
     @Test
     @Tag("long")
-    void largestSensorDeclarationRoundTripsAndDamageLosesAtMostTwoClaims() {
+    void largestSharedSensorListRoundTripsAndOneBadCharacterLosesAtMostTwoEntries() {
         Random random = new Random(1);
         for (int run = 0; run < 50; run++) {
             Declaration declaration = new Declaration(true, true, IntStream.range(100, 300).mapToObj(n -> new Claim("s".repeat(61) + n,

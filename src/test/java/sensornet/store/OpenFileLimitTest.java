@@ -33,7 +33,7 @@ class OpenFileLimitTest {
     }
 
     @Test
-    void filesTakeAnEighthOfTheLimitWithinFixedBounds() throws IOException {
+    void openCsvFilesAreCappedAtAnEighthOfTheProcessLimitWithinFixedBounds() throws IOException {
         assertEquals(CsvFiles.MAX_OPEN, openFiles(256, 300));
         assertEquals(128, openFiles(1024, 300));
         assertEquals(300, openFiles(4096, 300));

@@ -25,7 +25,7 @@ class RowsByLayoutTest {
     private static final List<String> TIMES = List.of("00Z", "00:01Z", "00:01.123Z", "00:01.1234Z", "00:01.123456789Z");
 
     @Test
-    void fieldsOfEveryLengthGiveTheRightRows() throws Exception {
+    void csvRowsMatchTheirReadingsForRandomFieldLengths() throws Exception {
         Random random = new Random(1);
         StoreFixture f = new StoreFixture();
         List<String> all = new ArrayList<>();
@@ -41,7 +41,7 @@ class RowsByLayoutTest {
     }
 
     @Test
-    void aLayoutThatWouldTakeMuchMemoryIsNotKept() throws Exception {
+    void fieldPositionsAreNotCachedForReadingsWithManyShortFields() throws Exception {
         String dense = "DATA|s|2026-01-01T00:00Z||||a=1|b=2|c=3|d=4|e=5|f=6";
         assertNull(received(1, List.of(dense, dense, dense)).layout());
     }

@@ -75,7 +75,7 @@ class ScatteredDamageTest {
     }
 
     @Test
-    void startupKeepsADamagedFileUntilTheJournalIsRepairedFromIt() throws IOException {
+    void damagedJournalAndCsvFileAreBothRepairedIfStartupFindsTheCsvDamageFirst() throws IOException {
         List<String> sound = fill(memory);
         flip(SealedFiles.among(memory.list()).get(1).name(), 0.5);
         flip("s0.csv", 0.99);
@@ -84,7 +84,7 @@ class ScatteredDamageTest {
     }
 
     @Test
-    void aNearlyFullDiskKeepsADamagedFileUntilTheJournalIsRepairedFromIt() throws IOException {
+    void damagedJournalAndCsvFileAreBothRepairedOnANearlyFullDisk() throws IOException {
         List<String> sound = fill(memory);
         flip(SealedFiles.among(memory.list()).get(1).name(), 0.5);
         flip("s0.csv", 0.7);

@@ -48,7 +48,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void aCrashAtAnyStepLeavesTheOldFileOrTheNewOne() throws IOException {
+    void crashAtAnyStepOfReplacingAnOpenFileLeavesTheOldFileOrTheNewOne() throws IOException {
         Random random = new Random(1);
         Set<Long> seen = new HashSet<>();
         for (int run = 0; run < 200; run++) {

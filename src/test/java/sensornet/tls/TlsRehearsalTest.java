@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TlsRehearsalTest {
     @Test
-    void rehearsalCompletesATlsHandshake() throws IOException {
+    void warmUpCompletesATlsHandshake() throws IOException {
         assertTrue(TlsRehearsal.run(Tls.of(List.of(GroupKey.random()), "attic")));
     }
 }

@@ -119,7 +119,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void futureDatedReadingNeitherBlocksLaterStatesNorAdmitsAnOldReading() throws TargetFailure {
+    void afterAFutureDatedReadingACurrentReadingIsPublishedButAYearOldOneIsNot() throws TargetFailure {
         steady(5, MINUTE);
         reading(MINUTE, YEAR, "2", "");
         takeOver();

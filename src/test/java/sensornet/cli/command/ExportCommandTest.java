@@ -128,7 +128,7 @@ class ExportCommandTest {
 
     @Test
     @Tag("long")
-    void aWorkbookHasDatesAndNumbersAndNoFormula() throws IOException, UsageException {
+    void workbookHasDateAndNumberCellsAndStoresFormulaLikeTextAsAString() throws IOException, UsageException {
         record.add("f", "2026-07-01T10:00:00Z", Duration.ofSeconds(1), 6_000, i -> i + ".5");
         record.name("f", "=1+1");
         record.note("f", "2026-07-01T10:00:00Z", "2026-07-01T10:00:00Z", "=2+2 <&>", false);

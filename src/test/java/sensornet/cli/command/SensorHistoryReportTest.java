@@ -114,7 +114,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void olderProbeNamedLaterAddsItsReadingsUnlessTheSensorIsAlreadyMonitored() throws IOException, UsageException {
+    void mergingAnOlderProbeIntoASensorAddsItsPastReadingsOnlyIfTheSensorHasNoRuleYet() throws IOException, UsageException {
         record.add("old", JUNE, STEP, DAY, i -> "-20");
         record.add("spare", "2025-05-30T00:00:00Z", STEP, 24, i -> "22");
         record.add("new", "2025-06-02T00:00:00Z", STEP, DAY, i -> "-20");

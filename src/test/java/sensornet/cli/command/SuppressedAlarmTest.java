@@ -92,7 +92,7 @@ class SuppressedAlarmTest {
     }
 
     @Test
-    void reportShowsTheCommentOnItsOwnExcursionOnly() throws IOException {
+    void reportShowsAnAcknowledgementCommentOnlyOnTheAcknowledgedExcursion() throws IOException {
         record(-20);
         awaitAlarm(false);
         run("alarm", "snooze", "freezer", "0");

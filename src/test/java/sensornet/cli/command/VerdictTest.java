@@ -133,7 +133,7 @@ class VerdictTest {
     }
 
     @Test
-    void suppressedAlarmThatIsOverShowsItsKnownLength() throws IOException, UsageException {
+    void endedSuppressedAlarmIsReportedWithAMinimumDurationAndItsAcknowledgement() throws IOException, UsageException {
         probe("f2", "lab1", THREE_DAYS_SILENT);
         suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T09:55:00Z");
         assertTrue(page().contains("at least 40 min"), page());
@@ -141,7 +141,7 @@ class VerdictTest {
     }
 
     @Test
-    void suppressedAlarmLastsUntilItsLastAcknowledgement() throws IOException, UsageException {
+    void reportedMinimumDurationOfASuppressedAlarmExtendsToItsLastAcknowledgement() throws IOException, UsageException {
         probe("f2", "lab1", THREE_DAYS_SILENT);
         suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T09:55:00Z");
         suppressedAlarm(Map.of("type", "quiet", "sensor", "f2"), "2025-06-03T10:10:00Z");
@@ -189,7 +189,7 @@ class VerdictTest {
 
     /** The limit is the rule's 20 minutes. Only 10 minutes of the pause lie in June. */
     @Test
-    void gapThatBeganInThePreviousMonthIsEvaluatedByItsFullLength() throws IOException, UsageException {
+    void longGapFromThePreviousMonthIsReportedAlthoughOnlyTenMinutesFallInThisMonth() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= DAY - 24 && i < DAY + 2 ? null : "-80");
         assertEquals(List.of("f1 had no data on Sun 1 Jun from 00:00, for 10 min. There was no alarm."), verdict());
     }

@@ -92,7 +92,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void channelOnTwoOfThreeHostsExitsWithZeroButOnOneHostWithThree() {
+    void exitCodeIs0IfTwoOfThreeHostsHaveAChannelAnd3IfOnlyOneHasIt() {
         assertEquals(0, exitCodeWithMailOn("a", "b"));
         assertEquals(3, exitCodeWithMailOn("a"));
     }
@@ -131,7 +131,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void detectsAnUnsetClockAKeyTheServiceCannotReadAndAFileInTheDataPath() throws IOException {
+    void unsetClockUnreadableKeyAndFileInPlaceOfADirectoryAreEachReported() throws IOException {
         Needs.unix("the owners of files");
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
         assertThat(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line()).contains("1970");

@@ -56,7 +56,7 @@ class ServicePathsTest {
     }
 
     @Test
-    void aFileInTheHomeOfTheServiceIsFound() throws IOException {
+    void commandThatUsesAFileInTheServicesHomeDirectoryIsAccepted() throws IOException {
         install("var/lib/sensornet/read.sh");
         assertEquals(Optional.empty(), fault("exec:~/read.sh"));
         assertEquals(Optional.empty(), fault("exec:sh $HOME/read.sh"));

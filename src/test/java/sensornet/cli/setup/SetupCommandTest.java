@@ -295,7 +295,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void retentionThatWouldExpireImportedReadingsIsRefusedDespiteYes() throws Exception {
+    void retentionThatWouldExpireImportedReadingsIsRefusedEvenWithTheYesOption() throws Exception {
         runningLab(Edit.put("import", "x", Map.of("spans", "a,0,1000")));
         assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=2000d")).getMessage()).contains("imported");
     }

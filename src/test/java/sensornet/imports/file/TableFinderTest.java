@@ -43,7 +43,7 @@ class TableFinderTest {
     }
 
     @Test
-    void newHeaderWithoutATimeTitleNeedsTheSameFirstTitleOrAnotherColumnCount() throws IOException {
+    void lineWithoutATimeTitleIsANewHeaderOnlyIfItsFirstTitleRepeatsOrColumnCountDiffers() throws IOException {
         String first = "Quand,A,B\n" + ROW;
         assertEquals(List.of("Quand|A|B", "Quand|C|D"), titles(first + "Quand,C,D\n" + ROW));
         assertEquals(List.of("Quand|A|B", "Lieu|Quand|C|D"), titles(first + "Lieu,Quand,C,D\ncave," + ROW));

@@ -74,7 +74,7 @@ class OldImportsTest {
     }
 
     @Test
-    void undoingACompactedImportUnmarksOnlyTimesThatNoOtherImportCovers() {
+    void timesOfAnUndoneCompactedImportCountAsImportedOnlyIfAnotherImportCoversThem() {
         append(a, ImportedSpans.edits("0000beef", "import of y.csv", List.of(new ImportSpan("s", 7 * HOUR + 10, 7 * HOUR + 20))));
         importHours(a, 0, 500);
         append(a, old.fold(now));

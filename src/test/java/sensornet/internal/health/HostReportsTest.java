@@ -93,7 +93,7 @@ class HostReportsTest {
 
     @Test
     @Tag("long")
-    void randomFindingsAreTrimmedToFitKeepTheHealthStatusAndAreWrittenOnce() {
+    void randomFindingsAreTrimmedWithoutChangingTheHealthStatusAndAreWrittenOnlyOnce() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             int longest = 1 + random.nextInt(round % 2 == 0 ? 10 : 900);

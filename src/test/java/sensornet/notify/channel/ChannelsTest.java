@@ -218,7 +218,7 @@ class ChannelsTest {
     }
 
     @Test
-    void pushoverNeedsStatus1AndIsNotAskedAgainAfterA4xx() {
+    void pushoverStatus1IsSentStatus0IsForbiddenAndHttp500IsRetryable() {
         Sender pushover = sender("pover://ukey@atoken/a/b?priority=emergency&server=http://" + server.address());
         assertEquals(server.address(), ((PushoverSender) pushover).request(ONE, "").uri.getAuthority(), "nothing may go to the real one");
         server.answer(200, "{\"status\":1}");

@@ -153,7 +153,7 @@ class ServicesTest {
     }
 
     @Test
-    void outdatedNtfyServerGetsAScheduledMessageOnlyOnTheProbeTopic() {
+    void outdatedNtfyServerIsDetectedByOneTestRequestAndGetsNoSiteDarkMessage() {
         server.answer(200, "{\"id\":\"x\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=30s");
         for (int i = 0; i < 2; i++) {

@@ -51,7 +51,7 @@ class WebConnectionTest {
             192.0.2.7     | 192.0.2.128/25    | 2
             [::1]         | ::1               | 1
             """)
-    void hostThatMatchesNoProxyBypassesTheProxy(String host, String rules, int ways) {
+    void hostListedInTheNoProxyVariableBypassesTheProxy(String host, String rules, int ways) {
         assertEquals(ways, ProxyRoutes.to(URI.create("https://" + host), Map.of("HTTPS_PROXY", "p:3128", "no_proxy", rules)).size());
     }
 

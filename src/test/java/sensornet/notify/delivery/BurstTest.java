@@ -81,7 +81,7 @@ class BurstTest {
 
     @Test
     @Tag("long")
-    void aNewPersonIsKnownImmediatelyInASlowBurst() {
+    void personAddedDuringASlowBurstAppearsInTheDeliveryStateImmediately() {
         beginSlowBurst();
         group.any().logbook.append("maria", new Person("Anna", 0, "salt", "owner").edit(""));
         group.run(0);
@@ -90,7 +90,7 @@ class BurstTest {
 
     @Test
     @Tag("long")
-    void aNewChannelOfAnotherHostIsKnownImmediatelyInASlowBurst() {
+    void channelAddedByAnotherHostDuringASlowBurstAppearsInTheDeliveryStateImmediately() {
         beginSlowBurst();
         group.start("c", ChannelSpec.of("siren", ChannelSpec.Kind.WEBHOOK, 0));
         assertEquals(Set.of("hook", "siren"), group.any().state.channelNames());

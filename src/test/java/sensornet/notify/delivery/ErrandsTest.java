@@ -57,7 +57,7 @@ class ErrandsTest {
     }
 
     @Test
-    void tapStreamIsCancelledWhenItsHostLearnsOfAnOlderAlarm() {
+    void requestListeningForButtonTapsIsCancelledWhenItsHostLearnsOfAnOlderAlarm() {
         group.logbooks.host("away").append("", raised("f").edit());
         group.traits.put("phone", new ChannelTraits("ntfy", "t", true, 0));
         SendingGroup.Node listener = group.start("a", PHONE);

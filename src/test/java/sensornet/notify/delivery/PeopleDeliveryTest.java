@@ -70,7 +70,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void personsTapStreamEndsOnRemovalButNotOnADelayChange() {
+    void listeningForAPersonsButtonTapsStopsOnRemovalButNotOnADelayChange() {
         write(ANNA.edit(""));
         Delivery.Send stream = group.errands(Errand.Listen.class).get(0).send();
         write(ANNA_LATER.edit(""));
@@ -198,7 +198,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void rateLimitedFailoverDeliversAllAlarmsAndReopensAllTapStreams() {
+    void rateLimitedFailoverNotifiesEveryoneAndResumesListeningForButtonTaps() {
         group.traits.put("owner", new ChannelTraits("ntfy", "owner", false, 0));
         List.of("a", "b", "c").forEach(host -> group.start(host, OWNER));
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
@@ -242,7 +242,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void removedPersonGetsNoMoreRequestsAndOthersKeepTheirTapStreams() {
+    void afterAFailoverHostsSkipARemovedPersonButListenForOtherPeoplesButtonTaps() {
         write(ANNA.edit(""), new Person("Ben", 0, "salt3", "owner").edit(""));
         write(ANNA.removal(""));
         group.tries.clear();
@@ -262,7 +262,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void tapStreamReopensWhenARemovedPersonIsRestored() {
+    void listeningForButtonTapsResumesWhenARemovedPersonIsRestored() {
         write(ANNA.edit(""));
         write(ANNA.removal(""));
         write(ANNA_LATER.edit(""));

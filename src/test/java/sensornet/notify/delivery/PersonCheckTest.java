@@ -65,7 +65,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void testOfAllChannelsChecksOnlyTheBaseAndReusesItsResultForPeople() {
+    void testOfAllChannelsChecksOnlyTheBaseChannelAndReusesItsResultForPeople() {
         assertEquals(List.of(), test("a", ""));
         assertEquals(List.of("a owner", "b owner", "c owner"), checks());
         group.service = (host, send) -> host.equals("c") ? NO_WAY : SendResult.SENT;

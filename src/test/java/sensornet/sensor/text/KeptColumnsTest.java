@@ -313,7 +313,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void nestedTimeIsIgnoredIfUnrelatedDroppedOrFromAnOlderSensor() {
+    void nestedTimeIsIgnoredIfUnrelatedOrDroppedOrIfTheSensorPredatesTheUpgrade() {
         String now = read(start(), "{`temp`:-3}").timestamp();
         String line = "{`data`:{`time`:`2025-09-18T07:00:00Z`,`temp`:-3}}";
         assertEquals(now, read(start(new FormerIds(id -> true, null), () -> true), line).timestamp(), "of an earlier release");

@@ -55,7 +55,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"label|label", "probeLabel|probelabel"})
-    void labelTreatedAsAStatusRaisesAFindingThatMapOrDropResolves(String key, String inOption) {
+    void differentLabelsRecordedAsOneSensorRaiseAFindingThatAMapOrDropOptionClears(String key, String inOption) {
         String batch = BATCH.replace("label", key);
         for (int choice = 0; choice < 2; choice++) {
             ParserHost host = new ParserHost();
@@ -72,7 +72,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void probesIgnoredBesideTheGatewaysValueRaiseAFindingWhoseAdviceWorks() {
+    void probeListBesideAGatewayValueIsRecordedOnlyOnceTheSuggestedOptionIsSet() {
         ParserHost host = new ParserHost();
         assertEquals("gw=23.5", post(host, BESIDE));
         host.restart(host.remedies().get(0));
@@ -82,7 +82,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void singleProbeIgnoredBesideTheGatewaysValueRaisesAFinding() {
+    void singleProbeListedBesideAGatewayValueIsSkippedAndRaisesAFinding() {
         String body = BESIDE.replace("Dairy", "Chest");
         ParserHost host = new ParserHost();
         assertEquals("gw=23.5", post(host, body));
@@ -113,7 +113,7 @@ class ListLabelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"probe_name", "displayName", "channel_name", "nickname"})
-    void nameKeySplitsAListIntoSensorsUnlessItWasStoredAsAStatus(String key) {
+    void nameFieldSplitsAListIntoSensorsUnlessAnEarlierReleaseKeptTheListAsOneSensor(String key) {
         String batch = BATCH.replace("label", key);
         ParserHost fresh = new ParserHost();
         assertEquals(SPLIT, post(fresh, batch));
@@ -226,7 +226,7 @@ class ListLabelsTest {
     }
 
     @Test
-    void aBacklogOfMappedFieldsIsSplitOnlyByLabelsThatAreClearlyProbes() {
+    void mappedBacklogIsSplitIntoSensorsOnceOneMessageHasTwoLabelsWithTheSameTime() {
         String item = "{`ts`:1767225600,`label`:`%s`,`x`:4}";
         ParserHost status = new ParserHost("map=x:temperature_c");
         assertEquals("gw=4", post(status, "{`readings`:[" + item.formatted("normal") + "]}"));

@@ -116,7 +116,7 @@ class ReadingInDoubtTest {
     @ParameterizedTest
     @ValueSource(strings = {"{`sensors`:[{`type`:`ntc`,`name`:`Temperature TL0451F`,`value`:28}]}",
         "[{`bn`:`Temperature TL0451F`,`v`:28}]"})
-    void storedListItemWithASerialNumberStaysTheSendersTemperature(String line) {
+    void listItemChosenEarlierAsTheTemperatureKeepsItsSensorIdAndRaisesAFinding(String line) {
         stored("Temperature TL0451F", UnitOfMeasure.FAHRENHEIT);
         assertEquals("own", read(line).get(0).sensor());
         assertInDoubt("-2.22", "28", line);
@@ -158,7 +158,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void knownCompetingFieldSecondUnitAndMaximumRaiseNoFinding() {
+    void noFindingIsRaisedForAKnownSecondTemperatureAFahrenheitCopyOrAMaximum() {
         stored("Room (°C)", UnitOfMeasure.CELSIUS, "box_c");
         fileWith("box_c", "room_f", "room_max_c");
         assertSure("20", "{`Room (°C)`:20,`Box (°C)`:4,`Room (°F)`:68,`Room max (°C)`:25}");
@@ -243,7 +243,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void fieldTreatedAsASetPointIsLoggedOnceWithAMapOptionThatWorks() {
+    void presumedSetPointIsLoggedOnceWithAMapOptionThatMakesItTheTemperature() {
         assertEquals("4 - -", each("{`temp_current`:4,`temp`:9}\n{`temp`:14}\n{`temp`:15}"));
         assertEquals(1, logged.stream().filter(line -> line.contains("set point") && line.contains("map=temp:temperature ")).count(),
                 logged::toString);
@@ -309,7 +309,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void modelNameEndingInFStaysCelsiusIfStoredSoAndRaisesAFinding() {
+    void fieldWithAModelNameEndingInFKeepsItsStoredCelsiusUnitAndRaisesAFinding() {
         stored("temp_ws2902f", UnitOfMeasure.CELSIUS);
         fileWith();
         assertInDoubt("70", "21.11", "{`temp_ws2902f`:70}");

@@ -46,7 +46,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
-    void rowsAfterOneMissingFromBothJournalAndCsvAreRecovered() throws IOException {
+    void emptyJournalIsRebuiltFromAllRemainingCsvRowsDespiteAMissingRow() throws IOException {
         record(15, UNSEALED);
         f.disk.put(Journal.NAME, new byte[0]);
         rows.forEach((name, text) -> f.disk.put(name, text.replaceFirst("\n7,[^\n]*", "").getBytes(StandardCharsets.US_ASCII)));

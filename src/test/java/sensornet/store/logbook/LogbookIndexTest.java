@@ -64,7 +64,7 @@ class LogbookIndexTest {
     }
 
     @Test
-    void aRewrittenFileIsNoticedAlsoIfNoEventIsRead() throws IOException {
+    void indexReflectsAReorderedLogbookFileEvenIfTheQueryDecodesNoEvent() throws IOException {
         Past.Indexed index = LogbookScan.index(dir);
         write(lines(1, 4));
         counters(index);

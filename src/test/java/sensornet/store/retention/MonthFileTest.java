@@ -60,7 +60,7 @@ class MonthFileTest {
     }
 
     @Test
-    void aCrashAtAnyStepIsRepairedByTheNextTry() throws IOException {
+    void crashAtAnyStepOfAnArchiveAppendIsRepairedByTheNextAppend() throws IOException {
         boolean finished = false;
         for (int steps = 0; !finished && steps < 100; steps++) {
             archive = new MemoryDisk();

@@ -65,7 +65,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void noNumberOfBootsMakesAWrongClockTrusted() throws IOException {
+    void fiveShortBootsWithAClockAYearAheadExpireNoReadingAndKeepTheWarning() throws IOException {
         record(START - DAY, START - DAY);
         for (int boots = 0; boots < 5; boots++) {
             assertEquals(0, boot(START + YEAR + boots * HOUR));
