@@ -1,5 +1,6 @@
 package sensornet.bite;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The tests bite: each of these deliberate defects is found, by the sweep or by a named test. One that neither finds is a fault, an
@@ -47,6 +51,17 @@ class DefectsTest {
             }
             fail("Neither the noted seed nor seeds 1.." + bound + " find: " + defect.title() + " (" + defect.attack()
                     + "). Search for a new seed with: scripts/bite.sh --write " + defect.name());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outbox-not-resubmitted, commitSurvivesEveryFault", "sequencer-takes-duplicates, commitSurvivesEveryFault",
+        "csv-not-cut, joinSurvivesEveryFault"})
+    void faultEnumerationFindsPlantedDefect(String name, String test) throws Exception {
+        Path file = DEFECTS.resolve(name + ".txt");
+        try (Patched patched = Patched.with(Defect.parse(file, Files.readString(file)))) {
+            // Only a run with an injected fault prints this option, so the story alone has not found the defect.
+            assertThat(patched.fails("sim.EveryFaultTest#" + test)).contains("-Dfault.run=");
         }
     }
 

@@ -104,7 +104,7 @@ class EveryFaultTest {
             } catch (AssertionError | RuntimeException e) {
                 String command = "mvn -B test -Dtest=EveryFaultTest#" + name + "SurvivesEveryFault -Dfault.run=" + run.id()
                         + " -Dscenario.seed=" + Long.getLong("scenario.seed", 1);
-                String violation = e.toString().lines().findFirst().orElseThrow();
+                String violation = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
                 throw new AssertionError(violation + "\nReplay it with: " + command, e);
             }
         }
