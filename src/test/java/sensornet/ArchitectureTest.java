@@ -176,7 +176,7 @@ class ArchitectureTest {
 
     /** So a name in a stack trace, in the docs or in a search means one class. The tests and the benchmark count too. */
     @Test
-    void noTwoClassesHaveTheSameSimpleName() throws IOException {
+    void topLevelClassNamesAreUniqueOutsideTheCompatibilityAdapters() throws IOException {
         try (Stream<Path> all = Files.walk(Path.of("src"))) {
             assertEquals(List.of(), all.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
                     .filter(file -> !file.startsWith(COMPAT))

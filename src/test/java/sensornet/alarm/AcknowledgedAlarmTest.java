@@ -157,7 +157,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     @CsvSource({"temperature_c, outside 2..8, 1.8, 0.5, -3", "temperature_c, below 2, 1.8, 0.5, -3", "level_cm, above 20, 22, 24, 40",
         "level_pct, above 90, 91, 93, 100", "level_cm, above 0, 2, 2.2, 5", "co2_ppm, above 1400, 1450, 1600, 2000",
         "battery_v, below 11.8, 11.7, 11.4, 10.5", "pressure_hpa, below 980, 979, 975, 960", "ph, outside 6.5..7.5, 7.6, 7.8, 8.2"})
-    void acknowledgedAlarmIgnoresSmallButNotLargeWorseningForEachQuantity(String quantity, String condition, double seen, double near,
+    void acknowledgedAlarmIsRaisedAgainAfterALargeWorseningButNotAfterASmallOne(String quantity, String condition, double seen, double near,
             double worse) throws RuleException {
         g.reports("c", "vat", quantity, seen);
         g.add("vat " + quantity + " " + condition);
@@ -198,7 +198,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void endOfASilenceOrRuleRemovalEndsTheAlarmAsUnresolvedIfTheValueIsOutOfRange() throws RuleException {
+    void alarmOfAnOutOfRangeSensorEndsUnresolvedWhenItsSilenceEndsOrItsRuleIsRemoved() throws RuleException {
         g.stops("freezer");
         assertSentOnlyAfter(MINUTE, "raised");
         assertReadingSends(-10, "cleared");

@@ -151,7 +151,7 @@ class AlarmDeskTest {
         freezer above -15 for 3h during 08:00-10:00 UTC | never raise an alarm
         freezer above -15 during Mon-Fri UTC | nobody is notified about freezer from Sat 00:00 to Mon 00:00.
         """)
-    void ruleWithAFarLimitOrRestrictedHoursIsAddedWithAWarning(String rule, String warning) throws RuleException {
+    void addingARuleWarnsIfItsLimitIsFarFromTheCurrentValueOrItsHoursAreRestricted(String rule, String warning) throws RuleException {
         g.reports("freezer", -20);
         String answer = g.add(rule);
         assertTrue(answer.contains(warning), answer);

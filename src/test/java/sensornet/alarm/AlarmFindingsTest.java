@@ -23,7 +23,8 @@ class AlarmFindingsTest extends FreezerScenario {
     @CsvSource({"-20,freezer above -15,''", "-20,freezer above 15,trouble limit_far", "-12,freezer above 15,trouble limit_far",
         "-2,freezer above 35,advice limit_far", "28,freezer below 3,advice limit_far", "18,freezer silent for 1h,trouble no_limit",
         "-20,host * missing for 1h,advice no_rule"})
-    void farOrMissingLimitCausesAFindingOnEveryHost(double celsius, String rule, String expected) throws RuleException {
+    void limitThatIsMissingOrFarFromTheCurrentValueCausesAFindingOnEveryHost(double celsius, String rule, String expected)
+            throws RuleException {
         g.reports("freezer", celsius);
         g.add(rule);
         assertFindingsOnEveryHost(expected);

@@ -76,7 +76,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void stallRefusesAWaitingChangeButNotAWaitingHoldCall() throws Exception {
+    void whenTheLockHolderStallsTheChangeMethodGivesUpButTheHoldMethodKeepsWaiting() throws Exception {
         FutureTask<String> change = start(() -> lock.change(() -> "done"));
         FutureTask<String> tap = start(() -> lock.hold(() -> "done"));
         isHung.set(true);

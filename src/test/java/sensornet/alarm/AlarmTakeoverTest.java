@@ -50,7 +50,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
-    void watcherWithAStalledFeedStepsDownOnlyIfAnotherHostSupportsTakeover() {
+    void watcherWhoseStreamOfReadingsStallsStepsDownOnlyIfAnotherHostSupportsTakeover() {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
         logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
         StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(logbook));

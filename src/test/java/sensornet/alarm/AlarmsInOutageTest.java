@@ -108,7 +108,7 @@ class AlarmsInOutageTest extends OutageScenario {
     }
 
     @Test
-    void isolatedHostEscalatesWithoutWaitingIfOnlyTheWebhookWasNotified() {
+    void isolatedHostEscalatesAsSoonAsItIsOnlineIfOnlyTheWebhookWasNotified() {
         g.unreachable.add(OWNER);
         reads("c", -5);
         g.run(3 * MINUTE);

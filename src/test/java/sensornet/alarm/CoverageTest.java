@@ -221,7 +221,7 @@ class CoverageTest {
     }
 
     @Test
-    void snoozeByIdAlsoCoversTheHostUntilASensorSnoozeReplacesIt() {
+    void snoozingAnIdSharedByASensorAndItsHostCoversTheHostUntilADefrostReplacesTheSnooze() {
         assertWarns(lab.snooze("lab1", "2h"), "snoozed and unmonitored until 05:00: " + ON_LAB1);
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
@@ -244,7 +244,7 @@ class CoverageTest {
     }
 
     @Test
-    void stoppingTheRecordingWarnsOfTheSilenceAlarm() {
+    void stoppingTheRecordingOfASensorWarnsThatItsRuleWillReportItAsSilent() {
         String response = lab.care(desk -> desk.hide("Vaccines", true));
         assertTrue(response.startsWith("Vaccines is hidden and no longer recorded\n"), response);
         assertWarns(response, "the rule 'Vaccines outside -30..-15' will report Vaccines as silent: remove the rule.");
@@ -259,7 +259,7 @@ class CoverageTest {
     }
 
     @Test
-    void changeWithoutACoverageSnapshotIsAppliedWithANotCheckedWarning() throws ChangeRefused {
+    void changeIsAppliedWithAWarningIfItsEffectOnMonitoringCannotBeChecked() throws ChangeRefused {
         AlarmDesk.Accepted rename = new AlarmDesk.Accepted(List.of(Edit.put("name", "lab1", Map.of("name", "Seeds"))), "Done");
         CheckedChange change = CheckedChange.apply(lab.group.member("lab2").logbook, lab.catalog(), Optional::empty, "anna", rename);
         assertEquals("Seeds", lab.catalog().name("lab1"));

@@ -94,7 +94,7 @@ class DefrostMishapTest extends DefrostScenario {
     }
 
     @Test
-    void earlierExcursionOrShortSilenceDoesNotEndADefrostEarly() throws RuleException {
+    void defrostIsNotEndedEarlyByAnExcursionBeforeItOrAShortSilenceDuringIt() throws RuleException {
         reads(15, MINUTE);
         reads(-20, MINUTE);
         defrost("freezer", "4h");
@@ -152,7 +152,8 @@ class DefrostMishapTest extends DefrostScenario {
     @ParameterizedTest
     @CsvSource({"2..8, 5, 20, -4, true", "2..8, 5, 0, -4, false", "2..8, 5, 20, 15, false", "36..38, 37, 20, 5, false",
         "10..14, 12, 20, 5, false"})
-    void onlyAFreezingValueAfterASilenceEndsADefrostAtOnce(String range, double usual, int silentMinutes, double next, boolean ends)
+    void firstOutOfRangeValueEndsADefrostAtOnceOnlyIfItIsFreezingAndFollowsASilence(String range, double usual, int silentMinutes,
+            double next, boolean ends)
             throws RuleException {
         useRules(usual, "freezer outside " + range + " for 10m");
         defrost("freezer", "24h");

@@ -185,7 +185,7 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void defrostEndsByTheNewLimitIfTheRuleIsEditedMeanwhile() throws RuleException {
+    void afterARuleEditTheDefrostEndsWhenTheValueStaysWithinTheNewLimit() throws RuleException {
         defrost("freezer", "24h");
         reads(15, HOUR);
         g.ask((desk, now) -> desk.put(RULE, "freezer above -12 for 10m", null, now));

@@ -110,7 +110,7 @@ class DrillTest {
     }
 
     @Test
-    void drillGoesOnceToEachPhoneRegardlessOfItsDelayAndToNoOtherChannel() {
+    void drillGoesOnlyToPhonesOnceEachAndIgnoresEscalationDelays() {
         set(MONTHLY);
         assertEquals("2026-11-02T04:00:00Z", shown("next"));
         g.run(HOUR - SECOND);
@@ -280,7 +280,7 @@ class DrillTest {
     }
 
     @Test
-    void drillUnansweredForThreeDaysIsAFindingUntilAnsweredOrThePersonGetsANewCode() {
+    void drillUnansweredForThreeDaysIsAFindingUntilAnsweredOrThePersonGetsANewTopic() {
         set("daily 04:00 UTC");
         fastForward(3 * DAY);
         assertEquals(List.of(), findings());
@@ -357,7 +357,7 @@ class DrillTest {
     }
 
     @Test
-    void storedAnswersOfFormerPhonesAreCappedAndTheCurrentAnswerIsKept() {
+    void drillAnswersOfRemovedPhonesAreCappedWhileAnActivePhoneStaysConfirmed() {
         append(List.of(new PhoneAnswer("owner", 1, List.of("1")).edit()));
         append(IntStream.range(0, 300).mapToObj(i -> new PhoneAnswer("old" + i, 1, List.of("1")).edit()).toList());
         assertEquals(201, book().logbook().all(PhoneAnswer.KIND).size());

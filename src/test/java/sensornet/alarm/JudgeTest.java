@@ -42,7 +42,7 @@ class JudgeTest {
     }
 
     @Test
-    void aSilenceBeyondItsLimitDoesNotCountTowardsTheDelay() throws RuleException {
+    void timeBeyondTheSilenceLimitDoesNotCountTowardsTheAlarmDelay() throws RuleException {
         under("tank level_pct below 20 for 1h");
         read(10);
         time = 50 * MINUTE;

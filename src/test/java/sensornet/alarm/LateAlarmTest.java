@@ -53,7 +53,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void storedThawIsReportedAlthoughTheLiveFeedSkippedItsReadings() throws RuleException {
+    void thawInTheHistoryIsReportedAlthoughItsReadingsWereNotDeliveredToTheWatcher() throws RuleException {
         offlineForAnHour();
         MemoryReadings record = (MemoryReadings) g.lookback("a").past();
         for (int minute = 1; minute <= 60; minute++) {
@@ -136,7 +136,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void ruleMonitorsEquivalentFieldsAndWarnsOfSensorsWithoutItsQuantity() throws RuleException {
+    void rulesCoverFahrenheitAndDoorClosedFieldsAndWarnOfSensorsWithoutTheQuantity() throws RuleException {
         g.reports("c", "cold1", "probe_f", 0);
         g.reports("c", "cold2", "door_closed", 1);
         assertThat(g.add("cold* above -15")).endsWith("matches cold1.\nMonitoring the temperature 'probe_f' of cold1 (now 0 °F)."

@@ -32,7 +32,7 @@ class LossAlarmTest {
     }
 
     @Test
-    void lostEventsAlarmStaysOpenUntilAcknowledgedAndEachNewLossRaisesAnother() throws RuleException {
+    void eachLossOfLogbookEventsRaisesANewAlarmThatStaysOpenUntilAcknowledgedOrReplaced() throws RuleException {
         g.start("a").reports("a", "s", Rule.TEMPERATURE, 4);
         restartWithLoss("1");
         assertSentWithin(MINUTE, "raised");
@@ -49,7 +49,7 @@ class LossAlarmTest {
     }
 
     @Test
-    void lostEventsRaiseNoAlarmIfRecoveredSoonAfterAnotherHostReturns() {
+    void lostLogbookEventsRaiseNoAlarmIfRecoveredSoonAfterAnotherHostReturns() {
         g.start("a", "b").reports("a", "s", Rule.TEMPERATURE, 4);
         g.freeze("b");
         restartWithLoss("1");

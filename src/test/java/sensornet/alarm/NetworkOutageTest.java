@@ -215,7 +215,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void isolatedHostThatLostPowerGetsAnAllClearAndDoesNotReportTheLeaderMissing() {
+    void isolatedHostRejoiningAfterAPowerFailureIsReportedAsBackWithNoAlarmAboutTheLeader() {
         dropWifiOfC();
         g.run(3 * MINUTE);
         g.freeze("c");

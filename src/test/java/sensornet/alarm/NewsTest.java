@@ -83,7 +83,7 @@ class NewsTest {
     }
 
     @Test
-    void groupedSilenceEscalatesAsOneMessageAndClearsAlthoughOneSensorStaysSilent() throws RuleException {
+    void twentySilentSensorsEscalateInOneMessageAndTheNineteenThatReturnShareOneAllClear() throws RuleException {
         watchReceiver("s* above -15");
         receive(17 * MINUTE, any -> false);
         g.kill("a");

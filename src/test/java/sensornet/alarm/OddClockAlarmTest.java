@@ -85,7 +85,7 @@ class OddClockAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void replayedOldReadingsOutOfRangeRaiseNoAlarmButALiveReadingDoes() throws RuleException {
+    void replayedOldReadingsOutOfRangeRaiseNoAlarmButACurrentReadingDoes() throws RuleException {
         watch("freezer* above -15");
         send(100, 10, 10 * MINUTE, -10);
         g.add("freezer2 above -14");

@@ -53,7 +53,8 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void backlogSplitDuringABriefExcursionRaisesNoLimitAlarm(boolean isExcused, boolean isPresentFirst) throws RuleException {
+    void briefExcursionAtTheEndOfAPartialUploadRaisesNoLimitAlarmIfTheRestFollows(boolean isExcused, boolean isPresentFirst)
+            throws RuleException {
         long began = awayForHours(isExcused);
         if (isPresentFirst) {
             upload(0, -20);
@@ -136,7 +137,7 @@ class OneJudgeTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void ruleTrialFindsTheSameAlarmsAsLiveMonitoring(long seed) throws RuleException {
+    void testingARuleAgainstTheHistoryFindsTheSameEpisodesThatRaisedAlarms(long seed) throws RuleException {
         Random random = new Random(seed);
         minutes(10, -20);
         g.add(RULE);

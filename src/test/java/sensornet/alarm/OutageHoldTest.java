@@ -54,7 +54,7 @@ class OutageHoldTest {
 
     @ParameterizedTest
     @ValueSource(ints = {35, 120, 297})
-    void aHostThatBootsBeforeItsNetworkReportsNoOutage(int seconds) {
+    void hostBootingWithoutNetworkReportsNoOutageIfAnotherHostKeptRunning(int seconds) {
         g.kill("a");
         g.run(HOUR);
         bootWithoutNetwork();

@@ -71,7 +71,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void secondProbeFailureRaisesOneAlarmAndAcknowledgingMarksNeitherProbeLost() throws RuleException {
+    void ifBothProbesFailEachRaisesASilenceAlarmThatStaysOpenAfterAcknowledgement() throws RuleException {
         assertStoppingRaisesAlarm("p1");
         assertEquals("freezer (p1) has been silent since 03:01; it was last at -20 °C (silence limit 5 min). "
                 + "The other probe still watches", last().text());
@@ -139,7 +139,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void lostProbeIsListedAsAFindingUntilItReportsAgain() throws RuleException {
+    void acknowledgedFailedProbeIsListedAsAFindingUntilItReportsAgain() throws RuleException {
         loseP1();
         restartAll();
         assertNothingSentFor(15 * MINUTE);
@@ -200,7 +200,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void sensorLeftWithOnlyItsLostProbeRaisesASilenceAlarm() throws RuleException {
+    void sensorLeftWithOnlyAnAcknowledgedFailedProbeRaisesASilenceAlarm() throws RuleException {
         loseP1();
         names.give("p2", null);
         g.run(MINUTE);
@@ -251,7 +251,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void failedProbeCanBeMarkedLostEvenIfABatteryRuleHasNoOtherProbeToMonitor() throws RuleException {
+    void acknowledgingAFailedProbeEndsItsAlarmEvenIfABatteryRuleHasNoOtherProbeToMonitor() throws RuleException {
         g.record("b", "p1", g.wall("b"), "battery_pct", 80);
         g.add("freezer battery_pct below 10 for 5m");
         for (int i = 0; i < 6; i++) {
@@ -287,7 +287,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void acknowledgingAFailedHostMarksItsProbeLostAndRetiringMarksItGone() throws RuleException {
+    void probeStatusIsLostOnceItsFailedHostIsAcknowledgedAndGoneOnceTheHostIsRetired() throws RuleException {
         g.kill("b");
         assertSentOnlyAfter(2 * MINUTE, "raised");
         g.ask((desk, now) -> desk.acknowledge("b", "", now));

@@ -76,7 +76,7 @@ class PairMessagesTest {
     }
 
     @Test
-    void similarAlarmOfTheOtherProbeIsNotSentWhileTheQuotaIsLow() {
+    void atLowQuotaASimilarExcursionOfTheSecondProbeSoonAfterTheFirstSendsTheOwnerNothing() {
         g.quotaLeft = 0.4;
         stays("p1", -14, 10);
         stays("p1", -20, 15);
@@ -125,7 +125,7 @@ class PairMessagesTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {-20, -12})
-    void lostProbeRaisesASilenceAlarmIfItsHostReturnsWithoutIt(double lastValue) throws RuleException {
+    void probeOfAnAcknowledgedFailedHostRaisesASilenceAlarmIfTheHostReturnsWithoutIt(double lastValue) throws RuleException {
         stays("p1", lastValue, 10);
         g.kill("b");
         g.stops("p1");

@@ -43,7 +43,7 @@ class PairWeekTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void messagesAndRolesOfAProbePairMatchTheModelThroughARandomWeek(long seed) throws RuleException {
+    void messagesAndTheStatusOfEachProbeMatchTheReferenceModelThroughARandomWeek(long seed) throws RuleException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         g.names = names;
         g.start("a", "b", "c");

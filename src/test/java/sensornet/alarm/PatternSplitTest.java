@@ -52,7 +52,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void aStricterLimitForOtherRecipientsSplitsThePattern() {
+    void givingOneSensorAStricterLimitAndOtherRecipientsSplitsThePatternRule() {
         assertThat(change("outside -30..-18 to ops")).contains("later will not get this limit");
     }
 
@@ -82,7 +82,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void alarmOfAPairSurvivesALimitChangeAddressedToItsOtherProbe() {
+    void alarmOfATwoProbeSensorStaysOpenWhenTheLimitIsChangedViaTheOtherProbe() {
         lab.name("lab1-3", "Freezer 1");
         lab.raised();
         String id = raiseAndAcknowledge();

@@ -27,7 +27,7 @@ class RenameDuringStepTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"open,Freezer 9", "open,Shelf", "open,Freezer 2", "thaws,Freezer 9", "recovers,Freezer 9"})
-    void renameDuringRuleEvaluationSendsTheSameMessagesAsOneBeforeOrAfterIt(String id, String name) throws RuleException {
+    void renameDuringRuleEvaluationSendsTheSameMessagesAsARenameJustBeforeOrAfter(String id, String name) throws RuleException {
         List<List<String>> expected = List.of(messages(id, name, BEFORE_THE_STEP), messages(id, name, AFTER_THE_STEP));
         int readsOfAStep = reads;
         assertTrue(readsOfAStep > 0);

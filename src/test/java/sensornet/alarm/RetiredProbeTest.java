@@ -93,7 +93,7 @@ class RetiredProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lab1-2", "lab1-3"})
-    void undoingARetirementMonitorsBothProbesOfAPairAgain(String warm) {
+    void undoingTheRetirementOfATwoProbeSensorMonitorsBothProbesAgain(String warm) {
         lab.name("lab1-3", "Vaccines");
         lab.retire("Vaccines");
         lab.undoRetire("Vaccines");

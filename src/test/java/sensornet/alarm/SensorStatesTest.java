@@ -125,7 +125,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void aSentAlarmBecomesMaintenanceWithADefrostButNotWithAPlainSnooze() throws RuleException {
+    void defrostMarksAnAlreadySentAlarmAsMaintenanceButAPlainSnoozeDoesNot() throws RuleException {
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15");
         everyMinute(2, -4, "freezer");

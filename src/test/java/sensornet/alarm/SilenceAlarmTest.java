@@ -66,7 +66,7 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void aRuleAboutSilenceReplacesTheUsualLimitAndItsTimerSurvivesARestart() throws RuleException {
+    void silenceRuleOverridesTheDefaultSilenceLimitAndItsTimerSurvivesARestart() throws RuleException {
         tenSensorsOnC("s1 above 8");
         g.add("s1 silent for 30m");
         g.stops("s1");

@@ -60,7 +60,7 @@ class SilenceLimitTest extends FreezerScenario {
 
     @ParameterizedTest
     @CsvSource({"humidity unchanged for 6h, 30", "humidity above 90 for 5m, 5", "humidity above 90, 1"})
-    void humidityLimitShortensTheSilenceLimitButAnUnchangedValueRuleDoesNot(String condition, long minutes) throws RuleException {
+    void humidityLimitWithAShorterDelayLowersTheSilenceLimitButAStuckValueRuleDoesNot(String condition, long minutes) throws RuleException {
         for (int i = 0; i < 30; i++) {
             send("u", "humidity_pct", 50 + i, 0);
             send("u", Rule.TEMPERATURE, 4, MINUTE / 6);
@@ -151,7 +151,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void readingThatDiffersOnlyInSignalStrengthCountsAsARepeat() {
+    void readingThatDiffersFromThePreviousOneOnlyInSignalStrengthIsADuplicate() {
         RepeatedRows repeats = new RepeatedRows();
         assertFalse(isRepeat(repeats, reading("-20", "-70"), 5));
         assertTrue(isRepeat(repeats, reading("-20", "-71"), 5));
@@ -220,7 +220,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void standbyTreatsRepeatedReadingsAsSilenceOnlyAfterAnOlderReleaseWatcherLeaves() throws RuleException {
+    void duplicateReadingsCountAsSilenceOnlyAfterAHungWatcherOfAnOlderReleaseLeaves() throws RuleException {
         g.logbooks.noDeputies.add("a");
         g.view("a", "b", "c");
         g.reports("dead", -20);

@@ -159,7 +159,7 @@ class StoppedClockTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void hostWhoseClockIsSetAfterItWasRetiredCanBeSwitchedOffWithoutAnAlarm(boolean doesWatcherRestart) throws RuleException {
+    void retiredHostWhoseClockIsLaterCorrectedCanBeSwitchedOffWithoutAnAlarm(boolean doesWatcherRestart) throws RuleException {
         monitorFreezersOf(HOSTS);
         g.clockErrors.put("b", -10 * MINUTE);
         g.start("b");

@@ -104,7 +104,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aNewDeviceThatUploadsFiveAtATimeIsSilentOnlyWhenItMissesThreeUploads() {
+    void newDeviceThatUploadsReadingsInBatchesIsSilentOnlyAfterThreeMissedUploads() {
         for (int upload = 0; upload < 4; upload++) {
             for (int i = 4; i >= 0; i--) {
                 g.record("c", "freezer2", g.wall("c") - i * MINUTE, Rule.TEMPERATURE, -20);

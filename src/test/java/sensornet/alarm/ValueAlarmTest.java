@@ -52,7 +52,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void sensorThatFailsOutOfRangeRaisesItsAlarmOnTimeAndKeepsItOpen() throws RuleException {
+    void sensorThatGoesSilentWhileOutOfRangeRaisesItsLimitAlarmOnTimeAndKeepsItOpen() throws RuleException {
         watch("freezer above -15 for 30s");
         g.run(MINUTE);
         g.reports("freezer", -10);
@@ -331,7 +331,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void inRangeReadingThatTheLiveFeedSkippedRestartsTheAlarmDelay() throws RuleException {
+    void inRangeReadingThatWasStoredButNotPassedToTheWatcherRestartsTheAlarmDelay() throws RuleException {
         g.kill("b", "c");
         g.reports("a", "freezer", Rule.TEMPERATURE, -10);
         g.add("freezer above -15 for 1m");

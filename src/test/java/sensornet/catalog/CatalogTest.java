@@ -69,7 +69,7 @@ class CatalogTest {
     }
 
     @Test
-    void hidePatternAlsoStopsRecordingOfFutureSensorsUntilUnhidden() {
+    void hideWithTheStopRecordingOptionAlsoCoversNewSensorsMatchingItsPatternUntilUndone() {
         ask(desk -> desk.hide("Toyota-*", true));
         ask(desk -> desk.hide("probe", false));
         assertTrue(catalog().isStopped("Toyota-77") && catalog().isHidden("Toyota-f1") && catalog().isHidden("probe"));
@@ -134,7 +134,7 @@ class CatalogTest {
     }
 
     @Test
-    void noteWithOnlyAnEndTimeAndZeroLengthExclusionAreRefused() {
+    void noteIsRefusedIfItHasOnlyAnEndTimeOrExcludesAZeroLengthPeriod() {
         assertThat(refusal(desk -> desk.note("probe", "x", null, 3L, false, 5))).endsWith("add --from");
         assertThat(refusal(desk -> desk.note("probe", "x", 3L, 3L, true, 5))).endsWith("after --from");
     }

@@ -73,7 +73,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void probeOfAnotherHostIsOfferedOnlyOnceItIsSilent() {
+    void probeMovedToANewHostCanBeAddedOnlyAfterItGoesSilentOnTheOldHost() {
         connect("b", OLD);
         assertEquals(List.of(), offered());
         assertThrows(IllegalArgumentException.class, () -> desk(OLD).add("b", false));
@@ -84,7 +84,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void probeThatTwoPeersSeeCanBeAddedOnlyOnce() {
+    void probeThatTwoPeersSeeIsNoLongerListedAsNewAfterOnePeerAddsIt() {
         connect("a", NEW);
         connect("b", NEW);
         apply(desk(NEW).add("b", false));
@@ -157,7 +157,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void replacingOneOfTwoSilentProbesOfAPairLeavesTheOtherReplaceable() {
+    void replacingOneOfASensorsTwoSilentProbesLeavesTheOtherReplaceable() {
         read("a", "28-0000075d1a03", "a-2");
         apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
         logbook.append("", Edit.put(SensorOrigins.MEMO, "a", Map.of("twin", "true")));

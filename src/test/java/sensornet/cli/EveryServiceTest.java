@@ -96,7 +96,7 @@ class EveryServiceTest {
 
     @ParameterizedTest
     @EnumSource(NotificationService.class)
-    void theManualListsTheService(NotificationService service) throws IOException {
+    void notificationServiceHasARowInTheManualsTableOfChannels(NotificationService service) throws IOException {
         String channels = Files.readString(Path.of("docs", "reference/notifications.md")).split("\n## Channels\n")[1].split("\n#")[0];
         String row = "\n| `" + service.prefixes().get(0);
         assertTrue(channels.replace("[s]", "").contains(row), "the table of channels in docs/reference/notifications.md has no row" + row);

@@ -28,7 +28,7 @@ class HelpLayoutTest {
     }
 
     @Test
-    void eachSourceAndUrlFormHasItsOwnLine() {
+    void eachSensorSourceAndNotificationUrlFormatHasItsOwnLine() {
         List<String> lines = HELP.stream().map(String::strip).toList();
         for (String form : NotificationService.listOfUsages().lines().toList()) {
             assertTrue(lines.contains(form), form);

@@ -116,7 +116,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void liveReadingFollowedByALargeImportIsStillDelivered() throws IOException {
+    void currentReadingFollowedByAFloodOfOldReadingsIsStillDelivered() throws IOException {
         news();
         record.commit(payload("s", now, "4.5||"));
         record.commit(many("s", RecordFeed.BURST, now - 30 * DAY));
@@ -129,7 +129,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void importedRowIsMarkedImportedAndAnEarlierReadingStillCountsAsLive() throws IOException {
+    void readingStillCountsAsCurrentAfterAnImportedRowWithANewerTimestamp() throws IOException {
         news();
         feed.imported((sensor, millis) -> millis == now);
         record.commit(payload("s", now, "1||"), payload("s", now - 5, "2||"));

@@ -39,7 +39,7 @@ class SensorClockTest {
     }
 
     @Test
-    void backlogIsNotLiveUntilItReachesTheCurrentTime() {
+    void bufferedReadingsDoNotCountAsCurrentUntilTheirTimestampsReachThePresent() {
         run(1, SECOND, 0);
         now += HOUR;
         for (long age = HOUR - 15 * SECOND; age > 0; age -= 15 * SECOND) {
@@ -50,14 +50,14 @@ class SensorClockTest {
     }
 
     @Test
-    void sensorWithAWrongClockIsLiveFromItsSecondReading() {
+    void readingsFromAClockDecadesBehindCountAsCurrentExceptTheFirst() {
         assertEquals(List.of(Kind.UNDATED, LIVE, LIVE), run(3, 15 * SECOND, -50 * YEAR));
         assertEquals(new Arrival(LIVE, now), clock.judge(now - 50 * YEAR, now));
         assertEquals(List.of(LIVE, LIVE), run(2, 15 * SECOND, 0));
     }
 
     @Test
-    void readingsAreLiveAgainOneReadingOrTwoSecondsAfterTheClockStepsBack() {
+    void afterTheClockIsSetBackReadingsCountAsOldForTwoSecondsAndThenAsCurrent() {
         run(2, HOUR, 0);
         assertEquals(List.of(OLD, LIVE, LIVE), run(3, 60 * SECOND, -HOUR));
         assertEquals(List.of(OLD, OLD, OLD, OLD, LIVE, LIVE), run(6, SECOND / 2, -2 * HOUR));
@@ -73,21 +73,21 @@ class SensorClockTest {
     }
 
     @Test
-    void readingsStayLiveAfterOneIsDatedNextYear() {
+    void correctlyDatedReadingCountsAsCurrentAfterAReadingDatedNextYear() {
         run(1, SECOND, 0);
         assertEquals(new Arrival(LIVE, now), clock.judge(now + YEAR, now));
         assertEquals(List.of(LIVE), run(1, SECOND, 0));
     }
 
     @Test
-    void sensorWhoseClockIsAheadIsLiveAndItsOlderRowsCountAsOld() {
+    void withAClockAYearAheadNewReadingsCountAsCurrentAndAnHourOldReadingAsOld() {
         assertEquals(List.of(LIVE, LIVE, LIVE), run(3, 15 * SECOND, YEAR));
         assertEquals(OLD, clock.judge(now + YEAR - HOUR, now).kind());
         assertEquals(List.of(LIVE, LIVE), run(2, 15 * SECOND, 0));
     }
 
     @Test
-    void lastReadingOfABurstIsLiveAgainFromTheSecondBurstAfterTheClockIsSetBack() {
+    void afterASensorClockIsSetBackItTakesTwoUploadsUntilTheNewestReadingCountsAsCurrent() {
         run(1, SECOND, 0);
         List<Kind> ends = new ArrayList<>();
         for (int burst = 0; burst < 3; burst++) {

@@ -59,7 +59,7 @@ class PageFilesTest {
 
     @ParameterizedTest
     @CsvSource({"/?token=secret, 200", "/index.html, 200", "/address, 200", "/missing.js, 404", "/uPlot.LICENSE, 404"})
-    void indexPageAddressRouteAnd404ResponsesAreNotCacheable(String path, int status) throws IOException {
+    void cachingIsDisabledForTheIndexPageTheAddressEndpointAnd404Responses(String path, int status) throws IOException {
         HttpURLConnection answer = get(path, "Accept-Encoding", "gzip");
         assertEquals(status, answer.getResponseCode());
         assertEquals("no-store", answer.getHeaderField("Cache-Control"));

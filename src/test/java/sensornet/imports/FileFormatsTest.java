@@ -190,7 +190,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void completeHeaderIsNotShiftedByAnEmptyFirstCell() throws Exception {
+    void valuesStayUnderTheirHeadersWhenARowStartsWithAnEmptyCell() throws Exception {
         assertEquals(List.of("s|2025-02-17T09:00:00Z|4.5||"), lines("Time,Stamp,Temp\n,2025-02-17 09:00:00,4.5\n"));
     }
 

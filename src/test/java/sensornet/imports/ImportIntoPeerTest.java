@@ -109,7 +109,7 @@ class ImportIntoPeerTest {
     }
 
     @Test
-    void undoRestoresTheCurrentValueAndRepeatingItUndoesNoOtherImport() throws Exception {
+    void undoRestoresTheSensorsPreviousValueAndASecondUndoKeepsTheEarlierImport() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             assertThrows(UsageException.class, () -> run(peer, "--undo", "last"));
             run(peer, file(0, 30, "-19.5"));

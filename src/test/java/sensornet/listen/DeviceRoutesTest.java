@@ -52,7 +52,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void inRouteAcceptsQueriesFormsJsonAndTextLines() throws IOException {
+    void readingsSentAsQueriesFormsJsonOrTextLinesAreRecorded() throws IOException {
         assertStatus(200, rig.get("/in/a?hum=46&temp=21.50&id=shellyht-7917A0"));
         assertStatus(200, rig.post("/in/b/", "temp=-3&level_pct=40%\r\n"));
         assertStatus(200, rig.post("/in/c", "{\n \"model\": \"Acurite\",\n \"id\": 7,\n \"temperature_F\": 68\n}",
@@ -75,7 +75,7 @@ class DeviceRoutesTest {
     }
 
     @Test
-    void backlogOfOneSensorWithoutATimeZoneIsRejected() throws IOException {
+    void batchOfOneSensorsReadingsIsRejectedIfItsTimestampsHaveNoTimeZone() throws IOException {
         String first = "{\"sensor_id\":\"a\",\"time\":\"2026-01-01 10:00:00\",\"temp\":1}";
         String second = "{\"sensor_id\":\"b\",\"time\":\"2026-01-01 11:00:00\",\"temp\":2}";
         String answer = rig.post("/in/a", "[" + first + "," + second + "]");

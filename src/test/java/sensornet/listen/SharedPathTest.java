@@ -90,7 +90,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"id,a,b,true", "room,21.5,21.6,false"})
-    void formRaisesTheFindingForIdsButNotForMeasurements(String key, String one, String other, boolean expected) {
+    void alternatingFormFieldRaisesAFindingIfItHoldsIdsButNotIfItHoldsMeasurements(String key, String one, String other, boolean expected) {
         for (int i = 0; i < 6; i++) {
             now = now.plusSeconds(1);
             parser.values("fz", Map.of(key, i % 2 == 0 ? one : other, "temp", "-20"));
@@ -100,7 +100,8 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"2,0,0,true", "2,1,16,true", "8,0,16,true", "2,60,16,false", "3,1,1,false", "9,-60,0,false", "50,60,0,false"})
-    void numberedItemsRaiseTheFindingUnlessTheyAreABacklog(int count, int stepSeconds, int secondIsWarmerBy, boolean expected) {
+    void numberedReadingsInOneRequestRaiseAFindingUnlessTheyLookLikeOneProbesBacklog(int count, int stepSeconds, int secondIsWarmerBy,
+            boolean expected) {
         for (int batch = 0; batch < 6; batch++) {
             now = now.plusSeconds(3600);
             postRounds(1, IntStream.rangeClosed(1, count).mapToObj(id -> "{`id`:" + id + ",`time`:`" + now.plusSeconds(id * stepSeconds)

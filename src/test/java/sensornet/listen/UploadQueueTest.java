@@ -91,7 +91,7 @@ class UploadQueueTest {
     }
 
     @Test
-    void dedupDoesNotSwallowTheRepeatOfARejectedRequest() throws IOException {
+    void readingFromARejectedRequestIsRecordedOnceWhenResentWithinTheDedupWindow() throws IOException {
         try (ListenerRig radio = new ListenerRig(dir, new MemoryRecord(), null, "dedup=PT5S")) {
             assertStatus(400, radio.post("/in/a", "{\"temp\":1}\n{\"temp\n"));
             assertStatus(200, radio.post("/in/a", "{\"temp\":1}"));

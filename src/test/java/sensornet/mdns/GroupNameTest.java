@@ -30,7 +30,7 @@ class GroupNameTest {
     }
 
     @Test
-    void noDamagedPacketThrows() {
+    void parsingRandomlyDamagedDnsPacketsDoesNotThrow() {
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
             byte[] seed = DnsFuzz.seeds().get(i % 3);

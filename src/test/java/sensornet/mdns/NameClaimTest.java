@@ -38,7 +38,7 @@ class NameClaimTest {
     }
 
     @Test
-    void conflictingAnswerSuspendsAHeldNameWithoutChoosingANewOne() {
+    void conflictingMdnsAnswerSuspendsAnAnnouncedNameWithoutChoosingANewOne() {
         NameClaim claim = new NameClaim();
         claim.probe(1, 0);
         assertEquals("[PROBE, PROBE, PROBE, ANNOUNCE]", Stream.of(250, 500, 750, 1_000).map(claim::step).toList().toString());

@@ -78,7 +78,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void removalIsRefusedForAPersonInARuleAnUnknownNameOrAPlainChannel() {
+    void removalIsRefusedIfTheNameIsUsedInARuleIsUnknownOrIsNotAPerson() {
         add("Anna");
         add("Ann");
         logbook.append("", Edit.put("rule", "f above 1 to owner,Anna", Map.of()));
@@ -89,7 +89,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void ambiguousBaseChannelMustBeChosenOnlyForTheFirstPerson() {
+    void withTwoNtfyChannelsTheFirstPersonNeedsTheBaseOptionAndLaterPeopleReuseIt() {
         assertEquals(List.of("owner"), deskWith(OWNER + "?dark=45m", BEN).bases());
         assertEquals(List.of("owner"), deskWith(OWNER, BEN + "?after=30m").bases());
         desk = deskWith(OWNER, BEN);
@@ -113,7 +113,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void newCodeKeepsThePersonsDelayAndReplacesAllOldCodes() {
+    void replacingTheTopicOfAPersonAddedTwiceLeavesOneEntryWithTheNewestDelay() {
         PeopleDesk.Decision onTheOtherSide = desk.add("Anna", AT_ONCE, "");
         add("Anna");
         apply(onTheOtherSide);
@@ -139,7 +139,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void warnsOfTheQuotaOnlyForASecondImmediateTopicOnThePublicServer() {
+    void quotaWarningIsGivenOnlyForTwoOrMoreUndelayedTopicsOnThePublicNtfyServer() {
         assertThat(desk.add("Anna", AT_ONCE, "").text()).doesNotContain("Warning");
         desk = deskWith("ntfy://lab");
         assertThat(apply(desk.add("Anna", Optional.empty(), "")).text()).doesNotContain("Warning");
@@ -149,7 +149,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void upstreamAdviceIsGivenOnlyForASelfHostedNtfyServer() {
+    void addingAPersonAdvisesSettingUpstreamBaseUrlOnlyForASelfHostedNtfyServer() {
         assertFalse(desk.usesPublicServer());
         assertThat(desk.add("Anna", AT_ONCE, "").topic().orElseThrow().advice().toString()).contains("upstream-base-url");
         desk = deskWith("ntfy://lab");

@@ -62,7 +62,7 @@ class RealServersIT {
     }
 
     @Test
-    void ntfyAcceptsAnAlarmAndABurstAndItsRateLimitGivesARetryDelay() throws IOException {
+    void ntfyAccepts900AlarmsAsOneMessageAndARateLimitedSendReturnsARetryDelay() throws IOException {
         String server = freeAddress();
         Path config = Files.writeString(directory.resolve("ntfy.yml"), "upstream-base-url: \"\"\nvisitor-request-limit-burst: 6\n"
                 + "visitor-request-limit-replenish: 1h\nlisten-http: \"" + server + "\"\n");
@@ -171,7 +171,7 @@ class RealServersIT {
     }
 
     @Test
-    void messageWithAnAcknowledgeButtonLinksTheDashboardByButtonNotByClick() throws IOException {
+    void ntfyAlarmWithAnAcknowledgeButtonHasADashboardButtonAndNoDefaultClickUrl() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             String url = "ntfy://" + ntfy.address() + "/lab";
             Sender phone = sender(url + "?reply=yes");

@@ -96,7 +96,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void acknowledgingAnOpenAlarmConfirmsThePhoneButStaleTapsDoNot() {
+    void acknowledgingAnOpenAlarmConfirmsThePhoneWorksButStatusTapsAndUnknownIdsDoNot() {
         logbook.append("", raised("f").edit());
         tap(Button.STATUS, "", 1_000);
         tap(Button.CHECKED, "1", 1_000);

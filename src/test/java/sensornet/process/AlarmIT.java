@@ -73,7 +73,7 @@ class AlarmIT {
     }
 
     @Test
-    void excursionThatEndsWithoutAQuorumIsNotifiedOnceTheQuorumReturns() throws IOException {
+    void excursionThatEndsWithoutAQuorumIsNotifiedAfterTheQuorumReturns() throws IOException {
         try (StandIn webhook = new StandIn()) {
             String[] options = {"--keep-data", "--quorum", "2", "--notify", "http://" + webhook.address() + "/"};
             PeerProcess source = peers.start("a", options);

@@ -64,7 +64,7 @@ class AnyComputerIT {
     }
 
     @Test
-    void aProgramSuppliesReadingsThroughSystemIn() throws IOException {
+    void peerRecordsAReadingThatAnEmbeddingProgramSuppliesThroughSystemIn() throws IOException {
         PeerProcess peer = start("a", PeerProcess.Launch.of("-cp", System.getProperty("java.class.path"), Supplier.class.getName()),
                 "--sensor", "stdin", "--join-timeout", "100ms", "--broadcast-port", Integer.toString(FreePorts.next()));
         assertEquals(1, Peers.awaitSameRows(1, List.of(peer)).readings("a").size());

@@ -88,7 +88,7 @@ class CalibrateTest {
 
     @Test
     @Tag("long")
-    void calibrationWarnsOnlyIfAnotherTemperatureOfTheProbeIsMonitoredInstead() throws IOException {
+    void calibrationWarnsIfRulesMonitorOnlyATemperatureThatTheOffsetDoesNotCorrect() throws IOException {
         peer.record(List.of("{\"sensor_id\":\"box\",\"room_temp\":21.5,\"temperature_2_c\":4.5,\"humidity\":40}"));
         List.of("* temperature_2_c above 80", "box dew_point_c above 30", "box humidity above 90").forEach(this::addRule);
         assertThat(run("calibrate", "old", "--offset", "1")).doesNotContain("Warning");

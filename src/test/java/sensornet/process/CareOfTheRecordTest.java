@@ -132,7 +132,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void unitAndTitleAreSetForTheGroup() {
+    void setCommandChangesAndResetsTheUnitAndTitleAndRejectsInvalidValues() {
         assertEquals("0 Temperatures are shown in °F", run("set", "unit", "f"));
         assertEquals("0 The title is -80 store", run("set", "title", "-80\nstore"));
         assertThat(run("set", "unit", "K")).startsWith("2 peer: temperatures cannot be shown in 'K'");

@@ -79,7 +79,7 @@ class CoverageIT {
     }
 
     @Test
-    void dashboardChangesLimitForOneSensorOfAPatternAndWarnsUntilDismissed() throws IOException {
+    void dashboardEditOfAWildcardRuleForOneSensorChangesOnlyThatLimitAndShowsAWarning() throws IOException {
         String link = run(lab1, "link", "--change");
         try (Browser opened = new Browser(390, 844)) {
             browser = opened;

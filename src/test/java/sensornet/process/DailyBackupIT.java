@@ -71,7 +71,7 @@ class DailyBackupIT {
 
     /** Restic's check takes the same exclusive lock as the deletion of old backups, and is killed as soon as it has that. */
     @Test
-    void theLockOfAKilledResticDoesNotStopTheFirstBackupWithNewOptions() {
+    void firstBackupSucceedsDespiteAStaleLockLeftByAKilledRestic() {
         String killed = "restic check & for i in $(seq 3000); do ls disk/repository/locks | grep -qx '[0-9a-f]*' && break;"
                 + " sleep 0.01; done; kill -9 $!; wait";
         assertFails("restic init; " + killed + "; restic cat config", "already locked");

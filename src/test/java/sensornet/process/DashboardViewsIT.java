@@ -38,7 +38,7 @@ class DashboardViewsIT {
     }
 
     @Test
-    void pastAlarmsShowTenRowsThenMoreAndOpenTheirChart() throws IOException {
+    void pastAlarmListShowsTenRowsUntilExpandedAndTappingARowOpensItsChart() throws IOException {
         feedFreezers(12, -9);
         browser.view("Alarms");
         browser.awaitText("#head", "^12 alarms");

@@ -89,7 +89,7 @@ class DefrostIT {
     }
 
     @Test
-    void dashboardStartsAndEndsMaintenanceAndShowsAlarmInstructions() throws IOException {
+    void userCanStartAndEndMaintenanceAndSetAnAlarmInstructionOnTheDashboard() throws IOException {
         PeerProcess peer = start("a", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(peer));
         peer.feed(Stream.of("fridge", "incubator", "room").map(id -> "{\"sensor\":\"" + id + "\",\"temperature\":4}").toList());
@@ -225,7 +225,7 @@ class DefrostIT {
     }
 
     @Test
-    void upgradedHostEndsMaintenanceForAnOldLeaderWithoutReportingAStall() throws IOException {
+    void lowLimitBreachEndsMaintenanceUnderAnOldReleaseLeaderWithoutLoggingATakeover() throws IOException {
         try (StandIn siren = new StandIn()) {
             String[] channel = {"--notify", "siren=http://" + siren.address() + "/"};
             PeerProcess leader = start("b", OldRelease.V0_9_0.launch(), channel);

@@ -41,7 +41,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void suggestedLimitAsksWhichTemperatureToMonitorAndCalibratingTheOtherWarns() throws IOException {
+    void limitDialogOffersBothTemperatureFieldsAndCalibratingTheUnmonitoredOneWarns() throws IOException {
         Instant now = Instant.now();
         host.feed(IntStream.rangeClosed(-72, 0).mapToObj(hour -> "{\"sensor_id\":\"box\",\"time\":\"" + now.plusSeconds(3600L * hour)
                 + "\",\"room_temp\":21.5,\"temperature_2_c\":4.5}").toList());
@@ -133,7 +133,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void movingOneFridgesPatternLimitToAnotherFieldEndsItsFalseAlarm() throws IOException {
+    void choosingAnotherFieldForOneFridgeOfAWildcardRuleEndsItsFalseAlarm() throws IOException {
         String values = "{\"room_temp\":22.4,\"humidity\":40,\"pressure\":990,\"co2_ppm\":500,\"temperature_2_c\":4.5}";
         reader.post("/in/lab1", values);
         reader.post("/in/lab1-2", "{\"temperature\":5}");
@@ -200,7 +200,7 @@ class FieldChoiceIT {
     }
 
     @Test
-    void ambiguousHumidityIsResolvedByAFieldRuleThatKeepsTheTemperatureLimit() throws IOException {
+    void ruleNamingTheHumidityFieldResolvesTheAmbiguityAndKeepsTheTemperatureLimit() throws IOException {
         reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"time\":\"" + Instant.now().minusSeconds(600) + "\"}");
         reader.post("/in/hall", "{\"temperature\":9,\"humidity\":40,\"current_humidity\":70}");
         Await.until("hall is in doubt", () -> isInDoubt("hall"));

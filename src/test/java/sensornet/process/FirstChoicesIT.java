@@ -30,7 +30,7 @@ class FirstChoicesIT {
     final Peers peers = new Peers();
 
     @Test
-    void fieldRuleFromAnOldReleaseCoversNewDevicesOnlyIfTheyHaveThatField() throws IOException {
+    void afterAnUpgradeARuleNamingAFieldCoversOnlyNewDevicesThatHaveThatField() throws IOException {
         DevicePort old = start("a", "data", OldRelease.V0_3_0.launch());
         send(old, "fz1", COLD);
         addRule(old, "fz* freezer_temp above -15");

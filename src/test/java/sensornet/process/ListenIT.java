@@ -113,7 +113,7 @@ class ListenIT {
     }
 
     @Test
-    void readingPostedToTwoSharedPortsIsRecordedOnceBeforeSuccessIsReturned() throws Exception {
+    void withTheSharedOptionAReadingPostedToTwoHostsIsRecordedOnceBeforeTheyReturn200() throws Exception {
         int[] ports = {Peers.freeTcpPort(), Peers.freeTcpPort()};
         List<PeerProcess> both = List.of(listener("p1", ports[0], "--sensor-option=shared=true"),
                 listener("p2", ports[1], "--sensor-option=shared=true"));

@@ -66,7 +66,7 @@ class LocalPeerIT {
     }
 
     @Test
-    void peerOptionIsObeyedEvenIfItHasTheSamePortAsTheLocalPeer() {
+    void commandUsesAnExplicitPeerAddressEvenIfItsPortMatchesTheLocalPeer() {
         PeerProcess b = start("b");
         awaitReady(b);
         String absentHost = b.httpAddress().replace("127.0.0.1", "127.0.0.2");

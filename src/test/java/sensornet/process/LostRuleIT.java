@@ -41,7 +41,7 @@ class LostRuleIT {
     }
 
     @Test
-    void lostRuleAlarmSurvivesARestartAndANewHostUntilAcknowledged() throws IOException {
+    void alarmAboutALostRuleSurvivesARestartAndAJoiningHostUntilAcknowledged() throws IOException {
         try (StandIn webhook = new StandIn()) {
             String[] options = {"--keep-data", "--notify", "http://" + webhook.address() + "/"};
             loseTheRule(peers.start("a", options));

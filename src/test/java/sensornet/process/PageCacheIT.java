@@ -20,7 +20,7 @@ class PageCacheIT {
     final Peers peers = new Peers();
 
     @Test
-    void afterAnUpgradeBrowserFetchesOnlyChangedModulesAndBackRunsTheNewVersion() throws IOException {
+    void afterAnUpgradeOnlyChangedModulesAreFetchedAndTheBackButtonLoadsTheNewVersion() throws IOException {
         // It stands before the jar, so a change of this file is as good as an upgrade.
         Path module = Files.createDirectories(peers.dir().resolve("release/page")).resolve("dom.js");
         String source = Files.readString(Path.of("src/main/resources/page/dom.js"));

@@ -207,7 +207,7 @@ class PeopleIT {
     }
 
     @Test
-    void personUsesTheBaseChannelsNtfyLoginAndPermissionErrorsAreShown() throws IOException {
+    void messagesToAPersonUseTheHostsNtfyLoginAndPermissionErrorsAreShown() throws IOException {
         ntfy = new NtfyServer(peers.dir(), NO_LIMIT + "auth-default-access: deny-all\nauth-file: " + peers.dir().resolve("users.db"));
         ntfy.administer("user", "add", "hosts");
         ntfy.administer("access", "hosts", "lab*", "rw");

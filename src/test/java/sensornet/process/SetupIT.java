@@ -185,7 +185,7 @@ class SetupIT {
     }
 
     @Test
-    void setupOnAReinstalledHostReportsMissingValuesSensorsAndChannels() throws IOException {
+    void setupOnAReinstalledHostReportsASensorWithoutAValueAndLostSensorsAndChannels() throws IOException {
         String first;
         try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor 'follow:echo radio,,4.5,,; exec sleep 600'")) {
             first = finish("a", setup);
@@ -240,7 +240,7 @@ class SetupIT {
 
     /** Setup gives the first sensor its host's id, and {@code retire --undo} falls back to a sensor if no host is retired. */
     @Test
-    void reinstallingAHostDoesNotReactivateTheRetiredSensorWithItsId() throws IOException {
+    void reinstallingAHostDoesNotReactivateARetiredSensorWhoseIdIsThePeerId() throws IOException {
         String first;
         try (TerminalSession setup = change("a", "--yes --bind 127.0.0.1 --sensor mock")) {
             first = finish("a", setup);

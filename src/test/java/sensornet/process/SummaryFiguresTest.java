@@ -69,7 +69,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void summaryCountsAPastExcursionAsOutOfRangeEvenWithoutAnAlarm() throws IOException {
+    void summaryCountsAPastExcursionOnlyIfItBreaksTheSensorsFirstRule() throws IOException {
         try (SeededRecord record = endingNow()) {
             for (String id : List.of("healthy", "thawed", "tolerant", "twice")) {
                 record.record(record.rows(id, id, LAST_DAY - 50, LAST_DAY + 60, -20, 0));

@@ -63,7 +63,7 @@ class TerminalsIT {
     }
 
     @Test
-    void theLauncherAtATerminalShowsRowsAndShortLines() throws IOException {
+    void launcherInATerminalPrintsRowsAndUsesTheShortLogFormat() throws IOException {
         TerminalSession launcher = open(List.of("scripts/start-peers.sh", "1"));
         launcher.await("#2 peer1 ").answer("hPa", TerminalSession.CTRL_C).await("Peer peer1 has left the network").awaitExit(0);
         assertTrue(launcher.screen().matches("(?s).*peer1 \\| " + TIME + "Peer ID: peer1.*"), launcher::screen);

@@ -64,7 +64,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void hostWithoutANetworkRecordsRaisesAlarmsAndFormsAGroupLater() throws IOException {
+    void offlineHostRecordsAndRaisesAlarmsThenFormsAGroupWhenTheNetworkComesUp() throws IOException {
         try (Lan lan = new Lan(3); Avahi phone = new Avahi(lan, 3, peers.dir())) {
             lan.ip(1, "link set $ down");
             lan.ip(1, "addr flush dev $");
@@ -133,7 +133,7 @@ class UnattendedHostIT {
     }
 
     @Test
-    void sensorProgramDoesNotInheritTheNotifyVariableAndItsFailureHintsAtTheSandbox() {
+    void sensorProgramInheritsNoPeerNotifyEnvVariableAndItsFailureLogsASandboxHint() {
         PeerProcess peer = start("a", PeerProcess.Launch.by("env", "PEER_NOTIFY=run:true", "SENSORNET_SANDBOX=true"),
                 "--sensor", "exec:cat /nowhere/${PEER_NOTIFY-withheld}/x");
         peer.awaitLogged("sandbox may be the cause");

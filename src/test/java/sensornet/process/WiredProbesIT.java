@@ -80,7 +80,7 @@ class WiredProbesIT {
     }
 
     @Test
-    void hostOnAnOldReleaseOffersNoProbesAndADowngradeRaisesASilenceAlarm() throws IOException {
+    void downgradedHostListsNoNewProbesAndItsDashboardAddedProbeRaisesASilenceAlarm() throws IOException {
         lab.plug(FIRST, "old", -20);
         lab.plug(SECOND, "b", -21);
         lab.plug(THIRD, "b", 20);
@@ -105,7 +105,7 @@ class WiredProbesIT {
     }
 
     @Test
-    void setupListsKeepsReplacesAndRemovesAddedProbes() throws Exception {
+    void setupKeepsProbesAddedOnTheDashboardUntilTheUserRemovesOrReplacesThem() throws Exception {
         lab.plug(FIRST, "a", -20);
         lab.plug(SECOND, "a", 4);
         PeerProcess a = lab.start("a", "none");

@@ -95,7 +95,7 @@ class WornCardIT {
     }
 
     @Test
-    void twoHostsWithDifferentDamagedSealedFilesLoseNoRow() throws IOException {
+    void noRowIsLostWhenTwoHostsHaveDamageInDifferentOlderJournalFiles() throws IOException {
         List<PeerProcess> both = List.of(peers.start("a", "--keep-data"), peers.start("b", "--keep-data"));
         Peers.awaitOneGroup(both);
         for (int from = 1; from <= ROWS; from += 50_000) {

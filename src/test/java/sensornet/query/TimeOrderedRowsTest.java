@@ -76,7 +76,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
-    void aSkipLeavesOutExactlyTheEarlierRows() throws IOException {
+    void skippingToATimeOmitsExactlyTheRowsBeforeThatTime() throws IOException {
         Random random = new Random(11);
         List<IntToLongFunction> orders = List.of(i -> i * 1_000L, i -> random.nextInt(3_000_000), i -> i / 400 * 400_000L);
         for (IntToLongFunction order : orders) {
@@ -99,7 +99,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
-    void aSkipDoesNotReadTheBlocksBetween() throws IOException {
+    void skippingToTheLastRowReadsOnlyOneMoreFileBlock() throws IOException {
         write(i -> i * 1_000L, 0, "");
         TimeOrderedRows rows = open(0, START, ROWS, 1 << 20);
         rows.next();

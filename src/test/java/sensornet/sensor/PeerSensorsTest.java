@@ -84,7 +84,7 @@ class PeerSensorsTest {
     }
 
     @Test
-    void hiddenIdIsShownAgainOnceASensorOptionReadsItsProbe() {
+    void hiddenNewProbeIsUnhiddenOnceItIsReadThroughTheSensorOption() {
         plug();
         write(SERIAL, ProbeState.NEW, "a");
         new CatalogDesk(Catalog.EMPTY, Set.of("added")).hide("added", false).edits().forEach(edit -> logbook.append("owner", edit));

@@ -56,7 +56,7 @@ class HungAdapterTest {
     }
 
     @Test
-    void thermometerThatNoHostReceivesIsNotReportedAsAHungAdapter() {
+    void adapterIsNotReportedAsHungIfNoOtherHostReceivesTheThermometerEither() {
         hear(60, FREEZER);
         hear(13);
         assertEquals(List.of(), claims.unheardThermometers(now + 10 * MINUTE));

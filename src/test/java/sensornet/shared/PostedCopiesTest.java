@@ -31,7 +31,7 @@ class PostedCopiesTest {
     }
 
     @Test
-    void holdTimeIsZeroForTheFirstReceiverAndCappedForTheLast() {
+    void deduplicationDelayIsZeroForTheFirstReceivingHostAndCappedForTheLast() {
         assertEquals(600, posted.holdMs());
         posted.receivers(List.of("b", "a"));
         assertEquals(0, posted.holdMs());

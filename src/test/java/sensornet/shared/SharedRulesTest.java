@@ -31,7 +31,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void rowFromThisOrAnUnknownHostDoesNotSuppressAHeldReading() {
+    void standbyReceiverStillSubmitsItsCopyIfTheMatchingRowIsFromItselfOrAnUnknownHost() {
         HeldCopies<String> held = second();
         held.heard(OPEN, "t", "copy", 0);
         held.committed(row("", "door"), OPEN, 10);
@@ -41,7 +41,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void stoppingReleasesAllHeldReadingsImmediately() {
+    void shutdownImmediatelySubmitsTheReadingsThatAwaitDeduplication() {
         HeldCopies<String> held = second();
         held.heard(OPEN, "t", "before", 0);
         held.stop();
@@ -50,7 +50,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void heldReadingsBeyondTheCapacityAreReleasedEarlyAndInOrder() {
+    void fullDeduplicationQueueSubmitsItsOldestReadingsEarlyAndInOrder() {
         HeldCopies<String> held = second();
         List<String> all = IntStream.range(0, 20_000).mapToObj(Integer::toString).toList();
         all.forEach(n -> held.heard(new MessageKey(n), "t", n, 0));
@@ -174,7 +174,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void continuousChangesAreThrottledToAboutOneWriteInTenMinutes() {
+    void constantlyChangingSharedSensorListIsWrittenAboutOnceInTenMinutes() {
         WritePace pace = new WritePace();
         int writes = 0;
         for (long now = 0; now < 86_400_000; now += pace.remaining(now)) {

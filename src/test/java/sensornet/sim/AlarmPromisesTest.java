@@ -27,7 +27,7 @@ class AlarmPromisesTest {
     }
 
     @Test
-    void messagesAreTrueAndTimelyThroughHostFaults() {
+    void notificationsAreAccurateAndOnTimeDespiteHostFaults() {
         List<String> cases = new ArrayList<>(List.of("THAW raised", "SILENCE raised", "MISSING_HOST raised", "GROUP raised"));
         cases.add("stopped clock");
         List.of(HostFaultRun.HostFault.values()).forEach(fault -> cases.add(fault.name()));

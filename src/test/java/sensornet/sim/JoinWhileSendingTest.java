@@ -33,7 +33,7 @@ class JoinWhileSendingTest {
     private final List<DuplicateJudge.Cause> causes = new ArrayList<>();
 
     @Test
-    void hostThatRejoinsDuringASenderFailoverSendsOneDuplicate() throws RuleException {
+    void hostThatRejoinsJustAfterTheNotifyingHostFailsSendsOneDuplicateAlarm() throws RuleException {
         g.start("A", "B", "C");
         pass(3_000);
         g.crash("C");

@@ -82,7 +82,7 @@ class ScenarioDamageTest {
      */
     @ParameterizedTest
     @MethodSource("seeds")
-    void mergingHostsWithDamagedJournalsLosesAndDuplicatesNoRow(int seed) {
+    void mergeOfHostsWithDamagedJournalsNeitherLosesNorDuplicatesRows(int seed) {
         Random random = new Random(seed);
         boolean expires = seed % 2 == 0;
         ScenarioGroup group = expires ? ScenarioGroup.keepingFor(200_000, ALL) : ScenarioGroup.inDefaultMode(ALL);

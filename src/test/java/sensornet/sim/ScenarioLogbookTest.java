@@ -155,7 +155,7 @@ class ScenarioLogbookTest {
 
     /** More origins than one LOGBOOK_HAVE names, and more events than one block of the index. */
     @Test
-    void aPeerThatComesBackFetchesOnlyTheEndOfALongHistory() {
+    void restartedPeerFetchesOnlyTheEndOfALongLogbook() {
         g.withNineRows("A", "B");
         List<String> history = IntStream.rangeClosed(1, 2_100)
                 .mapToObj(i -> EventText.encode(Events.churn(i * 0x9E3779B97F4A7C15L, 2L * i - 1))).toList();

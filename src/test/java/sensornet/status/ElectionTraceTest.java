@@ -56,7 +56,7 @@ class ElectionTraceTest {
     }
 
     @Test
-    void messagesBeyondTheLimitAreOnlyCounted() {
+    void messagesBeyondTheMaximumTraceLengthAreCountedButNotListed() {
         trace.onViewChanging();
         for (int i = 0; i < ElectionTrace.MAX_STEPS + 7; i++) {
             after(1, "PROMISE");

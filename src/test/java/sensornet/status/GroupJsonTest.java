@@ -63,7 +63,7 @@ class GroupJsonTest {
     }
 
     @Test
-    void looksUpOnlyThe500NewestValues() throws IOException {
+    void sourceHostIsLookedUpOnlyForThe500NewestReadings() throws IOException {
         commit("attic", 1);
         commit("cellar", 1);
         commit("porch", 499);

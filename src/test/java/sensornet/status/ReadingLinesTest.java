@@ -68,7 +68,7 @@ class ReadingLinesTest {
 
     @Test
     @Tag("long")
-    void burstOverTheLimitIsLoggedAsOneLineAndABurstAtTheLimitRowByRow() throws IOException {
+    void burstOf201RowsIsLoggedAsOneLineButABurstOf200IsLoggedRowByRow() throws IOException {
         commit(ReadingLines.MAX_AT_ONCE + 1, "1||");
         join(0, 0);
         assertLogged("201 rows came too fast to show, numbers 1 to 201");

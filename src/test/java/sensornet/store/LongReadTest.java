@@ -26,7 +26,7 @@ class LongReadTest {
     @ParameterizedTest
     @Tag("long")
     @ValueSource(ints = {1, 2, 3})
-    void coalescedRunsKeepEachReadingsSequenceOriginCounterAndView(int seed) throws IOException {
+    void batchedJournalReadKeepsTheSequenceNumberOriginCounterAndViewOfEachReading(int seed) throws IOException {
         StoreFixture store = new StoreFixture();
         List<JournalRecord> written = write(store, new Random(seed), 3_000, 30);
         List<JournalRecord> read = new ArrayList<>(store.read(1, PIECE));
@@ -39,7 +39,7 @@ class LongReadTest {
     }
 
     @Test
-    void largeReadCapsTheNumberOfReadingsAndCoalescesThemIntoRuns() throws IOException {
+    void largeJournalReadReturnsACappedNumberOfReadingsInBatches() throws IOException {
         StoreFixture store = new StoreFixture();
         write(store, new Random(1), 10_000, 1);
         List<JournalRecord> read = store.read(1, PIECE);

@@ -101,7 +101,7 @@ class PowerCutTest {
 
     @Test
     @Tag("long")
-    void startupAfterTornFileEndsKeepsEveryRowAndLogsAtMostOneLine() throws IOException {
+    void startupWithTornFilesKeepsEverySurvivingRowAndLogsAtMostOneLine() throws IOException {
         for (int seed = 0; seed < 600; seed++) {
             Random random = new Random(seed);
             record(1 + seed % 2, Duration.ofSeconds(1));

@@ -12,7 +12,7 @@ import sensornet.journal.StoreOp;
 
 class RowPaceTest {
     @Test
-    void csvWriteIsDeferredOnlyIfFewRowsAreReadyAndManyArePending() {
+    void csvWriteIsDeferredOnlyIfFewRowsAreCommittedAndManyAreUncommitted() {
         RowPace pace = new RowPace(100, 0);
         assertTrue(pace.begin(1, RowPace.BATCH_THRESHOLD, 0), "the first ones");
         assertFalse(pace.begin(99, RowPace.BATCH_THRESHOLD, 1));

@@ -87,7 +87,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void journalIsSealedWithoutLossThoughAScannerLocksEveryNewFile() throws IOException {
+    void journalIsRotatedWithoutLossThoughAVirusScannerLocksEveryNewFile() throws IOException {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.scanFor(900);
         record(fixture, 300);
@@ -97,7 +97,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void lockedJournalIsSealedOnceItIsUnlocked() throws IOException {
+    void lockedJournalIsRotatedOnceItIsUnlocked() throws IOException {
         StoreFixture fixture = new StoreFixture();
         fixture.disk.hold("journal", FOR_DAYS);
         record(fixture, 300);
@@ -185,7 +185,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void readersPreferTheBesideCopyOfACsvFileIfItExists(@TempDir Path dir) throws IOException {
+    void readersUseTheFileWithTheSuffixBesideInsteadOfTheCsvFileIfBothExist(@TempDir Path dir) throws IOException {
         Path held = Files.write(dir.resolve("s1.csv"), new byte[1]);
         Files.write(dir.resolve("s1.csv.beside"), new byte[2]);
         assertEquals(2, LiveFiles.attributes(held).size());

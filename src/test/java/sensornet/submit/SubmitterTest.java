@@ -69,7 +69,7 @@ class SubmitterTest {
     }
 
     @Test
-    void refusalReportsTheIndexInTheOriginalBatch() throws Exception {
+    void refusedReadingIsReportedWithItsBatchIndexFromBeforeDeduplication() throws Exception {
         SensorLimit limit = new SensorLimit(directory, 10, () -> true);
         limit.stopRecording("b"::equals);
         Submitter submitter = new Submitter(record, limit, new KnownReadings(record));

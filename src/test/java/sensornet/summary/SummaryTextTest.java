@@ -43,7 +43,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void theDashboardGetsTheRemarksAndARowForEachSensor() {
+    void dashboardSummaryHasTheHeadlineOpenAlarmsPeriodAndSensorRows() {
         Finding open = new Finding("alarm_limit", Finding.Severity.ALARM, "A", "A is warm", "");
         SummaryText summary = text(List.of(freezer("Lab: A", 0, 0)), open);
         assertEquals(List.of("Day: 1 open alarm.", "Open: A is warm"), summary.head());

@@ -103,7 +103,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void aLeaderWithAWrongClockIsOutvoted() {
+    void summaryIsWrittenOnTimeIfOnlyTheLeadersClockIsWrong() {
         ahead.put("a", 22 * HOUR);
         start("a", "b", "c");
         add(DAILY);
@@ -216,7 +216,7 @@ class SummaryTimerTest {
     }
 
     @Test
-    void repeatedTapsCountAsOneDailyCheckAndTapsOnUnknownSummariesAreIgnored() {
+    void buttonTapsSecondsApartCountAsOneDailyCheckAndTapsOnUnknownSummariesAreIgnored() {
         start("a");
         add(DAILY);
         run(DAY);

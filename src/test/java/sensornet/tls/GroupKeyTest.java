@@ -55,7 +55,7 @@ class GroupKeyTest {
     }
 
     @Test
-    void passphraseAndKeysWithOneWrongCharacterAreRefused() {
+    void keyWithOneWrongCharacterIsRefusedAndSoIsAPassphrase() {
         assertThat(assertThrows(IllegalArgumentException.class, () -> GroupKey.parse("correct horse battery staple and more words"))
                 .getMessage()).contains("a passphrase is not enough");
         Random random = new Random(1);

@@ -30,7 +30,7 @@ class ExitMarksTest {
     }
 
     @Test
-    void exitIsReportedOnceADayPerCauseAndChannelUnlessMarksAreCleared() {
+    void exitIsReportedOnceADayPerCauseAndChannelUnlessItsMarkerFilesAreDeleted() {
         assertTrue(sends(marks(), FULL, "ops", NOW));
         assertFalse(sends(marks(), "the disk failed at b.csv", "ops", NOW + 23 * HOUR));
         assertFalse(sends(marks(), FULL, "ops", NOW - HOUR));
@@ -44,7 +44,7 @@ class ExitMarksTest {
     }
 
     @Test
-    void exitMessageIsSentIfAnEarlierSendFailedOrNoMarkCanBeWritten() {
+    void exitMessageIsSentIfAnEarlierSendFailedOrNoMarkerFileCanBeWritten() {
         marks().once(FULL, "refusing", NOW, () -> false);
         assertTrue(sends(marks(), FULL, "refusing", NOW));
         assertThrows(IllegalStateException.class, () -> marks().once(FULL, "slow", NOW, () -> {

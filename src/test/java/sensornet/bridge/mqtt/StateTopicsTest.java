@@ -152,7 +152,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void theExpiryCoversThePauseBetweenBurstsAlsoAfterATakeover() throws TargetFailure {
+    void messageExpiryOutlastsThePauseBetweenReadingBurstsEvenAfterABridgeFailover() throws TargetFailure {
         for (int burst = 0; burst < 200; burst++) {
             steady(1, 10 * MINUTE);
             steady(10, 1_000);
@@ -165,7 +165,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void expiryAdaptsToTheReadingIntervalButIgnoresASingleOutage() throws TargetFailure {
+    void homeAssistantExpiryAdaptsToTheReadingIntervalButIgnoresASingleOutage() throws TargetFailure {
         steady(120, MINUTE);
         steady(1, 24 * HOUR);
         steady(120, MINUTE);
@@ -201,7 +201,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void deferredStateIsPublishedEvenIfAnotherOldReadingArrives() throws TargetFailure {
+    void oldReadingDelaysTheStateMessageButASecondOneAMinuteLaterDoesNotExtendTheDelay() throws TargetFailure {
         reading(0, -HOUR, "1", "");
         assertEquals(List.of(), on("t/state/s"));
         reading(MINUTE, -HOUR, "2", "");

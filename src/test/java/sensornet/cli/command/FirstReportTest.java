@@ -72,7 +72,7 @@ class FirstReportTest {
     }
 
     @Test
-    void verdictListsAMildLowExcursionBesideWorseHighOnesButNotBriefSpikes() throws IOException, UsageException {
+    void verdictIncludesAMildLowExcursionDespiteWorseHighOnesAndOmitsBriefSpikes() throws IOException, UsageException {
         Map<Integer, String> byDay = Map.of(1, "12", 2, "14", 3, "13", 4, "11", 13, "1");
         fridge(i -> i % DAY < 36 ? byDay.getOrDefault(i / DAY, "5") : i % DAY == 100 ? "20" : "5");
         assertEquals(List.of("14 Jun from 12:00, for 3 h; 14 °C. It had 24 excursions.", "15 Jun from 12:00, for 3 h; 13 °C.",
@@ -240,7 +240,7 @@ class FirstReportTest {
 
     @ParameterizedTest
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
-    void probeMergedSoonAfterInstallationIsNotListedSeparatelyUnlessMonitored(int rows, String rule, boolean isShown)
+    void probeThatJoinsASensorSoonAfterInstallationIsListedSeparatelyOnlyIfItWasMonitored(int rows, String rule, boolean isShown)
             throws IOException, UsageException {
         fridge(i -> "5");
         rule(INSTALLED, rule);

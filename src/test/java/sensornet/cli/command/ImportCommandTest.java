@@ -166,7 +166,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void overlappingFilesAndARepeatRecordEachRowOnce() throws Exception {
+    void eachRowIsRecordedOnceEvenIfFilesOverlapOrAreImportedAgain() throws Exception {
         assertHas(run(minutes("a.csv", 1, 11), minutes("b.csv", 6, 16), "--sensor", "s"),
                 "s 2026-01-01T11:45:00Z 2026-01-01T11:59:00Z 15 0 5\nRecorded 15 rows on every member");
         assertHas(run(minutes("s.csv", 11, 21)), "Recorded 5 rows on every member; skipped 5");
@@ -249,7 +249,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void rowFirstImportedWithoutItsStateColumnIsSkippedAsADuplicate() throws Exception {
+    void rowImportedAgainWithAnAdditionalStateColumnIsSkippedAsADuplicate() throws Exception {
         String file = file("s.csv", "time,temp,alarm\n2025-12-04T10:00Z,5,no\n");
         run(file, "--map=alarm:-");
         assertHas(run(file), "Recorded 0 rows; skipped 1");

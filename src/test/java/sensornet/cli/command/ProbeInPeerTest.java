@@ -82,7 +82,7 @@ class ProbeInPeerTest {
 
     @Test
     @Tag("long")
-    void aProbeKeepsItsIdAndOffsetAndItsReplacementGetsNeither() throws Exception {
+    void reorderedProbeKeepsItsIdAndOffsetWhileANewProbeGetsANewIdAndNoOffset() throws Exception {
         Needs.unix("symbolic links");
         FakeSysfs sysfs = new FakeSysfs(dir.resolve("sys"));
         Path dying = sysfs.hwmon(0, "28-00000000000a", "w1_slave_temp", "temp1_input", "-20000");

@@ -258,7 +258,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void laterRenameAndRuleEditDated1970DoNotChangePastLimits() throws IOException, UsageException {
+    void pastLimitsAreUnchangedByALaterRenameOrByARuleEditMisdatedTo1970() throws IOException, UsageException {
         record.add("a", DAY, MINUTE, 1_440, i -> "-12");
         record.change("2025-10-01T00:00:00Z", "anna", Edit.put("name", "a", Map.of("name", "Freezer")), rule("Free* above -15"));
         record.change("2025-12-01T00:00:00Z", "ben", Edit.put("name", "a", Map.of("name", "Spare")));

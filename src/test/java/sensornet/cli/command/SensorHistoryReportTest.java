@@ -239,7 +239,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void extraTemperatureIsEvaluatedUntilTheMainTemperatureColumnBegins() throws IOException, UsageException {
+    void ruleAppliesToAnExtraTemperatureFieldUntilTheSensorReportsAStandardTemperature() throws IOException, UsageException {
         record.fourth = "probe_c";
         record.add("f", JUNE, STEP, 61 * DAY, i -> (i < 40 * DAY ? "" : "-20") + ",,," + (i % DAY == 0 ? "0" : "-20"));
         record.change("2025-09-01T00:00:00Z", "anna", rule("f above -15"));

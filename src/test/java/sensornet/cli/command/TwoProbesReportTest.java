@@ -95,7 +95,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void excursionFromTheFirstReadingIsNotSplitByTheOtherProbe() throws IOException, UsageException {
+    void excursionStartingAtTheFirstReadingIsNotSplitByAProbeThatIsInRange() throws IOException, UsageException {
         probe("a", 0, 60, second -> second < 180 ? "-4" : "-21");
         probe("b", 20, 60, second -> "-21");
         assertTrue(page().contains("from 00:00, for 3 min; the peak was -4 °C. There"), page());
@@ -125,7 +125,7 @@ class TwoProbesReportTest {
     }
 
     @Test
-    void aSlowProbeCoversAShortSilenceOfAFastOne() throws IOException, UsageException {
+    void shortSilenceOfAFastProbeIsNotMissingDataWhileASlowProbeReports() throws IOException, UsageException {
         probe("a", 0, 15, second -> within(second, TEN_O_CLOCK, 1_200) ? null : "-21");
         probe("b", 7, 600, second -> "-21");
         assertEquals("0", figures("minutes_without_data"));

@@ -125,7 +125,7 @@ class VerdictTest {
     }
 
     @Test
-    void oldAcknowledgementRemovedOnlyAfterAnOutageIsNotInALaterReport() throws IOException, UsageException {
+    void lastMonthsAcknowledgementIsNotShownForAnExcursionAfterAnOutage() throws IOException, UsageException {
         probe("f1", "lab1", i -> i < TUESDAY ? null : "-5");
         suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), "2025-05-02T10:00:00Z",
                 "2025-06-03T10:01:00Z");
@@ -232,7 +232,7 @@ class VerdictTest {
     }
 
     @Test
-    void sensorWithASilenceRuleThatFailedMonthsAgoIsReportedAsNoData() throws IOException, UsageException {
+    void sensorSilentForMonthsIsReportedAsNoDataIfItHasASilenceRule() throws IOException, UsageException {
         record.add("cellar", "2025-01-01T00:00:00Z", Duration.ofMinutes(5), DAY, i -> "12");
         record.change("2025-01-01T00:00:00Z", "anna", Edit.put("rule", "cellar silent", Map.of()));
         assertEquals("cellar had no data on Sun 1 Jun from 00:00, for 30 days. There was no alarm.", verdict().get(0));

@@ -60,7 +60,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void eachConfigurationProblemGetsOneLineWithoutARunningPeer() throws Exception {
+    void configurationProblemsAreReportedEvenIfNoPeerIsRunning() throws Exception {
         Needs.unix("file modes");
         GroupKey.random().write(dir.resolve("key"));
         Files.setPosixFilePermissions(dir.resolve("key"), PosixFilePermissions.fromString("rw-r--r--"));

@@ -74,7 +74,7 @@ class MapCorrectionsTest {
     }
 
     @Test
-    void twoMapsToOneColumnAreKeptUntilOneOfThemIsGivenAlone() throws Exception {
+    void twoMapOptionsForOneColumnAreBothKeptUntilSetupIsRerunWithOnlyOne() throws Exception {
         String both = "bed:map=t1:temperature_c bed:map=t2:temperature_c";
         for (int run = 0; run < 2; run++) {
             assertEquals(List.of(), messages(setup(both)));

@@ -53,7 +53,7 @@ class SetupChangeTest {
     }
 
     @Test
-    void joiningHostKeepsItsOwnProxyUnlessTheUserDeclines() throws Exception {
+    void joiningHostKeepsItsOwnProxyUnlessTheUserChoosesTheJoinLinesProxy() throws Exception {
         append("a", "https_proxy=http://127.0.0.1:2");
         String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         append("b", "HTTPS_PROXY=http://127.0.0.1:3");
@@ -94,7 +94,7 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
-    void aPersonGetsATopicOnTheSameServerWithTheSameLogin() throws Exception {
+    void addedPersonGetsANewTopicWithTheServerAndLoginOfTheExistingNtfyChannel() throws Exception {
         setup("a", "", "--yes", "--notify", "ntfy://lab:pw@127.0.0.1:1/lab?dark=45m&auth=basic");
         String out = setup("a", "13\n\nntfy\n4711\nJörg O'Neill\n30\nsoon\n1 hour\n");
         String channel = options("a").all(Opt.NOTIFY).get(1);

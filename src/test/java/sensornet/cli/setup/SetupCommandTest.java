@@ -158,7 +158,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void probesKeepTheirIdsAndANewSensorNeverReusesAnId() throws Exception {
+    void sensorIdsSurviveAPeerIdChangeAndANewSensorSkipsIdsAlreadyUsed() throws Exception {
         attach(0, "w1_slave_temp", "28-00000000000a", 4_000);
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.toString());
         attach(1, "w1_slave_temp", "28-00000000000b", 5_000);
@@ -335,7 +335,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void variableIsChangedInTheEnvFileThatTakesPrecedence() throws Exception {
+    void optionSetInBothEnvFilesIsChangedInThePeersOwnFileNotTheSharedOne() throws Exception {
         setup("a", "", "--yes", "--peer-id", "a", "--sensor", "mock");
         String shared = read("a/peer.env");
         write("a/a.env", "PEER_SENSOR=stdin\nhttps_proxy=http://127.0.0.1:2\n");

@@ -54,7 +54,7 @@ class ShortLimitsTest {
     }
 
     @Test
-    void anyRangeKeepsBothEndsWithTheirSigns() {
+    void randomShorthandRangesExpandToLimitsWithTheSameSignedBounds() {
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             double from = random.nextInt(-900, 900) / 10.0;

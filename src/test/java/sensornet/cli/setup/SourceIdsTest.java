@@ -41,7 +41,7 @@ class SourceIdsTest {
     }
 
     @Test
-    void generatedSensorIdsAreSavedAndChangeWithThePeerIdBeforeAnyRecording() throws Exception {
+    void changingThePeerIdRenamesGeneratedSensorIdsIfNothingIsRecordedYet() throws Exception {
         setup("a", "", "--yes --peer-id lab1 --sensor exec:left --sensor follow:right --sensor hall=exec:third");
         assertEquals(List.of("lab1=exec:left", "lab1-2=follow:right", "hall=exec:third"), sensors("a"));
         setup("a", "", "--yes --peer-id lab9");

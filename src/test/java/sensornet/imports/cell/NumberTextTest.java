@@ -14,7 +14,7 @@ class NumberTextTest {
     }
 
     @Test
-    void negativeNumberKeepsItsSignInEveryNotation() {
+    void numberWithAnAsciiOrUnicodeMinusSignIsParsedAsNegative() {
         assertReads("-18.5", "-18.5", Mark.POINT);
         assertReads("-18,5", "-18.5", Mark.COMMA);
         assertReads("\u221218.5", "-18.5", Mark.POINT);

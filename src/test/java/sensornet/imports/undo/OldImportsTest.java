@@ -118,7 +118,7 @@ class OldImportsTest {
     }
 
     @Test
-    void joinedSpansCoverTheOriginalsAndNoAdditionalFutureTime() {
+    void mergingImportedTimeRangesLosesNoTimeAndFillsNoGapInTheFuture() {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             List<ImportSpan> spans = random.ints(40, 0, 300)

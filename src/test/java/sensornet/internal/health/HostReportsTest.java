@@ -46,7 +46,7 @@ class HostReportsTest {
     }
 
     @Test
-    void findingIsPublishedAndClearedAtOnceAndAHealthyHostWritesNothing() {
+    void logbookIsUpdatedAtOnceWhenAFindingStartsOrEndsButNotWhileTheHostIsHealthy() {
         assertEquals(List.of(), told(0));
         assertEquals(List.of(fault("x", "bad")), told(1, fault("x", "bad")));
         assertEquals(List.of(), told(2));
@@ -66,7 +66,7 @@ class HostReportsTest {
     }
 
     @Test
-    void findingWhoseNumberKeepsChangingIsWrittenFourTimesADay() {
+    void findingWhoseTextChangesEveryMinuteIsWrittenToTheLogbookFourTimesADay() {
         for (long now = 0; now < DAY; now += 60_000) {
             told(now, fault("disk", now + " used"));
         }

@@ -41,7 +41,7 @@ class SelfCheckTest {
     }
 
     @Test
-    void takeoverWithoutAKnownCauseStaysAFindingForADay() {
+    void healthyHostHasAFindingForADayAfterAnotherHostTakesOverItsOverdueAlarm() {
         kindsAfter(1);
         logbook.append("", DegradedHosts.relieved("a", "b", "an alarm"));
         assertEquals(List.of("host_relieved"), kindsAfter(8_639));

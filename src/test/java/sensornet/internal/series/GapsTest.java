@@ -58,7 +58,7 @@ class GapsTest {
     /** The logger's pace ends at noon, or begins then. */
     @ParameterizedTest
     @CsvSource({"15, 2, 4", "15, 5, 10", "15, 10, 20", "5, 12, 4", "60, 5, 6"})
-    void gapNextToAPeriodOfSlowReadingsIsStillDetected(int every, int minutesFromNoon, int minutes) {
+    void shortGapNextToAPeriodWithALongerReadingIntervalIsStillDetected(int every, int minutesFromNoon, int minutes) {
         int from = DAY / 2 + 60 * minutesFromNoon;
         IntPredicate isRead = s -> s < DAY / 2 ? s % 900 == 0 : s % every == 0 && (s < from || s >= from + 60 * minutes);
         assertEquals(minutes, minutesWithoutData(isRead));
@@ -66,7 +66,7 @@ class GapsTest {
     }
 
     @Test
-    void aSensorThatReportsChangesBetweenItsSlowReadingsHasNoGap() {
+    void burstsOfExtraReadingsDoNotTurnASlowSensorsRegularPausesIntoGaps() {
         assertEquals(0, minutesWithoutData(s -> s % 900 == 0 || (s % 15 == 0 && (s / 120 == 360 || s / 120 == 363))));
     }
 

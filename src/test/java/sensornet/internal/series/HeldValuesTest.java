@@ -20,14 +20,14 @@ class HeldValuesTest {
     }
 
     @Test
-    void lastReadingAfterThePeriodsEndIsHeldForOneInterval() {
+    void lastReadingStaysValidForOneIntervalIfItIsDatedInTheFuture() {
         readings(10, Duration.ofMinutes(5));
         values.finish(0, false);
         assertEquals(Duration.ofMinutes(5), holds.get(9));
     }
 
     @Test
-    void readingIsHeldFor26HoursWhenReadingsAreTwoDaysApart() {
+    void readingStaysValidFor26HoursWhenReadingsAreTwoDaysApart() {
         readings(20, Duration.ofDays(2));
         values.finish(Duration.ofDays(39).toMillis(), false);
         assertEquals(Duration.ofHours(26), holds.get(15));

@@ -218,7 +218,7 @@ class ChannelsTest {
     }
 
     @Test
-    void pushoverStatus1IsSentStatus0IsForbiddenAndHttp500IsRetryable() {
+    void pushoverSendSucceedsOnStatus1IsForbiddenOnStatus0AndIsRetryableOnHttp500() {
         Sender pushover = sender("pover://ukey@atoken/a/b?priority=emergency&server=http://" + server.address());
         assertEquals(server.address(), ((PushoverSender) pushover).request(ONE, "").uri.getAuthority(), "nothing may go to the real one");
         server.answer(200, "{\"status\":1}");

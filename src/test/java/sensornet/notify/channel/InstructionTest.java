@@ -45,7 +45,7 @@ class InstructionTest {
     }
 
     @Test
-    void eachInstructionAppearsOnceAndNamesItsSensorsIfTheyDiffer() {
+    void sharedInstructionAppearsOnceAndDifferingInstructionsNameTheirSensors() {
         assertEquals("f1 raised\nf2 raised\nWhat to do: Move the boxes.", text(raised("f1"), raised("f2")));
         assertEquals("f1 raised\ni raised\nf2 raised\nf3 cleared\nWhat to do for f1, f2: Move the boxes.\nWhat to do for i: Call Bert.",
                 text(cleared("f3"), raised("f1"), raised("i"), raised("f2")));

@@ -85,7 +85,7 @@ class ServicesTest {
     }
 
     @Test
-    void buttonsUseAValidTopicOmitCredentialsAndCoverOnlyShownAlarms() {
+    void ackButtonOfATruncatedNtfyMessageCoversOnlyShownAlarmsAndOmitsTheToken() {
         WebCall call = ((NtfySender) sender("ntfy://tk_secret@box/" + "t".repeat(64) + "?reply=yes"))
                 .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
         String buttons = call.headers.get("X-Actions");
@@ -111,7 +111,7 @@ class ServicesTest {
 
     @Test
     @Tag("long")
-    void anExcerptFitsAndNamesOrCountsEveryAlarm() {
+    void shortenedMessageFitsTheSizeLimitAndCountsTheAlarmsThatItOmits() {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             int count = 1 + random.nextInt(100);
@@ -309,7 +309,7 @@ class ServicesTest {
     }
 
     @Test
-    void theRouteOfAWorkflowIsPartOfItsPath() {
+    void routeParameterOfAPowerAutomateUrlBecomesPartOfTheRequestPath() {
         assertEquals("https://h.example/powerautomate/automations/direct/cu/09/workflows/abc/triggers/manual/paths/invoke",
                 ((ChatSender) sender("workflows://h.example/abc/x/?pa=yes&route=09")).uri.toString().replaceFirst("\\?.*", ""));
     }

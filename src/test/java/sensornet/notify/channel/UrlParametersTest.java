@@ -92,7 +92,7 @@ class UrlParametersTest {
     }
 
     @Test
-    void aChannelWithButtonsAsksForTheQuotaBeforeItHasSentAnything() throws IOException {
+    void ntfyChannelWithButtonsCanReadItsQuotaBeforeSendingAnyMessage() throws IOException {
         try (StandIn server = new StandIn()) {
             server.answer(200, "{\"limits\":{\"messages\":100},\"stats\":{\"messages_remaining\":35}}");
             Sender sender = NtfySender.of(new ChannelUrl("ntfy://" + server.address() + "/lab?reply=yes")).get(0);

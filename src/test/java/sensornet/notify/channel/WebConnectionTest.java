@@ -66,7 +66,7 @@ class WebConnectionTest {
 
     @Test
     @Tag("long")
-    void proxyTunnelAuthenticatesVerifiesTheHostnameAndFallsBackToDirect(@TempDir Path directory) throws Exception {
+    void proxiedRequestVerifiesTheTlsHostnameAndConnectsDirectlyIfTheProxyLoginFails(@TempDir Path directory) throws Exception {
         SSLContext usual = SSLContext.getDefault();
         SSLContext own = certificate(directory.resolve("store.p12"));
         HttpsServer server = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);

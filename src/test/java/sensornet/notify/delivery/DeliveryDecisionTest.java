@@ -44,7 +44,7 @@ class DeliveryDecisionTest {
         "siren      | siren due 10                                        | 10",
         "siren,Anna | siren due 10, Anna due 30                           | 10",
         "lost,Anna  | Anna sent 0, owner sent 0                           | 0"})
-    void eachRecipientIsNotifiedAtThePredictedTime(String to, String expected, long firstDelayMinutes) {
+    void eachRecipientOfAnAlarmIsNotifiedAtTheTimeShownAsDue(String to, String expected, long firstDelayMinutes) {
         group.hand(addressed(raised("f"), to));
         group.run(MINUTE);
         assertEquals(expected, told());

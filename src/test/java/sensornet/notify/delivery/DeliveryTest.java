@@ -57,7 +57,7 @@ class DeliveryTest {
     }
 
     @Test
-    void onlyHostWithInternetTakesOverAndRemainsTheSender() {
+    void thirdHostTakesOverAndRemainsTheSenderIfTheOtherTwoHaveNoInternet() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> host.equals("c") ? SendResult.SENT : SendResult.failed("no route");
         group.hand(raised("f"), raised("g"));
@@ -188,7 +188,7 @@ class DeliveryTest {
     }
 
     @Test
-    void messagesWaitForTheirChannelsOnlyHostAndANewChannelGetsOnlyOpenAlarms() {
+    void channelGetsMissedMessagesWhenItsHostReturnsButANewChannelGetsOnlyOpenAlarms() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.start("d", PHONE);
         assertEquals(List.of("only d has channel phone: add its --notify option to a second host"), group.warnings());

@@ -57,7 +57,7 @@ class ErrandsTest {
     }
 
     @Test
-    void requestListeningForButtonTapsIsCancelledWhenItsHostLearnsOfAnOlderAlarm() {
+    void hostCancelsItsButtonTapSubscriptionWhenItLearnsOfAnOlderAlarm() {
         group.logbooks.host("away").append("", raised("f").edit());
         group.traits.put("phone", new ChannelTraits("ntfy", "t", true, 0));
         SendingGroup.Node listener = group.start("a", PHONE);
@@ -166,7 +166,7 @@ class ErrandsTest {
     }
 
     @Test
-    void aWrongPasswordIsRarelyTriedAgain() {
+    void eachHostTriesARefusedPasswordOnlyFourTimesInTheFirstHour() {
         group.service = (host, send) -> SendResult.refused("wrong password");
         startThree(false, 0, BOSS);
         group.run(HOUR);
@@ -174,7 +174,7 @@ class ErrandsTest {
     }
 
     @Test
-    void testMessageReportsAFailingStandbyAndSkipsHostsWithoutConnectionChecks() {
+    void alarmTestReportsAFailingStandbyHostAndOmitsHostsThatCannotCheckTheChannel() {
         startThree(false, 0, HOOK);
         group.traits.clear();
         group.start("old", HOOK);

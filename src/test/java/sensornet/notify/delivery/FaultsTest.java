@@ -81,7 +81,7 @@ class FaultsTest {
     }
 
     @Test
-    void pingContinuesUntilTheLastHostThatCanSendFails() {
+    void pingContinuesWhileOneHostCanSendMailAndStopsWhenThatHostFails() {
         group.service = (host, send) -> send.channel().equals(MAIL) && !host.equals("b") ? NO_LOGIN : SendResult.SENT;
         start(MAIL, PING);
         assertTrue(pingsAfter(5 * MINUTE));

@@ -44,7 +44,7 @@ class LostChannelTest {
     }
 
     @Test
-    void commandChannelLostWithAHostsDataIsReportedUntilRestoredOrForSevenDays() {
+    void commandChannelMissingAfterAHostIsWipedIsReportedForSevenDaysOrUntilRestored() {
         ChannelSpec sms = ChannelSpec.of("sms", Kind.RUN, 0);
         SendingGroup group = SendingGroup.ofThree(PHONE);
         group.start("d", PHONE, SIREN, HOOK, sms, ChannelSpec.of("lamp", Kind.RUN, 0));

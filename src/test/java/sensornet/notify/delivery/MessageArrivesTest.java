@@ -186,7 +186,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void worseAlarmIsSentAfterTheOneItReplacesAndStaysOpenAfterAPastAlarm() {
+    void replacementAlarmIsSentInOrderAndIsNotClosedByALateAllClearOfAnotherAlarm() {
         group.start("a", HOOK, BOSS);
         group.hand(raised("f/1"));
         group.run(HOUR);

@@ -47,7 +47,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void newPersonGetsOnlyOpenAlarmsAndTheAllClearAfterAFailover() {
+    void newPersonGetsNoPastAlarmsButGetsTheOpenAlarmAndItsAllClearDespiteAFailover() {
         tell(raised("past"), cleared("past"), raised("f"));
         write(ANNA.edit(""));
         group.kill("a");
@@ -172,7 +172,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void ownerIsNotifiedFirstWhenTheServerIsRateLimited() {
+    void ownerGetsEachAlarmWithin17SecondsWhileTwelvePeopleShareTheRateLimit() {
         write(IntStream.range(0, 12).mapToObj(n -> new Person("p" + n, 0, "salt" + n, "owner").edit("")).toArray(Edit[]::new));
         nextRequestAt = group.now;
         group.service = (host, send) -> send.errand() instanceof Errand.AskQuota ? SendResult.SENT : oneInFiveSeconds(send);

@@ -147,7 +147,7 @@ class PersonCheckTest {
     }
 
     @Test
-    void channelCheckThatAsksForARetryIsRepeatedOnlyByTheSameHost() {
+    void connectionCheckThatReturnsARetryDelayIsRepeatedOnlyByTheSameHost() {
         group.service = (host, send) -> new SendResult(SendResult.Verdict.SENT, "", send.channel().id().equals("Anna") ? 5 * MINUTE : 0);
         test("b", "Anna");
         checks();

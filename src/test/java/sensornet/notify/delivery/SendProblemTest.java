@@ -11,7 +11,7 @@ import sensornet.notify.ChannelHealth;
 @Tag("long")
 class SendProblemTest {
     @Test
-    void taskAndStatusCodeAreParsedFromTheProblemText() {
+    void failedOperationAndHttpOrSmtpStatusAreParsedFromTheErrorText() {
         assertEquals(new SendProblem(SendProblem.DARK, 403, 0, ", HTTP 429"), SendProblem.parse("on lab1, dark=: HTTP 403, HTTP 429"));
         assertEquals(new SendProblem("", 0, 451, " later"), SendProblem.parse("SMTP 451 later"));
     }

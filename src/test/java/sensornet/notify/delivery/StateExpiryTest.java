@@ -18,7 +18,7 @@ class StateExpiryTest {
     }
 
     @Test
-    void stateIsCachedForASecondInAnUnchangedBurstAndOtherwiseFor50Ms() {
+    void stateOf500AlarmsIsCachedFor50MsOrForASecondWhileABurstGetsNoNewMessages() {
         expiry.renew(500, timer);
         assertEquals(timer.now + 50, expiry.expiresAt(false));
         assertEquals(timer.now + 1_000, expiry.expiresAt(true));

@@ -134,7 +134,7 @@ class TakeoverTest {
 
     @ParameterizedTest
     @CsvSource({"'', true", "phone, false", "ops, true", "'phone,ops', true"})
-    void aSecondChannelKeepsThePingGoingOnlyIfTheAlarmIsMeantForIt(String to, boolean pings) {
+    void whileOneChannelFailsPingsContinueOnlyIfTheAlarmGoesToAWorkingChannel(String to, boolean pings) {
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.failed("503") : SendResult.SENT;
         group.start("a", PHONE, ChannelSpec.of("ops", Kind.WEBHOOK, 0), PING);
         group.run(10_000);

@@ -67,7 +67,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void anExpiredSensorFreesItsPlace() throws Exception {
+    void expiredSensorNoLongerCountsTowardsMaxSensors() throws Exception {
         SensorLimit limit = limit(1, () -> true);
         submit(limit, "a");
         submit(limit, "b");
@@ -79,7 +79,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void aSensorThatExpiredBeforeItsFileWasSeenFreesItsPlace() throws Exception {
+    void sensorWhoseCsvFileWasNeverSeenStopsCountingTowardsMaxSensorsAfterATimeout() throws Exception {
         SensorLimit limit = limit(1, () -> true);
         submit(limit, "a");
         Files.delete(dir.resolve("a.csv"));
@@ -137,7 +137,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void stoppedIdsAreRefusedEvenIfKnownAndRefusalsDoNotUseUpTheLimit() throws Exception {
+    void idsExcludedFromRecordingAreRefusedAndNewOnesDoNotCountTowardsMaxSensors() throws Exception {
         SensorLimit limit = limit(2, () -> true);
         submit(limit, "tyre1");
         limit.stopRecording(id -> id.startsWith("tyre"));

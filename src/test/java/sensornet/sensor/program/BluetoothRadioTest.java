@@ -35,7 +35,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void checkListsEachAdapterPythonAndDecoderProblem() throws IOException {
+    void checkReportsAMissingOrBlockedAdapterMissingPythonAndAMissingDecoder() throws IOException {
         assertEquals(List.of("there is no Bluetooth adapter: plug one in, or let another host listen", BluetoothRadio.NO_PYTHON),
                 new BluetoothRadio(dir, dir.resolve("none").toString()).check().problems());
         adapter(0, 0);

@@ -23,7 +23,7 @@ class PythonOutputTest {
 
     @ParameterizedTest
     @CsvSource({",temp=4", "'',''"})
-    void pythonIsUnbufferedUnlessTheUserSetsTheVariable(String variable, String expected) throws Exception {
+    void pythonOutputIsUnbufferedUnlessPythonunbufferedIsSetToEmpty(String variable, String expected) throws Exception {
         Needs.unix("sh");
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0, "needs python3");
         ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -121,7 +121,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void mapOptionReservesTheColumnForAPreviouslySeenFieldUntilRemoved() {
+    void mappingAKnownFieldToAColumnKeepsOtherFieldsOutUntilTheOptionIsRemoved() {
         ParserHost host = new ParserHost();
         assertEquals("12", host.temperature("{`temp`:12,`bed`:2}"));
         host.restart("map=bed:temperature_c");
@@ -152,7 +152,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void logbookListsASubstituteFieldUntilTheMeasuredFieldReturns() {
+    void logbookListsAFallbackTemperatureFieldUntilTheOriginalFieldReturns() {
         ParserHost host = new ParserHost();
         host.read("{`temp_current`:2}");
         host.read("{`temp`:9}");
@@ -183,13 +183,13 @@ class FieldChoiceTest {
     }
 
     @Test
-    void aConvertedFieldKeepsTheExtraColumnThatItIsMappedTo() {
+    void fahrenheitFieldMappedToAnExtraColumnIsStoredThereInCelsius() {
         ParserHost host = new ParserHost("map=bed_temp:soil_c");
         assertEquals(Map.of("soil_c", "5.00"), host.read("{`bed_temp`:41,`unit`:`F`}").get(0).further());
     }
 
     @Test
-    void missingMeasuredFieldRaisesAFindingAfterFiveMessagesUntilItReturns() {
+    void fiveMessagesWithOnlyASetPointRaiseAFindingUntilTheMeasuredTemperatureReturns() {
         ParserHost host = new ParserHost();
         for (int round = 0; round < 2; round++) {
             assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
@@ -247,7 +247,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void sensorsThatAnEarlierReleaseSplitKeepTheirIds() {
+    void sensorIdDerivedFromALabelIsKeptAfterAnUpgrade() {
         ParserHost host = new ParserHost();
         assertEquals("normal", sensors(host, "normal1"));
         host.upgradeWithout("kind of label in 'readings'");

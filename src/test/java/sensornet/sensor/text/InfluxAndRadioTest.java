@@ -42,7 +42,7 @@ class InfluxAndRadioTest {
     }
 
     @Test
-    void copiesOfARadioMessageAreOneReading() {
+    void dedupOptionRecordsRadioMessagesThatDifferOnlyInReceptionDataAsOneReading() {
         String line = "{\"model\":\"A\",\"id\":1,\"temperature_C\":%s,\"sequence_num\":%d,\"%s\":433.9%2$d,\"rssi\":-%2$d,\"snr\":%2$d,"
                 + "\"noise\":-2%2$d}%n";
         Fed fed = Fed.follow(line.formatted("5.1", 0, "freq") + line.formatted("5.1", 1, "freq1") + line.formatted("5.1", 2, "freq2")

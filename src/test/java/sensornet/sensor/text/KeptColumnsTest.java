@@ -82,7 +82,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void messageFromAnotherVesselWritesNoChoiceToTheLogbook() {
+    void aisMessageFromAnotherVesselGetsItsOwnSensorIdWithoutALogbookEntry() {
         assertEquals("own-230000001-navigation", sensor(start(), MMSI + 1, "ais.AI", "navigation.headingTrue"));
         assertEquals(List.of(), logbook.all(FirstChoices.KIND));
     }
@@ -114,7 +114,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void storedChoicesAreCappedSeparatelyForFieldsIdsAndModels() {
+    void logbookRemembersAtMost1000Models1000IdsAnd2000TemperatureFields() {
         FirstChoices choices = new FirstChoices();
         choices.follow(logbook, () -> true);
         for (String subject : List.of("model", "id", "temperature_c")) {
@@ -127,7 +127,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void fieldDisplacedByTempBecomesAnExtraFieldAndIsListedAsCompeting() {
+    void fieldDisplacedByTempBecomesAnExtraFieldAndIsListedAsAnAlternativeTemperature() {
         for (String id : List.of("running", "restarted")) {
             StdinParser first = start();
             first.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-19}");
@@ -143,14 +143,14 @@ class KeptColumnsTest {
     }
 
     @Test
-    void existingExtraFieldWithTempInItsNameIsNotListedAsCompeting() {
+    void existingExtraFieldWithTempInItsNameIsNotListedAsAnAlternativeTemperature() {
         start(new FormerIds(id -> true, null, id -> Set.of("temp_lid"), id -> Set.of(Quantity.TEMPERATURE)), () -> true)
                 .reading("{\"freezer_temp\":-19,\"temp_lid\":30}");
         assertEquals(List.of(), FirstChoices.titles(logbook).get("own").get(0).rivals());
     }
 
     @Test
-    void extraTemperatureFieldFromBeforeAnUpgradeIsNotListedAsCompeting() {
+    void extraTemperatureFieldFromBeforeAnUpgradeIsNotListedAsAnAlternativeTemperature() {
         StdinParser parser = start(new FormerIds(id -> true, null, id -> Set.of("fridge_temperature"), id -> Set.of(Quantity.TEMPERATURE)),
                 () -> true);
         for (int round = 0; round < 2; round++) {
@@ -233,7 +233,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void probesThatTakeTurnsDoNotFillTheLogbook() {
+    void probesAlternatingInOneDevicesMessagesStopUpdatingTheStoredColumnChoices() {
         StdinParser parser = start();
         IntStream.range(0, 100).forEach(i -> values(parser, i % 2));
         Object written = logbook.all(FirstChoices.KIND);
@@ -271,7 +271,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void storedUnitStaysFahrenheitWhenTheDeviceSwitchesToCelsius() {
+    void deviceSwitchingToCelsiusIsReadAsCelsiusWhileTheLogbookStillListsFahrenheit() {
         read(start(), "{`box_temp`:41,`unit`:`F`}");
         assertEquals("5", read(start(), "{`box_temp`:5,`unit`:`C`}").temperature());
         assertEquals(List.of(UnitOfMeasure.FAHRENHEIT), FirstChoices.titles(logbook).get("own").stream().map(ChosenTitle::unit).toList());

@@ -39,7 +39,7 @@ class ListLabelsTest {
     @ParameterizedTest
     @CsvSource({"label,map=label:name", "label,gw:map=label:name", "label,gw:map=readings_label:name", "Title,gw:map=Title:name",
         "zone,gw:map=zone:name"})
-    void mappingTheLabelToNameGivesOneSensorPerLabelDespiteEarlierChoices(String key, String option) {
+    void mappingTheLabelToNameGivesOneSensorPerLabelEvenIfTheyWereOneSensorBefore(String key, String option) {
         String batch = BATCH.replace("label", key);
         ParserHost fresh = new ParserHost(option);
         assertEquals(SPLIT, post(fresh, batch));
@@ -221,12 +221,12 @@ class ListLabelsTest {
         "{`log`:[{`ts`:1767225600,`label`:`Chest`,`x`:-20},{`ts`:1767225600,`label`:`Dairy`,`x`:4}]}|gw-Chest=-20 gw-Dairy=4",
         "{`x`:4,`tomorrow`:[{`ts`:1767225600,`x`:9}]}|gw=4",
         "{`x`:20,`presets`:[{`label`:`Eco`,`x`:17}]}|gw=20"})
-    void fieldMappedToTemperatureSplitsAMessageIntoSensorsLikeATemperature(String body, String expected) {
+    void fieldMappedToTemperatureGivesOneSensorPerProbeButNoneForForecastsOrPresets(String body, String expected) {
         assertEquals(expected, post(new ParserHost("map=x:temperature_c"), body));
     }
 
     @Test
-    void mappedBacklogIsSplitIntoSensorsOnceOneMessageHasTwoLabelsWithTheSameTime() {
+    void listWithAMappedTemperatureIsSplitByLabelOnceAMessageHasTwoLabelsAtTheSameTime() {
         String item = "{`ts`:1767225600,`label`:`%s`,`x`:4}";
         ParserHost status = new ParserHost("map=x:temperature_c");
         assertEquals("gw=4", post(status, "{`readings`:[" + item.formatted("normal") + "]}"));

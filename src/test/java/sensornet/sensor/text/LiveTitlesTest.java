@@ -121,7 +121,7 @@ class LiveTitlesTest {
     @ParameterizedTest
     @ValueSource(strings = {"{`atc_3f2a1b_temperature`:4.5}", "atc_3f2a1b_temperature=4.5", "own atc_3f2a1b_temperature=4.5",
         "own/atc_3f2a1b_temperature 4.5", "{`topic`:`own/atc_3f2a1b_temperature/state`,`payload`:`4.5`}", "{`sn4k7_temp`:4.5}"})
-    void serialNumberInAFieldNameCausesNoUnitConversionInAnyFormat(String line) {
+    void serialNumberInAFieldNameCausesNoUnitConversionInJsonKeyValueInfluxOrMqttInput(String line) {
         assertEquals(List.of("own|now|4.5||"), Fed.follow(line.replace('`', '"')).readings());
     }
 
@@ -247,7 +247,7 @@ class LiveTitlesTest {
     }
 
     @Test
-    void theContextOfSignalKCanBeLeftOutOfTheId() {
+    void droppingTheSignalKContextOmitsTheVesselNumberFromTheSensorId() {
         String delta = "{\"context\":\"vessels.urn:mrn:imo:mmsi:230000001\",\"updates\":[{\"values\":"
                 + "[{\"path\":\"environment.outside.temperature\",\"value\":277.15}]}]}";
         assertEquals(List.of("own-230000001|now|4.00||"), Fed.follow(delta).readings());

@@ -37,7 +37,7 @@ class MainValueTest {
     }
 
     @Test
-    void theBaseValueOfSenmlIsAdded() {
+    void senmlBaseValueAndBaseSumAreAddedToTheReportedValueAndSum() {
         assertEquals(List.of("-18"), temperatures("[{`bn`:`vault:`,`bv`:-20,`n`:`temp`,`u`:`Cel`,`v`:2}]"));
         assertEquals(List.of("vault|now||||energy=12"),
                 Fed.follow("[{\"bn\":\"vault:\",\"bs\":10,\"n\":\"energy\",\"s\":2}]").readings());

@@ -36,7 +36,7 @@ class NarrowGuessesTest {
     }
 
     @Test
-    void timeObjectSuppliesTheTimestampFromNowOrDateButNotFromBoot() {
+    void nestedTimeFieldNamedNowOrDateIsTheTimestampButOneNamedBootIsIgnored() {
         assertEquals(read(FormerIds.NONE, "{`temp`:-3}").timestamp(),
                 read(FormerIds.NONE, "{`temp`:-3,`time`:{`boot`:1758000000,`uptime`:500}}").timestamp());
         for (String time : List.of("{`boot`:1758000000,`now`:1758178800}", "{`$date`:{`$numberLong`:`1758178800000`}}")) {
@@ -95,7 +95,7 @@ class NarrowGuessesTest {
     }
 
     @Test
-    void settingsAndExistingExtraFieldsDoNotFillAMainColumn() {
+    void settingsAndExistingExtraFieldsAreNotRecordedAsTemperatureOrHumidity() {
         Reading settings = read(measuring(), "{`humidity_control`:1,`temp_wait`:30}");
         assertEquals("", settings.temperature() + settings.humidity());
         assertEquals("4", read(measuring("temp_lid"), "{`temp_lid`:30,`temp_chest`:4}").temperature());

@@ -12,7 +12,7 @@ class NoGuessesTest {
     private static final String USUAL = "sensor_id,timestamp,temperature_c,humidity_pct,pressure_hpa\n";
 
     @Test
-    void rowsBelowASkippedHeaderAreNotReadByPosition() {
+    void rowsBelowAnUnrecognizedHeaderAreNotReadByPosition() {
         assertRefused("#,Date-Time (CET),Ch: 1 - Temperature   (°F),Ch: 2 - RH   (%),Dew Point   (°F)\n1," + AT + ",59.0,62.5,46.2");
         assertEquals(List.of("own|" + AT + "|17.344|58.125|"), Fed.stdin("\"Plot Title: shelf\"\n\"#\",\"When, roughly\","
                 + "\"Temp, °C (S/N: 3)\",\"RH, % (S/N: 3)\",\"Host\",\"End\"\n1," + AT + ",17.344,58.125,,").readings(), "by its titles");
@@ -20,7 +20,7 @@ class NoGuessesTest {
     }
 
     @Test
-    void rowsBelowASkippedHeaderAreNotReadWithThePreviousHeader() {
+    void rowsBelowAnUnrecognizedHeaderAreNotReadWithThePreviousHeader() {
         Fed fed = Fed.stdin("time,temp\n" + AT + ",20\nWhen it was,Ch: 1 (°F)\n" + AT + ",68\ntime,temp\n" + AT + ",21");
         assertEquals(List.of("own|" + AT + "|20||", "own|" + AT + "|21||"), fed.readings());
     }
@@ -65,7 +65,7 @@ class NoGuessesTest {
     }
 
     @Test
-    void missingValueCodesAreDroppedFromEveryColumn() {
+    void missingValueCodesAreDroppedFromTemperaturePressureAndWind() {
         for (String code : List.of("-9999", "-9999.0", "-999", "-999.9", "-888.88", "-127.00", "-32768")) {
             Fed fed = Fed.stdin("temp,hum,pressure,wind\n" + code + ",91," + code + "," + code);
             assertEquals(List.of("own|now||91|"), fed.readings(), code);

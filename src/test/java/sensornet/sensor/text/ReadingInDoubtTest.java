@@ -93,7 +93,7 @@ class ReadingInDoubtTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"temp_bed1F", "atc_3f2a1b_temperature", "Temperature SN12345F", "Temperature TL0451F"})
-    void storedFahrenheitGuessIsKeptAndRaisesAFinding(String title) {
+    void fahrenheitGuessedEarlierFromAnIdInTheFieldNameIsKeptAndRaisesAFinding(String title) {
         stored(title, UnitOfMeasure.FAHRENHEIT);
         assertInDoubt("-2.22", "28", "{`" + title + "`:28}");
     }
@@ -123,7 +123,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void storedCelsiusGuessIsKeptAndRaisesAFinding() {
+    void storedCelsiusGuessForAFieldEndingInTempFIsKeptAndRaisesAFinding() {
         stored("atc_3c2a1b_temp_f", UnitOfMeasure.CELSIUS);
         assertEquals(List.of(), assertInDoubt("28", "-2.22", "{`atc_3c2a1b_temp_f`:28}").candidates());
     }
@@ -151,7 +151,7 @@ class ReadingInDoubtTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{`Dewar (°C)`:-188,`Room (°C)`:21}", "{`Dewar (°C)`:-188}\n{`Room (°C)`:21}\n{`Dewar (°C)`:-188}"})
-    void storedFieldKeepsTheColumnAndASecondTemperatureRaisesAFinding(String lines) {
+    void fieldChosenEarlierStaysTheTemperatureAndASecondTemperatureRaisesAFinding(String lines) {
         stored("Room (°C)", UnitOfMeasure.CELSIUS);
         fileWith("dewar_c");
         assertEquals(List.of("temperature_c", "dewar_c"), assertInDoubt("21", "-188", lines).candidates());
@@ -170,14 +170,14 @@ class ReadingInDoubtTest {
         "`v`:2.9,`last`:-18.5|{last_temperature=-18.5, v_temperature=2.9}", "`v`:4,`last`:1772344800|4{}",
         "`latestValue`:-18.5,`v`:2.9|{latestvalue_temperature=-18.5, v_temperature=2.9}", "`v`:4,`battery`:90|4{}",
         "`v`:2.9,`value`:-18.5|-18.5{}", "`value`:4,`raw`:512|4{}", "`v`:4,`max`:8,`state`:`ok`|4{}"})
-    void newSensorRecordsBothNumbersIfEitherCouldBeTheValue(String members, String recorded) {
+    void newSensorRecordsTwoExtraFieldsIfAJsonListEntryHasTwoPossibleTemperatures(String members, String recorded) {
         Reading reading = read("{`sensors`:[{`type`:`temperature`," + members + "}]}").get(0);
         assertEquals(recorded, reading.temperature() + reading.further());
         assertEquals(List.of(), choices.doubts());
     }
 
     @Test
-    void existingSensorKeepsItsAmbiguousListValueAndRaisesAFinding() {
+    void existingSensorKeepsItsFieldAndRaisesAFindingIfAJsonListEntryHasTwoTemperatures() {
         fileWith();
         assertEquals(List.of("temperature_c", "current_temperature"), assertInDoubt("2.9", "-18.5", LISTED).candidates());
         fileWith("current_temperature");
@@ -197,7 +197,7 @@ class ReadingInDoubtTest {
         "{@}|Temperature|CurrentTemperature", "{@}|temp|temp_current", "{@}|temperature|cur_temp", "{@}|temperature|Ist-Temperatur",
         "{@}|temperature_c|actual_temperature_c", "{`state`:`heat`,`attributes`:{@}}|temperature|current_temperature",
         "{`new_state`:{`attributes`:{@}},`outdoor`:{`temp_max`:3}}|temperature|measured_temperature"})
-    void newThermostatThatSendsBothRecordsItsMeasurementAndNotItsSetPoint(String form, String set, String measured) {
+    void newThermostatRecordsItsMeasurementAndNotItsSetPointAsTheTemperature(String form, String set, String measured) {
         String setPoint = form.replace("@", "`" + set + "`:9");
         String both = form.replace("@", "`" + set + "`:9,`" + measured + "`:2.75");
         String turned = form.replace("@", "`" + measured + "`:1.25,`" + set + "`:9");
@@ -257,13 +257,13 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void setPointThatArrivedFirstKeepsTheColumnAndRaisesAFinding() {
+    void setPointThatArrivesBeforeTheMeasurementStaysTheTemperatureAndRaisesAFinding() {
         assertEquals("9 9", each("{`temperature`:9}\n{`temperature`:9,`current_temperature`:2}"));
         assertEquals(1, choices.doubts().size());
     }
 
     @Test
-    void upperAndLowerTemperaturesFillNoMainColumnAndRaiseNoFinding() {
+    void upperAndLowerTemperaturesLeaveTheTemperatureColumnEmptyWithoutAFinding() {
         assertSure("", "{`fridge_upper_temp`:5,`fridge_lower_temp`:3}");
     }
 
@@ -302,7 +302,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void storedFieldKeepsTheColumnAndAnAmbiguousFieldRaisesAFinding() {
+    void fieldChosenEarlierStaysTheTemperatureAndAnAmbiguousFieldRaisesAFinding() {
         stored("Room (°C)", UnitOfMeasure.CELSIUS);
         fileWith("fridge_upper_c");
         assertInDoubt("20.25", "5.25", "{`Fridge upper (°C)`:5.25,`Room (°C)`:20.25}");
@@ -357,7 +357,7 @@ class ReadingInDoubtTest {
     }
 
     @Test
-    void labelIsNotUsedAsTheIdOfAPresetANumberedProbeOrAnExistingSensor() {
+    void labelBecomesTheSensorIdOnlyForANewUnnumberedProbe() {
         assertEquals("own=20", probes("{`temp`:20,`presets`:[{`label`:`Eco`,`temp`:17}]}"));
         assertEquals("front=4 own=20", probes("{`temp`:20,`probe`:[{`label`:`front`,`temp`:4}]}"));
         assertEquals("own", read("{`readings`:[{`label`:`good`,`co2`:400}]}").get(0).sensor());

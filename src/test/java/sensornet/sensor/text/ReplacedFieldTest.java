@@ -88,7 +88,7 @@ class ReplacedFieldTest {
         "map=contact:door map=door_2:lid|contact:0 door:1 door:1 door:1 door:1 door:1|000000",
         "map=contact:door drop=door_2|contact:0 door:1 door:1 door:1 door:1 door:1|000000",
         "map=x:temperature_c|x:0 temperature_c:1 temperature_c:1 temperature_c:1 temperature_c:1 temperature_c:1|000000"})
-    void displacedFieldRaisesAFindingAfterFiveMessagesWithoutTheMappedField(String given, String lines, String doubts) {
+    void fieldNamedLikeAMapTargetRaisesAFindingAfterFiveMessagesWithoutTheMappedField(String given, String lines, String doubts) {
         String[] options = given.split(" ");
         assertEquals(doubts, doubtsAfter(new ParserHost(options), lines, options));
     }

@@ -41,7 +41,7 @@ class SketchLinesTest {
     }
 
     @Test
-    void quantityIsInferredFromTheSentenceOrTheUnit() {
+    void quantityIsInferredFromTheWordsOfALineOrFromItsUnit() {
         assertReads("Temperature for the device 1 (index 0) is: -79.50", "-79.50||");
         assertReads("The temperature is: 68 F", "20.00||");
         assertReads("Current humidity = 40.00%  temperature = 21.00C", "21.00|40.00|");

@@ -126,7 +126,7 @@ class RepairTest extends DamagedRecord {
     }
 
     @Test
-    void noOriginIsGuessedForASharedSensor() throws IOException {
+    void journalRepairDoesNotGuessTheOriginOfReadingsFromASensorThatTwoHostsRecord() throws IOException {
         f = new StoreFixture(new MemoryDisk(), false, UNSEALED);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int run = 0; run < 9; run++) {

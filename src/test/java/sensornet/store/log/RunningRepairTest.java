@@ -135,7 +135,7 @@ class RunningRepairTest extends DamagedRecord {
 
     @Test
     @Tag("long")
-    void aRepairInTheMiddleOfSealingLosesNothing() throws IOException {
+    void repairDuringJournalRotationLosesNoReading() throws IOException {
         for (int steps = 0; steps < 60; steps++) {
             record(15, UNSEALED);
             f = new StoreFixture(f.disk, false, 3_000);

@@ -100,7 +100,7 @@ class TailRepairTest extends DamagedRecord {
 
     @Test
     @Tag("long")
-    void rowsAreRenumberedIfTheJournalAndTheBaseFileAreBothLost() throws IOException {
+    void rowsAreRenumberedIfTheJournalAndTheSavedExpiryPositionAreBothLost() throws IOException {
         longRecord();
         f.execute(new StoreOp.Trim(10_000));
         f.finish();

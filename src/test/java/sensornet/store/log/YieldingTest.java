@@ -69,7 +69,7 @@ class YieldingTest {
     }
 
     @Test
-    void ifValuesDifferTheOriginalReadingIsResubmittedButTheRebuiltOneIsNot() throws IOException {
+    void readingThatDiffersFromTheMergeWinnersCopyIsResubmittedUnlessRebuiltFromCsv() throws IOException {
         Run wrong = run(STAND_IN, 1, payload("s1", 1).replace("|1.50", "|9.50"));
         assertEquals(List.of(), submitted(wrong, of(A, 1), 0));
         assertEquals(List.of("a:1"), submitted(of(A, 1), wrong, 0));

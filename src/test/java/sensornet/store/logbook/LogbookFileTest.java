@@ -154,7 +154,7 @@ class LogbookFileTest {
 
     @Test
     @Tag("long")
-    void aRepairKeepsTheNumberOfPositionsAndMovesNoEventToAnEarlierOne() throws IOException {
+    void repairKeepsTheEventCountAndMovesNoSurvivingEventToALowerIndex() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             disk.restore(Map.of());

@@ -30,7 +30,7 @@ class LogbookIndexTest {
     });
 
     @Test
-    void eachEventIsIndexedOnceAndOtherKindsAreNotDecoded() throws IOException {
+    void eventsOfTheQueriedKindAreIndexedOnceAndOtherKindsAreNotDecoded() throws IOException {
         Past.Indexed index = LogbookScan.index(dir);
         assertEquals(List.of(), counters(index));
         String other = line("1-9|9|9|attic||put|other|that cannot be decoded|");
