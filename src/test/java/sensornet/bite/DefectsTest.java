@@ -60,7 +60,7 @@ class DefectsTest {
     void faultEnumerationFindsPlantedDefect(String name, String test) throws Exception {
         Path file = DEFECTS.resolve(name + ".txt");
         try (Patched patched = Patched.with(Defect.parse(file, Files.readString(file)))) {
-            // Only a run with an injected fault prints this option, so the story alone has not found the defect.
+            // Each of these stories reveals its defect only with an injected fault. A failed setup would not print this option.
             assertThat(patched.fails("sim.EveryFaultTest#" + test)).contains("-Dfault.run=");
         }
     }
