@@ -153,8 +153,7 @@ class DefrostMishapTest extends DefrostScenario {
     @CsvSource({"2..8, 5, 20, -4, true", "2..8, 5, 0, -4, false", "2..8, 5, 20, 15, false", "36..38, 37, 20, 5, false",
         "10..14, 12, 20, 5, false"})
     void firstOutOfRangeValueEndsADefrostAtOnceOnlyIfItIsFreezingAndFollowsASilence(String range, double usual, int silentMinutes,
-            double next, boolean ends)
-            throws RuleException {
+            double next, boolean ends) throws RuleException {
         useRules(usual, "freezer outside " + range + " for 10m");
         defrost("freezer", "24h");
         pauses(silentMinutes * MINUTE);

@@ -62,9 +62,8 @@ class FileKindsTest {
 
     @Test
     void hundredsOfRowsWithoutATimeDoNotHideTheHeader() throws Exception {
-        assertImportResult(Files.writeString(directory.resolve("a.csv"),
-                "Time,Temp\n" + "no clock,19.5\n".repeat(500) + "2025-08-14T09:00Z,4\n"),
-                List.of(), "a|2025-08-14T09:00:00Z|4||");
+        String csv = "Time,Temp\n" + "no clock,19.5\n".repeat(500) + "2025-08-14T09:00Z,4\n";
+        assertImportResult(Files.writeString(directory.resolve("a.csv"), csv), List.of(), "a|2025-08-14T09:00:00Z|4||");
     }
 
     @Test

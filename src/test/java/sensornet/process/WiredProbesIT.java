@@ -2,7 +2,6 @@ package sensornet.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -46,8 +45,8 @@ class WiredProbesIT {
 
         lab.unplug(SECOND);
         WiredLab.await(a, "/alarms", "'alarms':\\[\\{");
-        assertContains("400 ", lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", "a"));
-        assertContains("200 ", lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", second));
+        assertThat(lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", "a")).contains("400 ");
+        assertThat(lab.post(a, "/probes/replace", "serial", THIRD, "host", "b", "replaces", second)).contains("200 ");
         WiredLab.await(a, "/logbook?kind=alarm.sensor", THIRD + ".*'twin':'true'");
         WiredLab.await(a, "/alarms", "'alarms':\\[]");
         WiredLab.await(a, "/findings", "'well':true");
@@ -61,11 +60,11 @@ class WiredProbesIT {
         Peers.awaitOneGroup(List.of(a, b));
         WiredLab.awaitOffer(a, FIRST, "b", "new");
         assertEquals(0, peers.ask(a, "status").code(), "an offer is not a problem");
-        assertContains("400 ", lab.post(a, "/probes/add", "serial", FIRST, "host", "a"));
+        assertThat(lab.post(a, "/probes/add", "serial", FIRST, "host", "a")).contains("400 ");
 
         List<CompletableFuture<String>> taps = Stream.of(a, b, a, b).map(host -> CompletableFuture.supplyAsync(
                 () -> lab.post(host, "/probes/add", "serial", FIRST, "host", "b"), run -> new Thread(run).start())).toList();
-        taps.forEach(tap -> assertContains("\"id\":\"b-" + FIRST + '"', tap.join()));
+        taps.forEach(tap -> assertThat(tap.join()).contains("\"id\":\"b-" + FIRST + '"'));
         WiredLab.awaitRows(a, "b-" + FIRST, 3);
         assertEquals(1, b.log().stream().filter(line -> line.contains("is hwmon w1_slave_temp")).count());
 
@@ -94,14 +93,14 @@ class WiredProbesIT {
         lab.unplug(FIRST);
         WiredLab.awaitOffer(a, SECOND, "b", "new");
         WiredLab.awaitReplaceable(a, FIRST);
-        assertContains("Run sudo peer setup on old", lab.post(a, "/probes/replace", "serial", SECOND, "host", "b", "replaces", "old"));
+        assertThat(lab.post(a, "/probes/replace", "serial", SECOND, "host", "b", "replaces", "old")).contains("Run sudo peer setup on old");
         WiredLab.awaitRows(old, "b-" + SECOND, 5);
         WiredLab.await(old, "/alarms", "'alarms':\\[]");
 
         WiredLab.stop(b);
         Peers.awaitOneGroup(List.of(old, a, lab.start("b", "none", OldRelease.V0_11_0.launch())));
         WiredLab.await(a, "/alarms/history", SECOND + "','kind':'silent'");
-        assertContains("\"offered\":[]", HttpIT.get(a, "/probes"));
+        assertThat(HttpIT.get(a, "/probes")).contains("\"offered\":[]");
     }
 
     @Test
@@ -119,18 +118,18 @@ class WiredProbesIT {
 
         List<String> sensors = new ArrayList<>(lab.on("a"));
         sensors.addAll(List.of("env", data, PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "sensors"));
-        assertContains("added on the dashboard as Freezer", Commands.output(sensors.toArray(String[]::new)));
+        assertThat(Commands.output(sensors.toArray(String[]::new))).contains("added on the dashboard as Freezer");
         assertThat(setup("", "--print-config")).doesNotContain("(removed)");
-        assertContains("No new sensor was found", setup("1\n\n"));
+        assertThat(setup("1\n\n")).contains("No new sensor was found");
         assertThat(setup("", "--yes", "--fsync")).doesNotContain("no longer be measured");
-        assertContains("Freezer (hwmon) will no longer be measured", setup("no\n", "--peer-id=b"));
-        assertContains("Fridge (hwmon) will no longer be measured", setup("7\n2\nno\n"));
-        assertContains("\"offered\":[]", HttpIT.get(a, "/probes"));
+        assertThat(setup("no\n", "--peer-id=b")).contains("Freezer (hwmon) will no longer be measured");
+        assertThat(setup("7\n2\nno\n")).contains("Fridge (hwmon) will no longer be measured");
+        assertThat(HttpIT.get(a, "/probes")).contains("\"offered\":[]");
 
-        assertContains("Removed the probe " + SECOND, setup("7\n2\nyes\n"));
+        assertThat(setup("7\n2\nyes\n")).contains("Removed the probe " + SECOND);
         WiredLab.awaitOffer(a, SECOND, "a", "removed");
         lab.plug(THIRD, "a", -22);
-        assertContains("peer name a Freezer", setup("10\n1\n2\n"));
+        assertThat(setup("10\n1\n2\n")).contains("peer name a Freezer");
         WiredLab.awaitOffer(a, FIRST, "a", "removed");
     }
 
@@ -148,9 +147,5 @@ class WiredProbesIT {
             print.println(e.getMessage());
         }
         return out.toString(StandardCharsets.UTF_8);
-    }
-
-    private static void assertContains(String expected, String text) {
-        assertTrue(text.contains(expected), () -> "'" + expected + "' is not in: " + text);
     }
 }

@@ -17,9 +17,8 @@ import org.junit.jupiter.api.function.Executable;
 class AlarmPromisesTest {
     @Test
     void alarmGuaranteesHoldThroughHostFailuresPartitionsAndOutages() {
-        assertSeedsPass(6,
-                List.of("raised", "reminder", "cleared", "acknowledged", "copy", "outage", "sender killed", "restart of all", "cut",
-                "whole"), seed -> {
+        assertSeedsPass(6, List.of("raised", "reminder", "cleared", "acknowledged", "copy", "outage", "sender killed", "restart of all",
+                "cut", "whole"), seed -> {
                     AlarmRun run = new AlarmRun(seed);
                     run.run();
                     return run.seen;

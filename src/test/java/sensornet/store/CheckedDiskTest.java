@@ -177,8 +177,7 @@ class CheckedDiskTest {
         }
         pass(1);
         assertThat(read()).doesNotContain("1011.2");
-        assertThat(read()).contains("\n1500,");
-        assertThat(read()).contains("\n" + last + ",");
+        assertThat(read()).contains("\n1500,", "\n" + last + ",");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -47,10 +47,6 @@ class AlarmCommandTest {
         return run(new AlarmCommand(), words);
     }
 
-    private static void assertContains(String text, String... parts) {
-        List.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in " + text));
-    }
-
     private void reports(double value) throws IOException {
         peer.record(List.of("{\"sensor\":\"f\",\"time\":\"" + Instant.now() + "\",\"temperature\":" + value + "}"));
     }
@@ -67,9 +63,9 @@ class AlarmCommandTest {
             reports(-20);
             alarm("add", "a-f above -15");
             run(new SetCommand(), "unit", "F");
-            assertContains(alarm("list"), "a-f above -15C");
+            assertThat(alarm("list")).contains("a-f above -15C");
             alarm("remove", "a-f above -15C");
-            assertContains(alarm("list"), "no rules");
+            assertThat(alarm("list")).contains("no rules");
         }
     }
 
@@ -85,14 +81,14 @@ class AlarmCommandTest {
             alarm("add", "\"Cold room\" dew_point_c above 10");
             reports("new", 20);
             Await.until("the alarm", () -> webhook.requests().size() == 1);
-            assertContains(webhook.last().body(), "\"sensor\":\"a-new\"", "Cold room (dew point) is at 18.3");
+            assertThat(webhook.last().body()).contains("\"sensor\":\"a-new\"", "Cold room (dew point) is at 18.3");
 
             run(new NameCommand(), "Cold room", "Cellar");
-            assertContains(alarm("list"), "ALARM: Cellar (dew point)");
-            assertContains(alarm("ack", "Cellar"), "Acknowledged: Cellar");
+            assertThat(alarm("list")).contains("ALARM: Cellar (dew point)");
+            assertThat(alarm("ack", "Cellar")).contains("Acknowledged: Cellar");
             run(new NameCommand(), "a-other", "Cold room");
             Await.until("the end", () -> webhook.requests().size() == 2);
-            assertContains(webhook.last().body(), "its rule does not name it any more");
+            assertThat(webhook.last().body()).contains("its rule does not name it any more");
         }
     }
 
@@ -103,41 +99,40 @@ class AlarmCommandTest {
                 "ops=http://" + webhook.address())) {
             peer = started;
             reports(-20);
-            assertContains(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage(), "did you mean a-f?");
-            assertContains(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage(), "did you mean a-f?");
+            assertThat(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage()).contains("did you mean a-f?");
+            assertThat(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage()).contains("did you mean a-f?");
             assertEquals("Alarm when a-f is above -15 °C.\nMonitoring the temperature of a-f (now -20 °C)."
                     + "\nWarning: no host has --keep-data, so a power failure erases this rule.\n",
                     alarm("add", "a-f", "above", "-15"));
             reports(-12.5);
             Await.until("the message", () -> !webhook.requests().isEmpty());
             Map<?, ?> message = (Map<?, ?>) JsonReader.read(webhook.last().body());
-            assertContains(peer.get("/alarms"), "\"rules\":[{\"rule\":\"a-f above -15\"", "\"alarm\":\"" + message.get("alarm"),
-                    "\"sensor\":\"a-f\"",
-                    "\"state\":\"raised\"", "\"since\":\"" + message.get("since"));
-            assertContains(peer.get("/alarms/limits?sensor=a-f"), "\"low\":null,\"high\":-15");
-            assertContains(peer.get("/metrics"), "sensornet_alarms_raised 1.0", "sensor_id=\"a-f\",state=\"raised\"} 1.0");
-            assertContains(run(new StatusCommand()), "ALARM: a-f is at -12.5 °C", "only a has channel ops");
+            assertThat(peer.get("/alarms")).contains("\"rules\":[{\"rule\":\"a-f above -15\"", "\"alarm\":\"" + message.get("alarm"),
+                    "\"sensor\":\"a-f\"", "\"state\":\"raised\"", "\"since\":\"" + message.get("since"));
+            assertThat(peer.get("/alarms/limits?sensor=a-f")).contains("\"low\":null,\"high\":-15");
+            assertThat(peer.get("/metrics")).contains("sensornet_alarms_raised 1.0", "sensor_id=\"a-f\",state=\"raised\"} 1.0");
+            assertThat(run(new StatusCommand())).contains("ALARM: a-f is at -12.5 °C", "only a has channel ops");
             assertEquals(3, code);
 
             alarm("ack", "a-f", "--comment", "@|red \u001b[2J|@");
-            assertContains(run(new StatusCommand()), "acknowledged by", "@|red  [2J|@");
+            assertThat(run(new StatusCommand())).contains("acknowledged by", "@|red  [2J|@");
             assertEquals(0, code);
             alarm("snooze", "a-f", "2h");
-            assertContains(alarm("list"), "1  a-f above -15", "snoozed: a-f until");
-            assertContains(alarm("try", "a-f above -13"), "would have raised an alarm 1 time in 2 readings");
-            assertContains(alarm("try", "a-f above -13", "--since", "2020-01-01"), "would have raised an alarm 1 time");
-            assertContains(alarm("suggest"), "a-f has too little history");
+            assertThat(alarm("list")).contains("1  a-f above -15", "snoozed: a-f until");
+            assertThat(alarm("try", "a-f above -13")).contains("would have raised an alarm 1 time in 2 readings");
+            assertThat(alarm("try", "a-f above -13", "--since", "2020-01-01")).contains("would have raised an alarm 1 time");
+            assertThat(alarm("suggest")).contains("a-f has too little history");
             reports("fridge", 24);
-            assertContains(alarm("list"), "0 within limits, 1 without a rule: a-fridge");
-            assertContains(alarm("edit", "1", "a-f above -14"), "Alarm when a-f is above -14 °C.");
+            assertThat(alarm("list")).contains("0 within limits, 1 without a rule: a-fridge");
+            assertThat(alarm("edit", "1", "a-f above -14")).contains("Alarm when a-f is above -14 °C.");
             Await.until("it goes on", () -> peer.get("/alarms").contains(message.get("alarm") + "\",\"rule\":\"a-f above -14"));
-            assertContains(alarm("test"), "ops      sent");
-            assertContains(run(new RetireCommand(), "a"), "Retired");
-            assertContains(peer.get("/alarms"), "\"retired\":[\"a\"]");
+            assertThat(alarm("test")).contains("ops      sent");
+            assertThat(run(new RetireCommand(), "a")).contains("Retired");
+            assertThat(peer.get("/alarms")).contains("\"retired\":[\"a\"]");
 
             alarm("remove", "1");
             Await.until("the end", () -> peer.get("/alarms/history").contains("its rule was removed"));
-            assertContains(alarm("history"), "cleared", "-12.5 °C", "@|red");
+            assertThat(alarm("history")).contains("cleared", "-12.5 °C", "@|red");
             webhook.answer(404, "");
             assertThrows(IOException.class, () -> alarm("test"));
         }

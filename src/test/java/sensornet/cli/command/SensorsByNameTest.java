@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,10 +53,6 @@ class SensorsByNameTest {
         return bytes.toString(UTF_8);
     }
 
-    private static void assertContainedIn(String part, String text) {
-        assertTrue(text.contains(part), text);
-    }
-
     private String refusal(Subcommand command, String... words) {
         return assertThrows(UsageException.class, () -> run(command, words)).getMessage();
     }
@@ -70,9 +65,9 @@ class SensorsByNameTest {
         assertEquals(List.of("f1", "f2"), tailed("--sensor", "Fridge"));
         assertEquals(List.of("p4", "f2"), tailed("--sensor", "f2", "--sensor", "Freezer 4"));
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
-        assertContainedIn("no sensor has the id or name 'fridge' so far", run(new TailCommand(), "--sensor", "fridge"));
+        assertThat(run(new TailCommand(), "--sensor", "fridge")).contains("no sensor has the id or name 'fridge' so far");
         assertThat(run(new TailCommand(), "--sensor", "f1")).doesNotContain("no sensor");
-        assertContainedIn("'peer status' lists the sensors", refusal(new TailCommand(), "--sensor", "Cold room"));
+        assertThat(refusal(new TailCommand(), "--sensor", "Cold room")).contains("'peer status' lists the sensors");
     }
 
     @Test
@@ -95,19 +90,19 @@ class SensorsByNameTest {
             run(new AlarmCommand(), "add", rule);
         }
         Await.until("it rings", () -> peer.get("/findings").contains("Freezer 4 is at -5"));
-        assertContainedIn("did you mean \"Freezer 4\"?", refusal(new RetireCommand(), "Frezer 4"));
-        assertContainedIn("give its name, not a pattern", refusal(new RetireCommand(), "Freezer*"));
-        assertContainedIn("is not retired", refusal(new RetireCommand(), "Freezer 4", "--undo"));
+        assertThat(refusal(new RetireCommand(), "Frezer 4")).contains("did you mean \"Freezer 4\"?");
+        assertThat(refusal(new RetireCommand(), "Freezer*")).contains("give its name, not a pattern");
+        assertThat(refusal(new RetireCommand(), "Freezer 4", "--undo")).contains("is not retired");
 
         assertEquals(2, run(new RetireCommand(), "Freezer 4").lines().filter(line -> line.startsWith("Removed the rule")).count());
         Await.until("nothing speaks of it", () -> !(peer.get("/findings") + peer.get("/sensors")).contains("Freezer 4"));
-        assertContainedIn("Freezer* above -10", run(new AlarmCommand(), "list"));
-        assertContainedIn("\"Freezer 5\" above -15", run(new AlarmCommand(), "list"));
+        assertThat(run(new AlarmCommand(), "list")).contains("Freezer* above -10");
+        assertThat(run(new AlarmCommand(), "list")).contains("\"Freezer 5\" above -15");
 
-        assertContainedIn("peer retire \"Freezer 4\" --undo", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        assertThat(refusal(new HideCommand(), "Freezer 4", "--undo")).contains("peer retire \"Freezer 4\" --undo");
         run(new HideCommand(), "Freezer 4", "--stop-recording");
         run(new RetireCommand(), "p4");
-        assertContainedIn("\"stop_recording\":true", peer.get("/catalog"));
+        assertThat(peer.get("/catalog")).contains("\"stop_recording\":true");
         assertEquals(2, run(new RetireCommand(), "Freezer 4", "--undo").lines().filter(line -> line.startsWith("Added the rule")).count());
         peer.record(List.of("DATA|p4|" + Instant.now() + "|-13||"));
         Await.until("its own rule rings", () -> peer.get("/findings").contains("Freezer 4 is at -13"));
@@ -119,7 +114,7 @@ class SensorsByNameTest {
         run(new NameCommand(), "p4", "--undo");
         run(new NameCommand(), "p5", "p4");
         run(new NameCommand(), "p4", "Cold room");
-        assertContainedIn("\"p5\":\"Cold room\"", peer.get("/alarms"));
+        assertThat(peer.get("/alarms")).contains("\"p5\":\"Cold room\"");
     }
 
     @Test
@@ -128,16 +123,16 @@ class SensorsByNameTest {
         run(new AlarmCommand(), "add", "Freezer 4 above 0 for 20m");
         run(new AlarmCommand(), "add", "p5 temperature_c below -30");
         run(new NameCommand(), "p4", "The \"old\" one");
-        assertContainedIn("1  \"The \"\"old\"\" one\" above 0 for 20m ", run(new AlarmCommand(), "list"));
-        assertContainedIn("2  \"Freezer 5\" temperature_c below -30 ", run(new AlarmCommand(), "list"));
-        assertContainedIn("\"rule\":\"p5 temperature_c below -30\"", peer.get("/alarms"));
+        assertThat(run(new AlarmCommand(), "list")).contains("1  \"The \"\"old\"\" one\" above 0 for 20m ");
+        assertThat(run(new AlarmCommand(), "list")).contains("2  \"Freezer 5\" temperature_c below -30 ");
+        assertThat(peer.get("/alarms")).contains("\"rule\":\"p5 temperature_c below -30\"");
 
-        assertContainedIn("This rule already exists", run(new AlarmCommand(), "add", "\"Freezer 5\" below -30"));
-        assertContainedIn("mean '\"Freezer 5\" temperature_c below -30'",
-                refusal(new AlarmCommand(), "remove", "\"Freezer 5\" temperature_c below -31"));
+        assertThat(run(new AlarmCommand(), "add", "\"Freezer 5\" below -30")).contains("This rule already exists");
+        assertThat(refusal(new AlarmCommand(), "remove", "\"Freezer 5\" temperature_c below -31"))
+                .contains("mean '\"Freezer 5\" temperature_c below -30'");
         run(new AlarmCommand(), "remove", "\"Freezer 5\" below -30");
         run(new AlarmCommand(), "remove", "\"The \"\"old\"\" one\" above 0 for 20m");
-        assertContainedIn("The group has no rules", run(new AlarmCommand(), "list"));
+        assertThat(run(new AlarmCommand(), "list")).contains("The group has no rules");
     }
 
     @Test
@@ -146,37 +141,37 @@ class SensorsByNameTest {
         Path file = Files.writeString(dir.resolve("logger.txt"), "time,temperature_c\n" + Instant.now().minusSeconds(600) + ",-20\n");
         run(new ImportCommand(), file.toString(), "--sensor", "logger");
         run(new AlarmCommand(), "add", "logger above -15");
-        assertContainedIn("\"state\":\"silent\"", peer.get("/sensors?match=logger"));
-        assertContainedIn("\"state\":\"no_rule\"", peer.get("/sensors?match=p5"));
+        assertThat(peer.get("/sensors?match=logger")).contains("\"state\":\"silent\"");
+        assertThat(peer.get("/sensors?match=p5")).contains("\"state\":\"no_rule\"");
     }
 
     @Test
     @Tag("long")
     void commandOutputRefersToSensorsByName() throws Exception {
-        assertContainedIn("without a rule: Freezer 4, Freezer 5", run(new AlarmCommand(), "list"));
-        assertContainedIn("  Freezer 4  ", run(new AlarmCommand(), "try", "* above -15"));
+        assertThat(run(new AlarmCommand(), "list")).contains("without a rule: Freezer 4, Freezer 5");
+        assertThat(run(new AlarmCommand(), "try", "* above -15")).contains("  Freezer 4  ");
         run(new AlarmCommand(), "add", "* above -15");
         Await.until("it has rung", () -> peer.get("/alarms/history").contains("p4"));
-        assertContainedIn("  Freezer 4  ", run(new AlarmCommand(), "history"));
+        assertThat(run(new AlarmCommand(), "history")).contains("  Freezer 4  ");
         run(new AlarmCommand(), "snooze", "p5", "1h");
-        assertContainedIn("snooze \\\"Freezer 5\\\" 0", peer.get("/findings"));
+        assertThat(peer.get("/findings")).contains("snooze \\\"Freezer 5\\\" 0");
         Await.until("its host is known", () -> peer.get("/sensors?match=p4").contains("\"host\":\"a\""));
-        assertContainedIn("id p4, host ", run(new StatusCommand()));
-        assertContainedIn("Freezer 5 is hidden", run(new HideCommand(), "p5"));
-        assertContainedIn("currently hidden: Freezer 5", refusal(new HideCommand(), "Freezer 4", "--undo"));
+        assertThat(run(new StatusCommand())).contains("id p4, host ");
+        assertThat(run(new HideCommand(), "p5")).contains("Freezer 5 is hidden");
+        assertThat(refusal(new HideCommand(), "Freezer 4", "--undo")).contains("currently hidden: Freezer 5");
     }
 
     @Test
     @Tag("long")
     void importAcceptsASensorNameUnlessItHasSeveralIds() throws Exception {
         String file = Files.writeString(dir.resolve("logger.csv"), "time,temperature_c\n2025-03-01T00:00:00Z,-18.25\n").toString();
-        assertContainedIn("did you mean 'Freezer 4'?", refusal(new ImportCommand(), file, "--sensor", "Frezer 4"));
-        assertContainedIn("Freezer 4 (p4)", run(new ImportCommand(), file, "--sensor", "Freezer 4"));
-        assertContainedIn("-18.25", peer.get("/export?sensor=p4"));
-        assertContainedIn("Freezer 4 (p4)", run(new ImportCommand(), "--list"));
+        assertThat(refusal(new ImportCommand(), file, "--sensor", "Frezer 4")).contains("did you mean 'Freezer 4'?");
+        assertThat(run(new ImportCommand(), file, "--sensor", "Freezer 4")).contains("Freezer 4 (p4)");
+        assertThat(peer.get("/export?sensor=p4")).contains("-18.25");
+        assertThat(run(new ImportCommand(), "--list")).contains("Freezer 4 (p4)");
 
         run(new NameCommand(), "p5", "Freezer 4");
-        assertContainedIn("p4 or p5", refusal(new ImportCommand(), file, "--sensor", "Freezer 4"));
+        assertThat(refusal(new ImportCommand(), file, "--sensor", "Freezer 4")).contains("p4 or p5");
         assertThat(peer.get("/readings?since=2025-03-01")).doesNotMatch("(?s).*-18\\.25.*-18\\.25.*");
     }
 }

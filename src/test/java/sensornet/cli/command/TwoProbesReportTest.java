@@ -188,8 +188,7 @@ class TwoProbesReportTest {
                 .map(found -> found.group(1)).toList();
         assertEquals(2, heights.size());
         assertTrue(Double.parseDouble(heights.get(0)) + 100 < Double.parseDouble(heights.get(1)), "a is far above b: " + heights);
-        assertThat(page()).contains(">a</text>");
-        assertThat(page()).contains(">b</text>");
+        assertThat(page()).contains(">a</text>", ">b</text>");
     }
 
     @Test

@@ -87,9 +87,8 @@ class SketchLinesTest {
     @Test
     void nmeaWeatherSentencesAreParsedIntoReadings() {
         assertReads(nmea("WIMDA,30.12,I,1.0200,B,21.5,C,018.0,C,46.0,,9.5,C,120.0,T,118.0,M,5.2,N,2.7,M"),
-                "21.5|46.0|1020.0|dew_point_c=9.5"
-                + "|water_temperature_c=18.0|wind_direction_deg=120.0|wind_direction_magnetic_deg=118.0|wind_speed_kn=5.2"
-                + "|wind_speed_m_s=2.7");
+                "21.5|46.0|1020.0|dew_point_c=9.5|water_temperature_c=18.0|wind_direction_deg=120.0"
+                + "|wind_direction_magnetic_deg=118.0|wind_speed_kn=5.2|wind_speed_m_s=2.7");
         assertReads(nmea("WIMDA,29.92,I,1.01,B,,C,,C,,,,C,,T,,M,,N,,M"), "||1013.21");
         assertReads("$INMTW,17.9,C*1B", "|||water_temperature_c=17.9");
         assertReads(nmea("YXMTW,68,F"), "20.00||", "map=water_temperature_c:temperature_c");

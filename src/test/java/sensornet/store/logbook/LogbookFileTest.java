@@ -201,9 +201,7 @@ class LogbookFileTest {
         withEvents(200);
         disk.failSector(NAME, 5_000);
         open();
-        assertTrue(found.size() >= 150);
-        assertTrue(found.size() < 200);
-        assertThat(found).containsAll(churnTexts(1, 150, 200));
+        assertThat(found).hasSizeBetween(150, 199).containsAll(churnTexts(1, 150, 200));
         assertEquals(0, LogbookScan.of(disk.open(NAME), event -> true).damagedLines());
     }
 
