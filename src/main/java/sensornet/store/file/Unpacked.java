@@ -11,10 +11,19 @@ public final class Unpacked extends ReadOnlyFile {
     private final DiskFile packed;
     private final GZIPInputStream content;
 
-    /** @param packed is closed with this file */
+    /** @param packed is closed with this file, or at once if its gzip header cannot be read */
     public Unpacked(DiskFile packed) throws IOException {
         this.packed = packed;
-        content = new GZIPInputStream(new InputStream() {
+        try {
+            content = unpack(packed);
+        } catch (IOException e) {
+            packed.close();
+            throw e;
+        }
+    }
+
+    private static GZIPInputStream unpack(DiskFile packed) throws IOException {
+        return new GZIPInputStream(new InputStream() {
             private long at;
 
             @Override
