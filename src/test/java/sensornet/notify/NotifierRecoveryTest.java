@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sensornet.FullTier;
 import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.MemoryLogbooks;
@@ -22,7 +21,6 @@ import sensornet.notify.delivery.SendResult;
 import sensornet.process.Await;
 
 /** Tests that an alarm is still sent after one of the notifier's threads throws or hangs. */
-@FullTier
 @Tag("long")
 class NotifierRecoveryTest {
     private final MemoryLogbooks logbooks = new MemoryLogbooks(System::currentTimeMillis);
