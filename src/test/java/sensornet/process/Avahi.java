@@ -19,19 +19,20 @@ final class Avahi implements AutoCloseable {
 
     Avahi(Lan lan, int host, Path directory) throws IOException {
         Commands.assumeWorks("avahi-daemon", "--version");
-        run = Files.createDirectories(directory.resolve("run")).toAbsolutePath();
+        // A socket's path has at most 107 bytes, and the test's own directory may have a long name.
+        run = Files.createTempDirectory(Path.of("target"), "avahi");
         Path config = Files.writeString(directory.resolve("avahi.conf"), "[server]\nenable-dbus=no\nuse-ipv6=no\nhost-name=phone\n"
                 + "[wide-area]\nenable-wide-area=no\n");
         List<String> command = new ArrayList<>(lan.host(host).command());
         command.addAll(List.of("sh", "-c",
                 "mount --bind \"$0\" /run && exec avahi-daemon --no-chroot --no-drop-root --no-rlimits -f \"$1\"",
-                run.toString(), config.toAbsolutePath().toString()));
+                run.toAbsolutePath().toString(), config.toAbsolutePath().toString()));
         daemon = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(directory.resolve("avahi.out").toFile()).start();
     }
 
     /** The IPv4 address, or "" if there is none yet. */
     String resolve(String name) {
-        Path socket = Path.of("").toAbsolutePath().relativize(run.resolve("avahi-daemon/socket")); // such a path has at most 107 bytes
+        Path socket = run.resolve("avahi-daemon/socket");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             channel.write(ByteBuffer.wrap(("RESOLVE-HOSTNAME-IPV4 " + name + "\n").getBytes(StandardCharsets.US_ASCII)));
             String answer = new BufferedReader(Channels.newReader(channel, StandardCharsets.US_ASCII)).readLine();
