@@ -91,10 +91,13 @@ class TerminalsIT {
     }
 
     @Test
-    void showElectionOptionLogsTheHeartbeatTimeoutOfAPausedMember() {
+    void showElectionOptionLogsTheHeartbeatTimeoutOfAPausedMember() throws IOException {
         List<PeerProcess> two = Stream.of("a", "b").map(id -> peers.start(id, "--show-election", "--heartbeat-timeout", "2s")).toList();
         PeerProcess leader = Peers.awaitOneGroup(two);
         PeerProcess member = Peers.without(two, leader).get(0);
+        // A member that pauses before it acknowledges the view is removed for its stalled journal instead.
+        leader.feed(Readings.lines("s", 1, 1));
+        Peers.awaitSameRows(1, two);
         member.pause();
         leader.awaitLogged("Gave up " + member.id() + ": its heartbeat timed out after 2000 ms");
     }
