@@ -148,7 +148,7 @@ class ListenIT {
     }
 
     @Test
-    void influxAndCurlWriteReadings() throws Exception {
+    void readingsSentToTheListenPortByTheInfluxClientAndCurlAreRecorded() throws Exception {
         assumeTrue(isInstalled("influx") && isInstalled("curl"), "skipped: needs influx (package influxdb-client) and curl");
         int port = Peers.freeTcpPort();
         PeerProcess peer = listener("p1", port);

@@ -52,7 +52,7 @@ class LookingCommandsTest {
     }
 
     @Test
-    void durationGivenAsATimeOptionMeansThatLongBeforeNow() throws IOException {
+    void durationInAFromToSinceOrUntilOptionIsCountedBackFromNow() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             Instant now = Instant.now();
             peer.record(List.of("f," + now.minus(Duration.ofDays(9)) + ",-21.5,,", "f," + now.minus(Duration.ofDays(5)) + ",-22.5,,",

@@ -47,7 +47,7 @@ class OtherToolsIT {
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
     @Test
-    void influxGetsEachReadingOnce() throws Exception {
+    void documentedInfluxScriptStoresEachReadingOnceEvenIfRunRepeatedly() throws Exception {
         Commands.assumeWorks("influxd", "version");
         Commands.assumeWorks("curl", "--version");
         PeerProcess peer = peerWithReadings();

@@ -16,7 +16,7 @@ class RehearsalIT {
     final Peers peers = new Peers();
 
     @Test
-    void peerInAGroupRunsTheProtocolWarmUpAndARefusedPeerExitsWithOneErrorLine() {
+    void memberRunsTheProtocolWarmUpAndAJoinerWithADifferentQuorumExitsWithOneErrorLine() {
         Path loaded = peers.dir().resolve("classes");
         PeerProcess first = peers.startAt(peers.dir().resolve("data"), "z",
                 new PeerProcess.Launch(List.of(), List.of("-Xmx64m", "-Xlog:class+load:file=\"" + loaded + "\"")),

@@ -27,7 +27,7 @@ class SixtySensorsIT {
     private PeerProcess first;
 
     @Test
-    void dashboardViewsAndEverydayChangesWorkWithSixtySensors() throws Exception {
+    void dashboardWithSixtySensorsFitsPhoneAndWallScreensAndAppliesEditsAndAlarmActions() throws Exception {
         try (Browser opened = new Browser(1920, 1080)) {
             browser = opened;
             Path keyFile = peers.dir().resolve("group.key");

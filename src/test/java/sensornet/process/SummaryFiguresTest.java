@@ -100,7 +100,7 @@ class SummaryFiguresTest {
 
     @Test
     @Tag("long")
-    void onlyAGapBeyondTheSilenceLimitReachesTheHeadline() throws IOException {
+    void summaryHeadlineCountsAGapOnlyIfItIsLongerThanTheSilenceAlarmDelay() throws IOException {
         try (SeededRecord record = endingNow()) {
             for (String id : List.of("patient", "strict")) {
                 record.record(record.rows(id, null, LAST_DAY - 50, LAST_DAY + 60, -20, 0));

@@ -50,7 +50,7 @@ class TerminalsIT {
     }
 
     @Test
-    void rowsAreNotPrintedWhenDisabledOrWithARealSensorOrRedirectedOutput() throws IOException {
+    void peerPrintsNoRowsIfShowReadingsIsOffOrItsSensorIsRealOrStdoutIsRedirected() throws IOException {
         TerminalSession shown = peer("shown");
         List<TerminalSession> silent = List.of(peer("off", "--show-readings=false"), peer("real", "--sensor", "exec:echo temperature=4"));
         PeerProcess file = peers.startPlain("file", List.of("--sensor-interval", "200ms"));

@@ -31,7 +31,7 @@ class WiredProbesIT {
     private final WiredLab lab = new WiredLab(peers);
 
     @Test
-    void replacingTheSilentProbeOfATwoProbeSensorRestoresThePairAndEndsTheAlarm() throws IOException {
+    void replacingASensorsSilentSecondProbeRestoresRedundancyAndEndsTheAlarm() throws IOException {
         lab.plug(FIRST, "a", -20);
         lab.plug(SECOND, "b", -21);
         lab.plug(THIRD, "b", -22);

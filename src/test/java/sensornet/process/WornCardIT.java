@@ -184,7 +184,7 @@ class WornCardIT {
     }
 
     @Test
-    void leaderWithASlowDiskGetsAFindingAndExpelsNoMember() throws IOException {
+    void slowDiskOnTheLeaderIsReportedAsAFindingAndDoesNotChangeGroupMembership() throws IOException {
         Path slow = peers.dir().resolve("slow");
         PeerProcess leader = startOnCard("b", List.of(), "SLOW_WHILE=" + slow, "SLOW_MS=3000");
         Peers.awaitOneGroup(List.of(leader));

@@ -76,7 +76,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void readingDatedNextYearIsSupersededAndDoesNotReturnAfterAnImport() throws IOException {
+    void futureDatedValueIsReplacedByTheNextReadingAndStaysReplacedWhenOldRowsArrive() throws IOException {
         record.commit(payload("s", now - SECOND, "1||"), payload("s", now + 365 * DAY, "2||"), payload("s", now, "3||"));
         assertShown("3,,");
         record.commit(IntStream.range(0, 2_000).mapToObj(i -> payload("s", now - DAY + i, "9||")).toList());
@@ -145,7 +145,7 @@ class CurrentValuesTest {
     }
 
     @Test
-    void importedRowsAreShownOnlyForASensorThatHasNothingElse() throws IOException {
+    void importedRowIsTheCurrentValueOnlyIfTheSensorHasNoLiveReadings() throws IOException {
         feeds.get(0).imported((sensor, millis) -> millis % 2 == 0);
         now += now % 2;
         record.commit(payload("s", now - 10, "1||"), payload("s", now - 20, "2||"));

@@ -110,7 +110,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
-    void aHeaderOfManyColumnsIsReadWhole() throws IOException {
+    void rowIsReturnedFromACsvFileWithOver200Columns() throws IOException {
         StringBuilder header = new StringBuilder(HEADER);
         IntStream.range(0, 200).forEach(i -> header.append(",temperature_of_shelf_").append(i));
         Files.writeString(dir.resolve("s.csv"), header + "\n1," + Instant.ofEpochMilli(START) + ",s,7,," + ",".repeat(200) + "\n");
@@ -137,7 +137,7 @@ class TimeOrderedRowsTest {
     }
 
     @Test
-    void aFileInReverseOrderIsReadOnce() throws IOException {
+    void fileInReverseTimeOrderIsReadInASinglePass() throws IOException {
         write(i -> -i * 1_000L, 0, "");
         assertEquals(ROWS, take(open(-START, START, ROWS, 200_000), ROWS + 1).size());
         assertTrue(beats <= Files.size(dir.resolve("s.csv")) / 16_384 + 2, beats + " blocks were read");

@@ -27,7 +27,7 @@ class RequestParsingTest {
     }
 
     @Test
-    void mutatedOptionsAreAcceptedOrRefusedWithAOneLineMessage() {
+    void fuzzedReportAndExportOptionsGiveAValidRequestOrAOneLineError() {
         Random random = new Random(11);
         List<String> names = GOOD.keySet().stream().sorted().toList();
         int taken = 0;

@@ -20,7 +20,7 @@ class FirstSensorIdTest {
     Path sysfs;
 
     @Test
-    void firstUnnamedSensorKeepsItsLegacyIdUnlessTheNewIdHasAFile() {
+    void firstUnnamedSensorKeepsItsLegacyIdIfOnlyTheLegacyIdHasRecordedRows() {
         assertEquals("p-1", first("mock", Set.of("p-1")).get(1));
         assertEquals("p", first("mock", Set.of("p-1", "p")).get(1));
         assertEquals("p", first("mock", Set.of()).get(1));

@@ -66,7 +66,7 @@ class PeerSensorsTest {
     }
 
     @Test
-    void probeIsReadOnlyWhileItIsAddedToThisHost() {
+    void hostPollsAConnectedProbeOnlyWhileTheProbeIsAssignedToThisHost() {
         plug();
         write("w1_slave_temp", ProbeState.ADDED, "a");
         write(SERIAL, ProbeState.ADDED, "b");
@@ -106,7 +106,7 @@ class PeerSensorsTest {
 
     @ParameterizedTest
     @CsvSource({"REPLACED,a,0", "ADDED,b,0", "ADDED,a,1", "IGNORED,b,1", "REMOVED,b,1"})
-    void configuredProbeWithoutValuesIsReportedUnlessReplacedOrMoved(ProbeState state, String host, int reported) {
+    void unreadableProbeIsReportedAsSilentUnlessReplacedOrMovedToAnotherHost(ProbeState state, String host, int reported) {
         FakeSysfs.eio(plug(), "temp1_input");
         start("hwmon:" + SERIAL);
         Await.until("the read fails", () -> !sensors.silent().isEmpty());

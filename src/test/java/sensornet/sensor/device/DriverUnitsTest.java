@@ -19,7 +19,7 @@ class DriverUnitsTest {
     private int trees;
 
     @Test
-    void driversThatScaleToDegreesAndPercentAreReadCorrectly() {
+    void driverValuesAlreadyInDegreesAndPercentAreNotDividedBy1000() {
         assertEquals("21.500|46.400|", iio("hts221", "temp_raw=300 temp_offset=1076 temp_scale=0.015625000"
                 + " humidityrelative_raw=-5000 humidityrelative_offset=-6600 humidityrelative_scale=-0.004000000"));
         assertEquals("21.500||1013.250", iio("mpl3115", "temp_raw=344 temp_scale=0.062500 pressure_raw=405300 pressure_scale=0.000250"));

@@ -137,7 +137,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void idsExcludedFromRecordingAreRefusedAndNewOnesDoNotCountTowardsMaxSensors() throws Exception {
+    void idExcludedFromRecordingIsRefusedAndDoesNotCountTowardsMaxSensorsIfNeverRecorded() throws Exception {
         SensorLimit limit = limit(2, () -> true);
         submit(limit, "tyre1");
         limit.stopRecording(id -> id.startsWith("tyre"));
@@ -150,7 +150,7 @@ class SensorLimitTest {
     }
 
     @Test
-    void aBatchOfKnownSensorsIsNotCopied() throws Exception {
+    void batchWithOnlyKnownSensorsIsForwardedWithoutCopyingItsBuffer() throws Exception {
         file("a");
         file("b");
         byte[] batch = batch("a", "b", "a");

@@ -55,7 +55,7 @@ class BluetoothRadioTest {
     }
 
     @Test
-    void bluetoothSourceAcceptsOnlyAListOfValidAddresses() {
+    void bluetoothSourceAcceptsAValidAddressListAndRejectsMalformedLists() {
         String two = "a4:C1:38:00:00:01,A4:C1:38:00:00:02";
         assertEquals(two, SensorSpec.parse("bluetooth:" + two, "a").argument());
         for (String list : List.of("A4:C1:38:00:00", "A4:C1:38:00:00:01,", "A4:C1:38:00:00:01;true", "--check")) {

@@ -131,7 +131,7 @@ class FieldChoiceTest {
     }
 
     @Test
-    void mapOptionReservesTheColumnForTheFieldThatAlreadyFilledIt() {
+    void mappingTheCurrentTemperatureFieldExplicitlyKeepsOtherFieldsOutOfItsColumn() {
         ParserHost host = new ParserHost();
         assertEquals("2", host.temperature("{`box_temp`:2}"));
         host.restart("map=box_temp:temperature_c");
@@ -163,7 +163,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop=battery", "drop=temp", "only=temperature_c", "map=temp_current:temperature_c"})
-    void loneSetPointAfterAnUpgradeIsNotTheTemperatureAndRaisesAFinding(String option) {
+    void messageWithOnlyASetPointAfterAnUpgradeRecordsNoTemperatureAndRaisesAFinding(String option) {
         ParserHost host = new ParserHost(option);
         assertEquals("2", host.temperature("{`temp`:9,`temp_current`:2}"));
         host.upgradeWithout("fields", option);
@@ -217,7 +217,7 @@ class FieldChoiceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void statusLabelsDoNotSplitABacklogIntoSeveralSensors(boolean restarts) {
+    void listOfReadingsWithStatusLabelsIsRecordedUnderOneSensor(boolean restarts) {
         ParserHost host = new ParserHost();
         assertEquals("own own own", sensors(host, "normal1 normal2 warm3"));
         if (restarts) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InfluxAndRadioTest {
     @Test
-    void timesBefore2001AndBefore1970AreKept() {
+    void influxTimestampPrecisionIsInferredEvenForDatesBefore2001Or1970() {
         assertEquals("1999-12-31T23:59:59.000000001Z", time("946684799000000001"));
         assertEquals("1999-12-31T23:59:59.000001Z", time("946684799000001"));
         assertEquals("1999-12-31T23:59:59.001Z", time("946684799001"));

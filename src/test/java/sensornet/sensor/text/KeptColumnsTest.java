@@ -127,7 +127,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void fieldDisplacedByTempBecomesAnExtraFieldAndIsListedAsAnAlternativeTemperature() {
+    void whenAFieldNamedTempArrivesThePreviousTemperatureFieldIsKeptAsAnAlternative() {
         for (String id : List.of("running", "restarted")) {
             StdinParser first = start();
             first.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-19}");
@@ -219,7 +219,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void newProbeAmongSeveralTakesTheMainColumnOnlyWithAMapOption() {
+    void replacementProbeInAMultiProbeDeviceTakesTheMainColumnOnlyWithAMapOption() {
         values(start(), 1, 2);
         assertEquals("{ds18b20_2_temperature=2, probe_0000a1000014_temperature=4}", values(start(), 4, 2));
         assertEquals("4{ds18b20_2_temperature=2}", values(start("map=probe_0000a1000014_temperature:temperature_c"), 2, 4));
@@ -233,7 +233,7 @@ class KeptColumnsTest {
     }
 
     @Test
-    void probesAlternatingInOneDevicesMessagesStopUpdatingTheStoredColumnChoices() {
+    void deviceAlternatingBetweenTwoProbesDoesNotCauseEndlessLogbookWrites() {
         StdinParser parser = start();
         IntStream.range(0, 100).forEach(i -> values(parser, i % 2));
         Object written = logbook.all(FirstChoices.KIND);
