@@ -31,7 +31,7 @@ class OutboxAfterCutTest {
     private Outbox outbox;
 
     @Test
-    void readingCountsAsJournaledOnlyWhileTheJournalHasItAndNoKeptReadingsWait() {
+    void readingCountsAsJournaledOnceAppendedButNotWhileTruncatedReadingsAwaitResubmission() {
         join(0);
         outbox.add(new byte[] {1}, 1);
         assertFalse(outbox.isInJournal(1));
@@ -45,7 +45,7 @@ class OutboxAfterCutTest {
     }
 
     @Test
-    void largeCutIsResubmittedInPiecesAndClearedOnlyAfterTheLastReading() {
+    void manyTruncatedReadingsAreResubmittedInBatchesAndStayOnDiskUntilAllAreJournaled() {
         join(0);
         List<Run> runs = IntStream.range(0, 8).mapToObj(i -> GroupFixture.run(C, 1L + i * RUN_LENGTH, RUN_LENGTH)).toList();
         cut(runs.subList(0, 7), false);
@@ -64,7 +64,7 @@ class OutboxAfterCutTest {
 
     /** If B skipped the gap too early, the leader would drop the other peer's remaining readings as duplicates. */
     @Test
-    void waitForAGapRestartsWhenAnotherPeerFillsPartOfIt() {
+    void resubmissionWaitsAFullTimeoutAgainWhenSomeMissingEarlierReadingsArrive() {
         join(KEEP_FOR_MS);
         cut(List.of(GroupFixture.run(C, 7, 2)), true);
         member.pass(GAP_WAIT_MS - 1);
@@ -79,7 +79,7 @@ class OutboxAfterCutTest {
     }
 
     @Test
-    void readingsBehindAPermanentGapStayOnDiskWithoutBlockingOtherOrigins() {
+    void readingsWithMissingPredecessorsStayOnDiskWhileAnotherPeersReadingsAreResubmitted() {
         join(0);
         cut(List.of(GroupFixture.run(C, 7, 2), GroupFixture.run(A, 1, 2)), true);
         assertEquals(List.of(1L), submitted());

@@ -176,7 +176,7 @@ class BluetoothIT {
     }
 
     @Test
-    void unnamedMonitoredThermometerGetsBatteryFindingAndSetupFlagsItsRemoval() throws IOException {
+    void unnamedMonitoredThermometerGetsABatteryFindingAndSetupWarnsIfItIsDropped() throws IOException {
         PeerProcess host = start("a", true);
         Peers.awaitOneGroup(List.of(host));
         send(OURS, -18.5, 10, "a");

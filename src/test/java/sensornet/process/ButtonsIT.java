@@ -108,7 +108,7 @@ class ButtonsIT {
     }
 
     @Test
-    void acknowledgeButtonUsesTheValueInItsMessageSoAWorseValueAlarmsAgain() throws IOException {
+    void alarmIsSentAgainWhenTheValueIsMuchWorseThanInTheAcknowledgedMessage() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             List<PeerProcess> all = start(ntfy, "reply=yes");
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-14}"));

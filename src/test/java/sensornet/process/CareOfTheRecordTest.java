@@ -226,7 +226,7 @@ class CareOfTheRecordTest {
     }
 
     @Test
-    void sensorNameWithACombiningAccentWorksInRulesSnoozesAndExports() {
+    void sensorNameWithACombiningAccentIsAcceptedInRulesSnoozesAndExports() {
         run("name", "new", "Ku\u0308hler");
         assertThat(run("alarm", "add", "\"Ku\u0308hler\" above 30")).startsWith("0 ");
         assertThat(run("alarm", "snooze", "Ku\u0308hler", "1h")).startsWith("0 ");

@@ -164,7 +164,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void reportGives503WhileAnotherSensorsFileIsDamagedAndThenHasTheSameHash() throws IOException {
+    void reportGives503WhileAnotherSensorsFileIsDamagedAndHasItsOriginalHashAfterRepair() throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(rows("freezer", "2024-01-01", 3_000));
             peer.record(rows("hall", "2025-01-01", 3));

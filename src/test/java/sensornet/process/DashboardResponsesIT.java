@@ -17,7 +17,7 @@ class DashboardResponsesIT {
     private Browser browser;
 
     @Test
-    void warningsComeFirstAndOutlastConfirmations() throws IOException {
+    void warningsAppearOnceAboveConfirmationsAndStayUntilDismissedOrUndone() throws IOException {
         PeerProcess host = peers.start("lab1", "--keep-data", "--notify", "phone=run:true");
         Peers.awaitOneGroup(List.of(host));
         host.feed(List.of("DATA|f1|" + Instant.now() + "|-20||", "DATA|f2|" + Instant.now() + "|-20||"));

@@ -95,7 +95,7 @@ class DashboardViewsIT {
     }
 
     @Test
-    void tileShowsAWeakBatteryAndTheHoursOfItsLimit() throws IOException {
+    void sensorTileShowsItsLimitsScheduleAndWarnsOnlyWhileTheBatteryIsWeak() throws IOException {
         host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=12|battery_ok=0"));
         command("name", "hall", "Main hall");
         command("alarm", "add", "hall above 25 during 08:00-17:00 Pacific/Palau");

@@ -124,7 +124,7 @@ class DialogsIT {
     }
 
     @Test
-    void endingMaintenanceAsksFirstOnlyWhileOutOfRange() throws IOException {
+    void endingMaintenanceAsksForConfirmationOnlyWhileTheSensorIsOutOfRange() throws IOException {
         startMaintenance();
         browser.press(FREEZER, "End maintenance");
         browser.awaitText("#done", "^Ended maintenance for freezer1");
@@ -141,7 +141,7 @@ class DialogsIT {
     }
 
     @Test
-    void addPersonDialogShowsOnlyTheStepsForTheSelectedPhoneType() throws IOException {
+    void personDialogsFitWithoutScrollingAndShowOnlyTheSelectedPhoneTypesSteps() throws IOException {
         click("add-person");
         browser.fill("name", "Anna");
         assertSoftlyThatDialogFits("Add a person");

@@ -13,7 +13,7 @@ import sensornet.InProcessPeer;
 /** A whole peer serves both routes from the files that it writes. */
 class ExportRoutesTest {
     @Test
-    void aPeerExportsAndReportsWhatItHasRecorded(@TempDir Path dir) throws IOException {
+    void exportAndReportRoutesCoverTheReadingsThatThePeerRecorded(@TempDir Path dir) throws IOException {
         try (InProcessPeer peer = InProcessPeer.ready(dir)) {
             peer.record(List.of("DATA|hall|2025-01-02T00:00:00Z|21.0|||power_w=5", "DATA|hall|2025-01-01T00:00:00Z||||co2_ppm=612"));
             Await.until("both readings", () -> peer.get("/export").lines().count() == 3);

@@ -144,7 +144,7 @@ class FastPathsTest {
     }
 
     @Test
-    void chartExportAndReportAgreeOnEachDay() {
+    void chartExportAndReportGiveTheSameDailyCountsAndExtremes() {
         String days = span(record.time(0), record.time(STEPS));
         for (String id : List.of("plain", "noted", "old", "new", "wired", "undone", "late", "corrected")) {
             for (String quantity : List.of("temperature_c", "dew_point_c")) {

@@ -195,7 +195,7 @@ class FirstChoicesIT {
     }
 
     @Test
-    void upgradeSuggestsMappingsForAmbiguousFieldsAndAlarmsWorkOnceTheyAreSet() throws IOException {
+    void upgradeSuggestsMappingsForAmbiguousFieldsAndMappedFieldsRaiseAlarms() throws IOException {
         long now = Instant.now().getEpochSecond();
         String item = "{\"ts\":%d,\"label\":\"%s\",\"temp\":%d}";
         IntFunction<String> batch = age -> "{\"readings\":[" + item.formatted(now - age, "Chest", -3) + ','

@@ -77,7 +77,7 @@ class HostsViewIT {
     }
 
     @Test
-    void afterAMergeBothHostsShowTheNewSequenceNumbers() throws IOException {
+    void afterTwoGroupsMergeBothHostsShowTheRenumberedReadings() throws IOException {
         try (Browser browser = new Browser(390, 844)) {
             PeerProcess cellar = peers.start("cellar");
             PeerProcess apart = peers.startAt(peers.dir().resolve("data"), "attic",

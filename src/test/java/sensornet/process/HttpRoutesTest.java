@@ -152,7 +152,7 @@ class HttpRoutesTest {
     }
 
     @Test
-    void queryRouteAggregatesReadingsIntoEqualTimeBuckets() throws IOException {
+    void queryRouteAggregatesReadingsIntoEqualTimeBucketsAndRejectsInvalidParameters() throws IOException {
         peer.record(List.of("s,2026-03-01T10:00:00Z,20.0,,", "s,2026-03-01T10:00:30Z,21.5,,", "s,2026-03-01T10:03:00Z,,50,",
                 "s,2026-03-01T10:02:59.9Z,19,,"));
         String asked = "/query?sensor=s&quantity=temperature_c&from=2026-03-01T10:00Z&to=2026-03-01T10:03:00Z&points=3";

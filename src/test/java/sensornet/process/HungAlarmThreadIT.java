@@ -63,7 +63,7 @@ class HungAlarmThreadIT {
     }
 
     @Test
-    void renameWorksWhileAlarmThreadHangsAndAPhoneAcknowledgementAppliesAfterwards() throws Exception {
+    void renameSucceedsWhileAlarmThreadHangsAndAPhoneAcknowledgementAppliesAfterwards() throws Exception {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000")) {
             start("--notify", "anna=ntfy://" + ntfy.address() + "/lab?reply=yes");
             Await.until("the alarm is sent", () -> !ntfy.titled("Alarm: freezer").isEmpty());

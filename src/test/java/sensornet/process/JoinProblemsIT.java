@@ -17,7 +17,7 @@ class JoinProblemsIT {
     final Peers peers = new Peers();
 
     @Test
-    void aPathThatDropsFullSizePacketsCausesAWarning() throws IOException {
+    void hostJoiningOverALinkThatDropsFullSizePacketsLogsAnMtuWarning() throws IOException {
         try (Lan lan = new Lan(2)) {
             lan.limitPackets(2, 1_400);
             List<String> options = List.of("--bind", Lan.INTERFACE, "--sensor", "stdin");

@@ -25,7 +25,7 @@ class KeyIT {
     }
 
     @Test
-    void peersWithTheSameKeyFormAGroupAndRejectAPeerWithAnotherKey() throws IOException {
+    void groupKeyAdmitsOnlyMatchingPeersAndAuthorizesTheStatusAndLinkCommands() throws IOException {
         String key = key("group.key");
         List<PeerProcess> group = List.of(peers.start("a", "--key-file", key), peers.start("b", "--key-file", key));
         Peers.awaitOneGroup(group);

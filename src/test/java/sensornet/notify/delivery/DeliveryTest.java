@@ -78,7 +78,7 @@ class DeliveryTest {
     }
 
     @Test
-    void retryAfterHoldsForEveryHost() {
+    void afterHttp429NoHostSendsUntilRetryAfterHasElapsed() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
         group.service = (host, send) -> group.now == 0 ? SendResult.failed("429", 30_000) : SendResult.SENT;
         group.hand(raised("f"));
@@ -218,7 +218,7 @@ class DeliveryTest {
     }
 
     @Test
-    void oneHostPingsAndOnlyWhileTheGroupRecords() {
+    void oneHostPingsAtATimeAndPingsStopWhileTheGroupIsNotRecording() {
         SendingGroup group = SendingGroup.ofThree(PING);
         group.run(3 * MINUTE - 1);
         assertEquals(List.of("a", "a", "a"), group.senders());

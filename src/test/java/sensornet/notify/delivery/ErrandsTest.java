@@ -101,7 +101,7 @@ class ErrandsTest {
     }
 
     @Test
-    void everySummaryArrivesDespiteFaultsAndTwiceOnlyIfItsSenderFailed() {
+    void everySummaryArrivesDespiteSendErrorsAndIsDuplicatedOnlyIfItsHostIsKilledMidSend() {
         Random random = new Random(1);
         group.service = (host, send) -> random.nextInt(3) == 0 ? SendResult.failed("down") : SendResult.SENT;
         startThree(false, 0, PHONE);

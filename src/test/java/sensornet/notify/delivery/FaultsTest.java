@@ -58,7 +58,7 @@ class FaultsTest {
     }
 
     @Test
-    void refusedLoginOnTheOnlyChannelStopsThePingUntilACheckPasses() {
+    void refusedLoginOnTheOnlyAlarmChannelStopsThePingUntilAConnectionCheckPasses() {
         group.service = (host, send) -> send.channel().equals(MAIL) && group.now < HOUR ? NO_LOGIN : SendResult.SENT;
         start(MAIL, PING);
         assertFalse(pingsAfter(2 * MINUTE));

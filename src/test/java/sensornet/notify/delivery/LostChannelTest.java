@@ -32,7 +32,7 @@ class LostChannelTest {
     }
 
     @Test
-    void fallbackPrefersPeopleToProgramsAndThenImmediateToDelayedChannels() {
+    void alarmForALostChannelIsReroutedPreferringPeopleToProgramsThenUndelayedChannels() {
         assertEquals(List.of("phone"), standIns(SIREN, HOOK, BOSS, PHONE));
         assertEquals(List.of("boss"), standIns(SIREN, HOOK, BOSS));
         assertEquals(List.of("hook"), standIns(SIREN, HOOK));

@@ -36,7 +36,7 @@ class MessageArrivesTest {
     private final SendingGroup group = new SendingGroup();
 
     @Test
-    void peopleGetOneReminderAnHourForAllAlarmsAlsoThroughAFailover() {
+    void phoneGetsOneCombinedReminderPerHourForAllAlarmsDespiteAFailover() {
         group.start("a", HOOK, PHONE);
         group.start("b", HOOK, PHONE);
         for (int hour = 0; hour < 4; hour++) {
@@ -186,7 +186,7 @@ class MessageArrivesTest {
     }
 
     @Test
-    void replacementAlarmIsSentInOrderAndIsNotClosedByALateAllClearOfAnotherAlarm() {
+    void alarmThatReplacesAnEscalatedAlarmEscalatesAtOnceAndStaysOpenAfterALateAllClear() {
         group.start("a", HOOK, BOSS);
         group.hand(raised("f/1"));
         group.run(HOUR);

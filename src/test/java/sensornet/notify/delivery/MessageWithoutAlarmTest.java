@@ -26,7 +26,7 @@ class MessageWithoutAlarmTest {
     }
 
     @Test
-    void messageWithoutItsAlarmCountsAsActiveForAMinuteAndIsNotEscalated() {
+    void messageWhoseAlarmIsNotInTheLogbookIsActiveForOnlyAMinuteAndIsNotEscalated() {
         group.hand(THAW);
         group.run(MINUTE - 1);
         assertTrue(group.any().state.isAnyRinging(alarm -> false));

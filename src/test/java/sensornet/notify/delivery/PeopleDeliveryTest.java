@@ -57,7 +57,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void personRemovedWhileAHostIsDownGetsNoMessagesAfterItReturns() {
+    void personRemovedWhileAHostIsDownGetsNoMessagesAfterTheHostReturns() {
         write(ANNA.edit(""));
         group.start("c", OWNER);
         group.kill("c");
@@ -88,7 +88,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void aNewTopicGetsTheOpenAlarmAgain() {
+    void personWhoseTopicIsReplacedGetsTheOpenAlarmAgain() {
         write(ANNA.edit(""));
         tell(raised("f"));
         write(ANNA_ANEW.edit(""), ANNA.removal(""));
@@ -96,7 +96,7 @@ class PeopleDeliveryTest {
     }
 
     @Test
-    void slowSendToAPersonsOldTopicDoesNotCountForTheNewTopic() {
+    void alarmIsSentAgainIfAPersonsTopicIsReplacedDuringASlowSend() {
         write(ANNA.edit(""));
         group.requestMs = 10_000;
         group.hand(raised("f"));

@@ -17,7 +17,7 @@ class SendProblemTest {
     }
 
     @Test
-    void serverErrorThatMentionsTheDarkOptionIsStillADeliveryFinding() {
+    void serverErrorThatMentionsTheDarkOptionIsReportedAsAMessageDeliveryFailure() {
         ChannelHealth health = new ChannelHealth("anna", "ntfy", 0, List.of("a"), 1, "on a, HTTP 400, unknown dark=: 45m", false);
         String finding = health.finding().orElseThrow().toString();
         assertTrue(finding.contains("messages may not reach channel anna"), finding);

@@ -12,7 +12,7 @@ class StateExpiryTest {
     private final StepTimer timer = new StepTimer(7_000);
 
     @Test
-    void cachedStateExpiresImmediatelyWithFewMessages() {
+    void cachedStateOfFewerThan100AlarmsExpiresImmediately() {
         expiry.renew(99, timer);
         assertEquals(StepTimer.AT_ONCE, expiry.expiresAt(true));
     }
@@ -32,7 +32,7 @@ class StateExpiryTest {
     }
 
     @Test
-    void aBurstDoesNotReviveAnExpiredState() {
+    void invalidatedCachedStateStaysExpiredDuringAMessageBurst() {
         expiry.renew(500, timer);
         expiry.expire();
         assertEquals(StepTimer.AT_ONCE, expiry.expiresAt(true));

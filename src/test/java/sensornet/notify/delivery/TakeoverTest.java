@@ -101,7 +101,7 @@ class TakeoverTest {
 
     @ParameterizedTest
     @CsvSource({"0.25, a Acknowledged;a Still open", "0.24, a Still open"})
-    void theLastQuarterOfTheQuotaIsNotSpentOnAcknowledgementsByAnyHost(double left, String told) {
+    void noHostSendsAnAcknowledgedMessageWithLessThanAQuarterOfTheQuotaLeft(double left, String told) {
         start(0);
         quota = left;
         group.hand(raised("f"));
