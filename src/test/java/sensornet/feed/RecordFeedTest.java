@@ -104,7 +104,7 @@ class RecordFeedTest {
     }
 
     @Test
-    void floodFromOneSensorIsCutToItsRecentReadingsWithoutLosingASlowSensorsReadings() throws IOException {
+    void burstFromOneSensorIsTrimmedToItsRecentReadingsAndASlowSensorLosesNoReading() throws IOException {
         news();
         record.commit(payload("slow", now - 1, "1||"), payload("slow", now, "2||"));
         record.commit(many("fast", RecordFeed.BURST, now - RecordFeed.BURST));

@@ -19,7 +19,7 @@ import sensornet.notify.ChannelHealth;
 class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ping,0,true,[TROUBLE no_channel]", "ping,0,false,[ADVICE no_channel]", "ntfy,0,true,[ADVICE no_dark]", "ntfy,1,true,[]"})
-    void pingCoversPowerFailuresButDoesNotCountAsAnAlarmChannel(String kind, long darkMs, boolean hasRules, String expected) {
+    void findingIsRaisedIfNoChannelSendsAlarmsOrNoChannelDetectsPowerFailures(String kind, long darkMs, boolean hasRules, String expected) {
         ChannelHealth channel = new ChannelHealth("c", kind, 0, List.of("a", "b"), 0, "", false, darkMs);
         assertEquals(expected, ChannelFindings.of(List.of(channel), hasRules).stream().map(each -> each.severity() + " " + each.kind())
                 .toList().toString());
@@ -28,7 +28,7 @@ class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ntfy,a b,'[channel x is on a, b, but not on c]'", "ntfy,a,'[channel x is on a, but not on b, c]'", "text,a,[only a]",
         "run,a,[only a]"})
-    void findingListsHostsThatLackANetworkChannelExceptRetiredOnes(String kind, String hosts, String expected) {
+    void findingListsTheNonRetiredHostsThatLackANetworkChannel(String kind, String hosts, String expected) {
         FindingList group = new FindingList(List.of(Finding.advice("channel_on_one_host", "x", "advice", "only a")));
         AlarmStatus alarms = new AlarmStatus(List.of(), List.of(new AlarmStatus.Channel("x", kind, List.of(hosts.split(" ")))), List.of(),
                 false, List.of("laptop"));

@@ -64,7 +64,7 @@ class ChangesTest {
     }
 
     @Test
-    void changeIsRefusedWithoutPostAndAValidBearerTokenEvenFromLocalhost() throws IOException {
+    void changeIsRefusedEvenFromLocalhostUnlessPostedWithAValidBearerToken() throws IOException {
         String password = Base64.getEncoder().encodeToString(("me:" + TOKEN).getBytes(StandardCharsets.US_ASCII));
         assertEquals(401, status("POST", ""));
         assertEquals(401, status("POST", "Authorization: Basic " + password + "\r\n"), "a browser adds that to another site's form");

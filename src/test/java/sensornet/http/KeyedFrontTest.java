@@ -98,7 +98,7 @@ class KeyedFrontTest {
     }
 
     @Test
-    void onlyTheChangeTokenAsBearerChangesAnything() throws IOException {
+    void changeRequestGets401UnlessTheChangeTokenIsSentAsABearerToken() throws IOException {
         assertThat(plain("POST /change", "Authorization: Bearer " + OLD.viewToken())).startsWith("401");
         assertThat(plain("POST /change", "Cookie: sensornet-80=" + OLD.changeToken())).startsWith("401");
         assertThat(plain("POST /change?token=" + OLD.changeToken(), "X: y")).startsWith("401");

@@ -37,7 +37,7 @@ class PageFilesTest {
 
     @ParameterizedTest
     @CsvSource({"'gzip, deflate', gzip", "'br, GZIP ; q=0.05', gzip", "gzip;q=1.0, gzip", "gzip;q=0,", "gzip;q=0.000,", "identity,", "'',"})
-    void onlyAClientThatAcceptsItGetsACompressedFile(String accepted, String encoding) throws IOException {
+    void fileIsCompressedOnlyIfTheClientAcceptsGzip(String accepted, String encoding) throws IOException {
         HttpURLConnection answer = get("/app.js", "Accept-Encoding", accepted);
         assertEquals(encoding, answer.getContentEncoding());
         assertEquals("Accept-Encoding", answer.getHeaderField("Vary"));

@@ -75,7 +75,7 @@ class RecordedSensorsTest {
     }
 
     @Test
-    void aSensorCanBeNamedAndCalibratedOnceItsRowsAreInTheFiles() throws Exception {
+    void sensorWithCsvRowsCanBeNamedAndCalibratedWhileTheCurrentValuesLag() throws Exception {
         assertEquals("{\"text\":\"old is now called Freezer\"}", post("/name", "{'sensor':'old','name':'Freezer'}"));
         post("/name", "{'sensor':'spare','name':'Freezer'}");
         String answer = post("/calibrate", "{'sensor':'Freezer','certificate':'K-17'}");

@@ -195,7 +195,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void entityIdEndingInFIsConvertedFromFahrenheit() throws Exception {
+    void temperatureIsConvertedFromFahrenheitIfTheEntityIdEndsInF() throws Exception {
         assertEquals(List.of("sensor.temperatur_keller_f|2025-06-20T10:00:00Z|5.00||"),
                 lines("entity_id,state,last_changed\nsensor.temperatur_keller_f,41,2025-06-20T10:00:00Z\n"));
     }

@@ -67,7 +67,7 @@ class FileKindsTest {
     }
 
     @Test
-    void twelveThirtyIsResolvedByASeparateAmPmColumn() throws Exception {
+    void separateAmPmColumnDecidesWhetherHour12IsMidnightOrNoon() throws Exception {
         assertTextImportsAs("Date,Time,Half,Temp\n2025-08-14,12:30,AM,4\n2025-08-14,12:30,PM,9\n",
                 "a|2025-08-14T00:30:00Z|4||\na|2025-08-14T12:30:00Z|9||");
     }
@@ -111,7 +111,7 @@ class FileKindsTest {
 
     @TestFactory
     @Tag("long")
-    Stream<DynamicTest> filesThatAnEarlierReleaseMisreadAreImportedCorrectly() throws IOException {
+    Stream<DynamicTest> filesThatAnEarlierReleaseMisreadGiveTheExpectedRowCountsAndValues() throws IOException {
         Map<?, ?> cases = (Map<?, ?>) JsonReader.read(Files.readString(RESOURCES.resolve("cases/expected.json")));
         assertEquals(22, cases.size());
         return cases.entrySet().stream().map(each -> DynamicTest.dynamicTest(each.getKey().toString(),

@@ -95,7 +95,7 @@ class ImportPropertiesTest {
 
     @Test
     @Tag("long")
-    void localTimesAcrossTheEndOfDaylightSavingAreImportedAsTheRightUtcTimes() throws Exception {
+    void localTimesAcrossTheEndOfDaylightSavingAreImportedAsEvenlySpacedUtcTimes() throws Exception {
         ZoneId zone = ZoneId.of("Europe/Berlin");
         for (int i = 0; i < 40; i++) {
             String separator = any(List.of(",", ";", "\t", "|"));

@@ -46,7 +46,7 @@ class WorkbookCellsTest {
     }
 
     @Test
-    void aDateCellMayBeInIso8601() throws Exception {
+    void iso8601DateCellIsImportedInTheGivenTimeZone() throws Exception {
         assertEquals(List.of("lab|2025-03-04T09:20:30Z|5.00||"),
                 Imported.of(workbook("", "<c r='A2' t='d'><v>2025-03-04T10:20:30</v></c>"), List.of("--time-zone=+01:00")).lines());
     }

@@ -78,7 +78,7 @@ class DeviceServerTest {
     }
 
     @Test
-    void aClientThatExpectsContinueGetsIt() throws IOException {
+    void requestWithExpectHeaderGets100ContinueBeforeItsBodyIsSent() throws IOException {
         try (Socket socket = rig.connect()) {
             send(socket, "POST /in/a HTTP/1.1\r\nExpect: 100-continue\r\nConnection: close\r\nContent-Length: 6\r\n\r\n");
             assertEquals("HTTP/1.1 100 Continue\r\n\r\n", new String(socket.getInputStream().readNBytes(25), StandardCharsets.UTF_8));

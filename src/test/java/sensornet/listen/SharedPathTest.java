@@ -83,7 +83,7 @@ class SharedPathTest {
     }
 
     @Test
-    void twoProbesRaiseTheFindingEvenIfOneHasTheIdInThePath() {
+    void twoProbesOnOnePathRaiseAFindingEvenIfOneProbesIdMatchesThePath() {
         postRounds(4, "fz,NOW,-20,,", "other,NOW,-4,,");
         assertTrue(hasFinding());
     }
@@ -121,7 +121,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1212", "1122"})
-    void numericIdsThatRepeatWithinABacklogRaiseTheFinding(String ids) {
+    void numericIdsThatRepeatWithinABacklogRaiseASharedPathFinding(String ids) {
         for (int batch = 0; batch < 4; batch++) {
             postRounds(1, IntStream.range(0, ids.length())
                     .mapToObj(i -> "{`id`:" + ids.charAt(i) + ",`time`:`" + now.plusSeconds(45L * i) + "`,`temp`:4}").toList().toString());
@@ -130,7 +130,7 @@ class SharedPathTest {
     }
 
     @Test
-    void plainLinesWithTwoIdsInOneRequestRaiseTheFinding() {
+    void plainLinesWithTwoIdsInOneRequestRaiseASharedPathFinding() {
         postRounds(3, "a,NOW,-20,,\nb,NOW,-4,,");
         assertTrue(hasFinding());
     }
@@ -173,7 +173,7 @@ class SharedPathTest {
 
     @ParameterizedTest
     @CsvSource({"600,0,false", "600,16,true", "60,0,true"})
-    void numberedRowsInSeparateRequestsRaiseTheFindingUnlessTheyLookLikeABacklog(int stepSeconds, int secondIsWarmerBy, boolean expected) {
+    void numberedRowsInSeparateRequestsRaiseAFindingUnlessTheyLookLikeABacklog(int stepSeconds, int secondIsWarmerBy, boolean expected) {
         for (int row = 0; row < 12; row++) {
             postRounds(1, "{`id`:" + row % 2 + ",`ts`:" + (1767225600 + row * stepSeconds) + ",`temp`:" + row % 2 * secondIsWarmerBy + "}");
         }

@@ -111,7 +111,7 @@ class UploadQueueTest {
 
     @Test
     @Tag("long")
-    void aLargeBatchKeepsItsOrderAndItsRepeatAddsNothing() throws IOException {
+    void largeBatchPostedTwiceIsRecordedOnceAndInOrder() throws IOException {
         List<String> times = IntStream.range(0, 15_000).mapToObj(second -> Instant.ofEpochSecond(second).toString()).toList();
         String batch = String.join(",21.5,,\na,", times);
         assertStatus(200, rig.post("/in", "a," + batch + ",21.5,,"));

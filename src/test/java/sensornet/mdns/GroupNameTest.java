@@ -20,6 +20,10 @@ class GroupNameTest {
     void dnsQuestionIsFoundAmongOthersDespiteUpperCaseAndNameCompression() {
         assertEquals(new DnsPacket.Question(0x1234, DnsPacket.TYPE_A), read(DnsFuzz.QUESTIONS, "lab.local"));
         assertEquals(new DnsPacket.Other(), read(DnsFuzz.QUESTIONS, "x.local"));
+    }
+
+    @Test
+    void dnsAnswerAndProbePacketsRoundTrip() {
         assertEquals(new DnsPacket.Answer(DnsFuzz.HOST), read(DnsPacket.answer("lab.local", DnsFuzz.HOST, null), "lab.local"));
         assertEquals(new DnsPacket.Probe(DnsFuzz.HOST), read(DnsPacket.probe("lab.local", DnsFuzz.HOST), "lab.local"));
     }
@@ -41,7 +45,7 @@ class GroupNameTest {
     }
 
     @Test
-    void secondMemberAnswersAfterADelayAndOnlyIfNoOtherMemberHas() {
+    void secondMemberAnswersAfterADelayUnlessAnotherMemberHasAnswered() {
         ResponseScheduler second = new ResponseScheduler();
         second.onQuestion(0);
         assertEquals(ResponseScheduler.NEVER, second.due(), "it is in no view");

@@ -27,7 +27,7 @@ class NotifierRecoveryTest {
     private final MockSender sender = new MockSender();
 
     @Test
-    void stepThatThrowsIsRetriedWithoutAnotherEvent() {
+    void pendingAlarmIsSentWithoutANewEventAfterTheNotifierThreadThrows() {
         AtomicBoolean hasThrown = new AtomicBoolean();
         try (Notifier notifier = notifierWithPendingAlarm()) {
             notifier.sendOnlyIf(() -> {

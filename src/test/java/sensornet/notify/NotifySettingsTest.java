@@ -21,12 +21,16 @@ class NotifySettingsTest {
     private static final String ODD = ":/?#@&=%,[]<> \n\0+\\\"é7a.-";
 
     @Test
-    void channelIdsDoNotDependOnOptionOrderOrPasswords() {
+    void channelIdsAreDistinctAndDoNotDependOnOptionOrderOrPasswords() {
         assertEquals(settings("anna=ntfy://a", "anna=tgram://1:x/2/3").specs(), settings("anna=tgram://1:y/3/2", "anna=ntfy://a").specs());
         assertEquals(List.of("anna", "anna#2"),
                 settings("anna=ntfy://h/a/b", "anna=ntfy://h/a").specs().stream().map(ChannelSpec::id).toList());
         assertEquals(settings("ntfy://u:one@h/a").specs(), settings("ntfy://u:two@h/a").specs());
         assertNotEquals(settings("ntfy://a").specs().get(0).id(), settings("ntfy://b").specs().get(0).id());
+    }
+
+    @Test
+    void channelDelayComesFromTheAfterParameterAndDefaultsToZero() {
         assertEquals(List.of(0L, 90_000L), settings("a=run:x", "b=run:x?after=1m30s").specs().stream().map(ChannelSpec::delayMs).toList());
     }
 

@@ -57,7 +57,7 @@ class PeopleDeskTest {
 
     /** The expected name comes from another implementation of HMAC. Phones depend on it. */
     @Test
-    void personsTopicIsAnHmacThatIsNotStoredInTheLogbook() {
+    void personsTopicIsAnHmacKeptOutOfTheLogbookAndChangesIfThePersonIsAddedAgain() {
         NtfyTopic topic = add("Anna");
         assertEquals("http://127.0.0.1:1/sensornet-6f6aed5c493ddc24e0c2be98", topic.address().toString());
         assertThat(logbook.all(Person.KIND).toString()).doesNotMatch(".*(sensornet-|lab|127\\.0).*");
@@ -78,7 +78,7 @@ class PeopleDeskTest {
     }
 
     @Test
-    void removalIsRefusedIfTheNameIsUsedInARuleIsUnknownOrIsNotAPerson() {
+    void removalIsRefusedForRuleRecipientsUnknownNamesAndConfiguredChannels() {
         add("Anna");
         add("Ann");
         logbook.append("", Edit.put("rule", "f above 1 to owner,Anna", Map.of()));
@@ -173,11 +173,15 @@ class PeopleDeskTest {
     }
 
     @Test
-    void namesInAnyScriptAreAcceptedAndInvalidNamesAndDelaysRefused() {
+    void namesInAnyScriptAreNormalisedAndInvalidNamesAreRefused() {
         List.of("प्रिया", "สมศักดิ์", "مُحَمَّد", "王芳", "Ольга")
                 .forEach(name -> assertEquals(UserText.composed(name), PersonText.name(name)));
         assertEquals("Mary-ONeil", PersonText.name(" Mary O’Neil "));
         List.of("", "a,b", "<b>", "=1", "a".repeat(33)).forEach(bad -> assertRefused("is not a valid name", () -> PersonText.name(bad)));
+    }
+
+    @Test
+    void zeroNoneAndNowMeanNoDelayAndInvalidDelaysAreRefused() {
         List.of("0", "0s", "None", "now").forEach(none -> assertEquals(Duration.ZERO, PersonText.delay(none)));
         List.of("30", "-5m", "", "400d").forEach(bad -> assertRefused(bad + "' is not a valid delay", () -> PersonText.delay(bad)));
     }

@@ -142,7 +142,7 @@ class RealServersIT {
     }
 
     @Test
-    void pushFits25AlarmNamesAndALaterSummaryKeepsTheAcknowledgeButton() throws IOException {
+    void longAlarmListsAndSummariesFitAPushMessageAndKeepTheAcknowledgeButton() throws IOException {
         try (NtfyServer ntfy = new NtfyServer(directory, "")) {
             Sender phone = sender("ntfy://" + ntfy.address() + "/lab?reply=yes&priority=5");
             ErrandContext context = new ErrandContext();

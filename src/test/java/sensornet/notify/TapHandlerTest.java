@@ -83,7 +83,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void lateTapOnATestMessageConfirmsThePhoneOncePerMessage() {
+    void lateTapOnATestMessageIsRecordedAsThePhonesResponseOncePerMessage() {
         tap(Button.HEARD, "1", 1_000); // the logbook has long forgotten that test
         assertEquals(Optional.of(1_000L), answered());
         tap(Button.HEARD, "1", 2_000);
@@ -96,7 +96,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void acknowledgingAnOpenAlarmConfirmsThePhoneWorksButStatusTapsAndUnknownIdsDoNot() {
+    void acknowledgingAnAlarmIsRecordedAsThePhonesResponseButStatusTapsAndUnknownIdsAreNot() {
         logbook.append("", raised("f").edit());
         tap(Button.STATUS, "", 1_000);
         tap(Button.CHECKED, "1", 1_000);
@@ -115,7 +115,7 @@ class TapHandlerTest {
     }
 
     @Test
-    void aFloodOfTapsOnStatusGetsADozenAnswers() {
+    void onlyTwelveOfThirtyStatusTapsInFiveMinutesAreAnswered() {
         IntStream.range(0, 30)
                 .forEach(i -> taps.tapped(PHONE, TRAITS, new ButtonTap(Button.STATUS, List.of(), "", i * 10_000L, true)));
         assertEquals(List.of(12, 18), List.of(site.statuses, site.ignored));

@@ -97,7 +97,7 @@ class OwnProbesTest {
     }
 
     @Test
-    void probeMovedToAnotherHostKeepsItsIdAndNoNewProbeReusesIt() {
+    void probeMovedToAnotherHostKeepsItsIdAndItsReplacementGetsANewId() {
         assertEquals(List.of("a"), ids("b", A));
         start("a").idOf(new OwnProbes.Probe(A, "a", "a", true, false), false);
         assertEquals("a-" + C, start("a").idOf(new OwnProbes.Probe(C, "a", "a", true, true), true));

@@ -13,7 +13,7 @@ class MissingValuesTest {
         "a cut probe,-127,temp,c,-20,-18,true", "a probe in cold gas,-127,temp,c,-126,-120,false",
         "a negative amount,-99,rain,'',0,80,true", "only 999,999,count,'',Infinity,-Infinity,false",
         "only 9999,9999,count,'',Infinity,-Infinity,true", "only 999 degrees,999,temp,c,Infinity,-Infinity,true"})
-    void otherValuesInTheColumnDecideWhetherANumberIsAnErrorCode(String what, String digits, String column, String scale, double least,
+    void errorCodeIsDetectedFromTheColumnsQuantityUnitAndOtherValues(String what, String digits, String column, String scale, double least,
             double most, boolean isCode) {
         assertEquals(isCode, MissingValues.isCode(digits, column, scale, new MissingValues.Others(least, most), 1), what);
     }

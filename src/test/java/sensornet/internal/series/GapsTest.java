@@ -71,7 +71,7 @@ class GapsTest {
     }
 
     @Test
-    void sixReadingsInFourDaysOfAMonitoredSensorGiveSevenChartGaps() {
+    void everyPauseBetweenSparseReadingsOfAMonitoredSensorIsAGapInTheChart() {
         long[] counts = IntStream.range(0, 168).mapToLong(hour -> hour < 36 || hour > 132 ? 12 : hour % 14 == 7 ? 1 : 0).toArray();
         assertEquals(7, Gaps.inParts(counts, 3_600_000, 900_000).size());
     }

@@ -66,7 +66,7 @@ class ChannelsTest {
             NTFYS://tk_1@box:8443/lab/           | https://box:8443/lab         | Bearer tk_1
             ntfys://u:p%40s+s@[::1]/lab          | https://[::1]/lab            | Basic dTpwQHMrcw==
             """)
-    void ntfyUrlsMeanWhatTheyMeanInApprise(String url, String uri, String authorization) {
+    void appriseStyleNtfyUrlSetsTheRequestUriAndAuthorization(String url, String uri, String authorization) {
         WebCall call = ((NtfySender) sender(url)).request(ONE, "");
         assertEquals(uri, call.uri.toString());
         assertEquals(authorization, call.headers.get("Authorization"));
@@ -81,7 +81,7 @@ class ChannelsTest {
             mailtos://x.org:465?user=a&pass=p&from=L<l@x.org> | x.org:465 SSL a l@x.org l@x.org
             mailto://relay?to=Bo:b@x.org                      | relay:25 INSECURE  sensornet@relay b@x.org
             """)
-    void mailUrlsMeanWhatTheyMeanInApprise(String url, String meaning) {
+    void appriseStyleMailUrlSetsTheServerTlsModeLoginSenderAndRecipient(String url, String meaning) {
         MailSender mail = (MailSender) sender(url);
         assertEquals(meaning, String.join(" ", mail.server(), mail.account.security.name(), mail.account.login, mail.account.from,
                 mail.destination()));
@@ -188,7 +188,7 @@ class ChannelsTest {
     }
 
     @Test
-    void aMessageAboutOneSensorLinksToIt() {
+    void dashboardLinkSelectsASensorOnlyIfTheMessageIsAboutASingleSensor() {
         Sender bot = sender("tgram://12:tok/-100?server=http://" + server.address());
         server.answer(200, "{\"ok\":true,\"result\":{}}");
         ErrandContext context = new ErrandContext();

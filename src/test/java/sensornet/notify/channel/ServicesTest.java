@@ -102,7 +102,7 @@ class ServicesTest {
     }
 
     @Test
-    void identicalAlarmsOfTwoRulesShareOneLineThatCoversBoth() {
+    void identicalAlarmsOfTwoRulesShareOneLineAndBothCountAsShown() {
         ReadableMessage message = new ReadableMessage(Stream.of("f", "f*")
                 .map(rule -> new Notice(rule, State.RAISED, 0, rule + " above -15", "f", "", null, 0, "f is warm", "")).toList());
         assertEquals(new ReadableMessage.Excerpt("f is warm", List.of("f", "f*")), message.excerpt(1_000));
@@ -163,7 +163,7 @@ class ServicesTest {
     }
 
     @Test
-    void connectionCheckRunsNoCommandAndSendsNoMessage(@TempDir Path directory) throws IOException {
+    void connectionCheckDetectsBrokenChannelsWithoutSendingAMessageOrRunningACommand(@TempDir Path directory) throws IOException {
         Errand prove = new Errand.Prove();
         server.answer(200, "{\"ok\":true,\"status\":1}");
         List<Sender> senders = List.of(sender("http://" + server.address()), WebhookSender.ping("http://" + server.address() + "/p"),
@@ -304,7 +304,7 @@ class ServicesTest {
             webhook   | https://h.example/workflows/abc/triggers/manual/paths/invoke?sig=x#json
             webhook   | https://h.example/api/webhooks/123/abc
             """)
-    void appriseAndNativeWebhookUrlsSelectTheRightService(String service, String url) {
+    void serviceIsDetectedFromAnAppriseOrNativeWebhookUrl(String service, String url) {
         assertEquals(service, sender(url).traits().service());
     }
 

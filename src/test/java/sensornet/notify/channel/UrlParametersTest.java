@@ -51,7 +51,7 @@ class UrlParametersTest {
 
     @ParameterizedTest
     @CsvSource({"low, -2, -2", "moderate, -1, -1", "normal, 0, 0", "high, 1, 0", "'', 1, 0", "-1, -1, -1"})
-    void anAllClearOnPushoverIsNeverLouderThanItsAlarm(String priority, String ofAlarm, String ofAllClear) {
+    void allClearOnPushoverUsesTheAlarmsPriorityCappedAtNormal(String priority, String ofAlarm, String ofAllClear) {
         PushoverSender pushover = (PushoverSender) sender("pover://u@t?priority=" + priority);
         assertThat(pushover.request(ALARM, "").body).endsWith("&priority=" + ofAlarm);
         assertThat(pushover.request(ALL_CLEAR, "").body).endsWith("&priority=" + ofAllClear);
@@ -120,7 +120,7 @@ class UrlParametersTest {
     }
 
     @Test
-    void tooManyRequestsMeanAPauseOfTenSecondsAtLeast() throws IOException {
+    void ntfy429UsesRetryAfterAsTheRetryDelayWithAMinimumOfTenSeconds() throws IOException {
         try (StandIn server = new StandIn()) {
             Sender ntfy = sender("ntfy://" + server.address() + "/lab");
             server.answer(429, "{}", Map.of("Retry-After", "5"));

@@ -116,7 +116,7 @@ class BurstTest {
     }
 
     @Test
-    void anAcknowledgementStopsTheVeryNextReminder() {
+    void acknowledgementDuringABurstOfRemindersStopsAllUnsentReminders() {
         List<String> texts = hand(State.REMINDER);
         group.run(10);
         List<String> begun = group.received("hook");

@@ -54,7 +54,7 @@ class DeliveryDecisionTest {
     }
 
     @Test
-    void personWhoBecomesFirstInLineDoesNotGetAnAcknowledgedAlarm() {
+    void acknowledgedAlarmIsNotSentToAPersonWhoseDelayBecomesTheShortest() {
         group.hand(addressed(raised("f"), "Anna,Ben"));
         group.run(MINUTE);
         group.hushed.add("f");

@@ -28,7 +28,7 @@ class DeliverySeedsTest {
         ChannelSpec.of("boss", Kind.MAIL, 20_000)};
 
     @Test
-    void deliveryGuaranteesHoldThroughRandomOutagesAndHostFailures() {
+    void randomOutagesLoseNoAlarmAndCauseDuplicatesOnlyIfAHostFailsWhileSending() {
         int copies = 0;
         for (int seed = 0; seed < Integer.getInteger("seeds", 20); seed++) {
             Story story = new Story(seed);
