@@ -132,7 +132,7 @@ class PolledModelTest {
     }
 
     @Test
-    void anotherTakesOverFromAHostThatCannotReachTheDevice() {
+    void anotherHostTakesOverWhenThePollingHostCannotReachTheDevice() {
         assertPollingContinuesAfter(site -> site.unplugged.add(site.owner()));
     }
 

@@ -30,7 +30,7 @@ class LabScenarioTest {
     }
 
     @Test
-    void anAllClearFromTheOtherSideOfAPartitionDoesNotHideTheNextThaw() {
+    void nextExcursionSendsAReminderDespiteAnAllClearFromTheOtherSideOfAPartition() {
         lab.set("B", Fact.WARM, true);
         lab.pass(5 * MINUTE);
         lab.set("B", Fact.WARM, false);

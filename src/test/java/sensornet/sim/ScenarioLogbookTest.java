@@ -65,7 +65,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void newWatcherFetchesAnEventItMissedBeforeTakingOver() {
+    void hostFetchesAMissedEventBeforeTakingOverRaisingAlarms() {
         g.withNineRows("A", "B", "C");
         g.cutOneWay("A", "B");
         List<Outcome> outcome = put("C", "1", "acknowledged");
@@ -92,7 +92,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void nextMemberBecomesWatcherIfTheLeadersReleaseHasNoLogbook() {
+    void nextMemberIsChosenToRaiseAlarmsIfTheLeadersReleaseHasNoLogbook() {
         g.sim.upgrade.runWithoutLogbook(g.host("A"));
         g.withNineRows("A", "B", "C");
         assertConfirmed(put("C", "1", "above -15"));
@@ -103,7 +103,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void joiningPeerWithAHigherIdDoesNotBecomeTheWatcher() {
+    void joiningPeerWithAHigherIdDoesNotTakeOverRaisingAlarms() {
         g.withNineRows("B", "C");
         g.start("A");
         awaitCaughtUp("B", "A", "C");
@@ -137,7 +137,7 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void memberWithAnUnreadableLogbookDelaysTheWatcherByTenSeconds() {
+    void memberWithAnUnreadableLogbookDelaysReadinessToRaiseAlarmsByTenSeconds() {
         g.start("B");
         assertConfirmed(put("B", "1", "unreadable"));
         g.crash("B");

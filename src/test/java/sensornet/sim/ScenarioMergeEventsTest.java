@@ -61,7 +61,7 @@ class ScenarioMergeEventsTest {
     }
 
     @Test
-    void aMergeIsReportedOnceAlsoIfTheLoserRecordedNothing() {
+    void mergeIsReportedOncePerSideEvenIfTheLosingSideRecordedNothing() {
         partition();
         record("B", 5);
         List<List<String>> events = List.of(eventsOf("A"), eventsOf("B"), eventsOf("C"));

@@ -202,7 +202,7 @@ class PowerCutTest {
     }
 
     @Test
-    void journalMissingTenMinutesIsRepairedWithoutADamageReport() throws IOException {
+    void journalThatLostItsLastTenMinutesIsRepairedWithoutADamageReport() throws IOException {
         record(1, Duration.ofSeconds(20));
         endJournalAfter(30);
         assertEquals(ROWS, f.reopen().log().last());
@@ -210,7 +210,7 @@ class PowerCutTest {
     }
 
     @Test
-    void journalMissingHoursIsRepairedAndReportedAsDamaged() throws IOException {
+    void journalThatLostItsLastHoursIsRepairedAndReportedAsDamaged() throws IOException {
         record(1, Duration.ofMinutes(5));
         endJournalAfter(30);
         assertEquals(ROWS, f.reopen().log().last());

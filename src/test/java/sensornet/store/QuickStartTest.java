@@ -260,7 +260,7 @@ class QuickStartTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void quickStartupAfterACrashEndsWithTheSameFilesAsOneWithoutChecksums(int seed) throws IOException {
+    void crashRecoveryGivesTheSameCsvFilesWithAndWithoutSavedChecksums(int seed) throws IOException {
         Random random = new Random(seed);
         start();
         add(2_500, 2, "");

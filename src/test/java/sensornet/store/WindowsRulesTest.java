@@ -67,7 +67,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void theNameOfADeletedFileIsFreeWhileItIsStillRead() throws IOException {
+    void deletedFileCanBeRecreatedWhileAReaderStillHasItOpen() throws IOException {
         MemoryDisk disk = oldAndNew();
         DiskFile reader = disk.open("file");
         disk.delete("file");
@@ -76,7 +76,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void renameOfALockedFileFailsNamesTheFileAndChangesNothing() {
+    void renamingALockedFileChangesNothingAndThrowsAnErrorWithTheFileName() {
         for (String held : List.of("file", "file.tmp")) {
             MemoryDisk disk = oldAndNew();
             disk.hold(held, FOR_DAYS);
@@ -185,7 +185,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void readersUseTheFileWithTheSuffixBesideInsteadOfTheCsvFileIfBothExist(@TempDir Path dir) throws IOException {
+    void csvFileWithAFallbackCopyReportsTheSizeOfTheCopy(@TempDir Path dir) throws IOException {
         Path held = Files.write(dir.resolve("s1.csv"), new byte[1]);
         Files.write(dir.resolve("s1.csv.beside"), new byte[2]);
         assertEquals(2, LiveFiles.attributes(held).size());

@@ -27,7 +27,7 @@ class KnownReadingsTest {
     }
 
     @Test
-    void rowWithAnExtraStateIsADuplicateButOneWithAnExtraMeasurementIsNot() throws IOException {
+    void rowIsStillADuplicateWithAnExtraDoorStateButNotWithAnExtraMeasurement() throws IOException {
         assertEquals(Match.KNOWN, match("00Z|4||", "00Z|4|||door=1"));
         assertEquals(Match.SAME_TIME, match("00Z|4||", "00Z|4|||door=2"));
         assertEquals(Match.SAME_TIME, match("00Z|4||", "00Z|4|||co2_ppm=1"));

@@ -60,7 +60,7 @@ class DrillScheduleTest {
     @CsvSource({"monthly Mon 12:00 Etc/UTC, the first Monday of each month at 12:00 (UTC)", "daily 9:00 UTC, every day at 09:00 (UTC)",
         "weekly Fri 12:00 Europe/Berlin, every Friday at 12:00 (Europe/Berlin)",
         "monthly 12:00 UTC, the first day of each month at 12:00 (UTC)"})
-    void eachFormIsDescribedInWords(String typed, String words) {
+    void dailyWeeklyAndMonthlySchedulesAreDescribedInPlainEnglish(String typed, String words) {
         assertEquals(words, DrillSchedule.parse(typed).inWords());
     }
 }

@@ -37,7 +37,7 @@ class SummaryButtonTest {
     }
 
     @Test
-    void aSummaryWithoutOpenAlarmsAcknowledgesNothing() throws IOException {
+    void buttonAcknowledgesNothingIfTheSummaryListsNoOpenAlarm() throws IOException {
         assertEquals(List.of(), acknowledged(summary(Finding.advice("k", "Fridge", "Fridge has long pauses", "")), "Fridge", ""));
     }
 
@@ -54,7 +54,7 @@ class SummaryButtonTest {
     }
 
     @Test
-    void summaryFromAnOlderReleaseAcknowledgesTheAlarmsNamedInItsText() throws IOException {
+    void buttonOfASummaryFromAnOlderReleaseAcknowledgesTheAlarmsNamedInItsText() throws IOException {
         Map<String, String> fields = new HashMap<>(summary(open("Freezer 1", "Freezer 1 is warm")).fields());
         fields.remove("alarms");
         assertEquals(List.of("Freezer 1"), acknowledged(Edit.put(Memo.KIND, "daily", fields), "Freezer 1", "Fridge"));

@@ -53,7 +53,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void allIsWellOnlyWithCompleteDataWithinTheLimits() {
+    void headlineSaysAllIsWellOnlyIfSensorsAreMonitoredWithoutGapsOrLongExcursions() {
         assertEquals("Day: all is well", text(List.of(freezer("F", 0, 60_000))).title());
         assertEquals("Day: 1 sensor with gaps", text(List.of(freezer("F", 60_000, 0))).title());
         assertEquals("Day: 1 sensor out of range", text(List.of(freezer("F", 0, 3_600_000))).title());
@@ -97,7 +97,7 @@ class SummaryTextTest {
     }
 
     @Test
-    void sixtySensorsWithLongNamesFitOneMessageAndTroubleComesFirst() {
+    void sixtySensorsWithLongNamesFitOneMessageAndTheSensorWithGapsComesFirst() {
         String text = text(IntStream.rangeClosed(1, 60).mapToObj(n -> freezer("Tiefkühltruhe im zweiten Obergeschoss hinten links, Nr. "
                 + n, n == 60 ? 7_200_000 : 0, 0)).toList()).text();
         assertEquals(62, text.lines().count());

@@ -90,7 +90,7 @@ class SummaryTimerTest {
 
     @Test
     @Tag("long")
-    void daylightSavingDaysGetOneSummaryAndDowntimeYieldsOnlyTheLatest() {
+    void daylightSavingDaysGetOneSummaryAndOnlyTheLastMissedSummaryIsSentAfterDowntime() {
         start("a", "b");
         add("daily 02:30 Europe/Berlin");
         run(3 * DAY);

@@ -55,9 +55,13 @@ class GroupKeyTest {
     }
 
     @Test
-    void keyWithOneWrongCharacterIsRefusedAndSoIsAPassphrase() {
+    void passphraseIsRefusedAsAGroupKey() {
         assertThat(assertThrows(IllegalArgumentException.class, () -> GroupKey.parse("correct horse battery staple and more words"))
                 .getMessage()).contains("a passphrase is not enough");
+    }
+
+    @Test
+    void keyWithOneWrongCharacterIsRefused() {
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             char[] text = KNOWN.toCharArray();

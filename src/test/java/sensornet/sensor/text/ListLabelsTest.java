@@ -39,7 +39,7 @@ class ListLabelsTest {
     @ParameterizedTest
     @CsvSource({"label,map=label:name", "label,gw:map=label:name", "label,gw:map=readings_label:name", "Title,gw:map=Title:name",
         "zone,gw:map=zone:name"})
-    void mappingTheLabelToNameGivesOneSensorPerLabelEvenIfTheyWereOneSensorBefore(String key, String option) {
+    void mappingTheLabelFieldToNameGivesOneSensorPerLabelForNewAndExistingLists(String key, String option) {
         String batch = BATCH.replace("label", key);
         ParserHost fresh = new ParserHost(option);
         assertEquals(SPLIT, post(fresh, batch));

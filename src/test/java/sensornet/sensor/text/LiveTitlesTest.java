@@ -170,7 +170,7 @@ class LiveTitlesTest {
     }
 
     @Test
-    void twoThermometersBehindOneBridgeKeepAColumnEach() {
+    void twoThermometersInOneMqttMessageAreRecordedInSeparateColumns() {
         String payload = "{`ATC00ab01`:{`mac`:`d0000000ab01`,`Temperature`:4.25},`ATC00cd02`:{`mac`:`d0000000cd02`,`Temperature`:-19.25}}";
         assertEquals(List.of("tele.bridge.SENSOR|now|4.25|||atc00cd02_temperature=-19.25"),
                 Fed.follow(published("tele/bridge/SENSOR", payload)).readings());
@@ -223,7 +223,7 @@ class LiveTitlesTest {
 
     @ParameterizedTest
     @CsvSource({"temp_wait", "temp_x10", "has_temp", "humidifier", "humidity_fan", "rf_level", "signal_rf", "c", "f", "k"})
-    void fieldNameThatOnlyResemblesAMainQuantityStaysAnExtraField(String title) {
+    void fieldNameThatOnlyResemblesTemperatureOrHumidityStaysAnExtraField(String title) {
         assertEquals(List.of("own|now||||" + title + "=40"), Fed.follow("{\"" + title + "\":40}").readings());
     }
 

@@ -80,7 +80,7 @@ class NarrowGuessesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"`state`:-3,`min`:-25,`max`:-15|-3", "`state`:4,`accuracy_decimals`:1|4",
         "`state`:4,`max_value`:8|4", "`state`:2,`measured`:14.5|''"})
-    void stateMemberIsTheTemperatureUnlessAMeasuredMemberIsPresent(String members, String temperature) {
+    void jsonFieldNamedStateIsTheTemperatureUnlessAFieldNamedMeasuredIsPresent(String members, String temperature) {
         assertEquals(temperature, read(FormerIds.NONE, "{`door`:0,`sensors`:[{`name`:`temperature`," + members + "}]}").temperature());
     }
 
@@ -95,9 +95,13 @@ class NarrowGuessesTest {
     }
 
     @Test
-    void settingsAndExistingExtraFieldsAreNotRecordedAsTemperatureOrHumidity() {
+    void settingsOfAnExistingSensorAreNotRecordedAsTemperatureOrHumidity() {
         Reading settings = read(measuring(), "{`humidity_control`:1,`temp_wait`:30}");
         assertEquals("", settings.temperature() + settings.humidity());
+    }
+
+    @Test
+    void fieldThatAlreadyHasAnExtraColumnIsNotChosenAsTheTemperature() {
         assertEquals("4", read(measuring("temp_lid"), "{`temp_lid`:30,`temp_chest`:4}").temperature());
     }
 

@@ -26,10 +26,14 @@ class NoGuessesTest {
     }
 
     @Test
-    void ambiguousTableIsRefusedButAUnitRowBelowTheHeaderIsApplied() {
+    void ambiguousTableIsRefusedWithAdviceToUseImport() {
         assertRefused("UNIT: °F\ntime,temperature\n" + AT + ",50.0");
         assertRefused("Name;Long;Lat;Module\nAllotment;9.7312;52.3811;Gauge");
         assertRefused("time,temp\n03/04/2025 23:30,9.5");
+    }
+
+    @Test
+    void unitRowBelowTheHeaderSetsTheUnitOfEachColumn() {
         assertEquals(List.of("own|" + AT + "|-5.00|||batt_volts=12.7"),
                 Fed.stdin("TIMESTAMP,Batt,Temp\nTS,Volts,DegF\n" + AT + ",12.7,23.0").readings());
     }

@@ -216,7 +216,7 @@ class ReadingInDoubtTest {
         "{`temperature`:{`value`:9},`current_temperature`:{`value`:2}}|2",
         "{`temperature`:9,`weather`:{`current_temperature`:2}}|9",
         "{`status`:[{`code`:`temperature`,`value`:9},{`code`:`current_temperature`,`value`:2}]}|2"})
-    void temperatureIsASetPointOnlyBesideItsOwnCurrentTemperature(String line, String temperature) {
+    void fieldNamedTemperatureIsASetPointOnlyIfTheSameDeviceSendsACurrentTemperature(String line, String temperature) {
         assertSure(temperature, line);
     }
 
@@ -348,7 +348,7 @@ class ReadingInDoubtTest {
     @ValueSource(strings = {"{`port`:8080,`refresh`:30,`probe`:[{`@`:`Rack front`,`tempc`:`23.25`},{`@`:`Rack rear`,`tempc`:`31.75`}]}",
         "{`data`:{`inputs`:[{`temp_f`:41,`@`:`a`,`ts`:1772344800},{`temp_f`:50,`@`:`b`,`ts`:1772344800}]}}",
         "{`sensors`:[{`@`:`only`,`temp`:4}]}", "{`temp`:20,`probes`:[{`@`:`front`,`temp`:4},{`@`:`rear`,`temp`:5}]}"})
-    void labelKeySeparatesProbesLikeANameKey(String form) {
+    void listItemsGetTheSameSensorIdsFromALabelFieldAsFromANameField(String form) {
         String named = probes(form.replace("@", "name"));
         assertEquals(form.split("`temp").length - 1, named.split(" ").length, named);
         for (String key : List.of("label", "Label", "probeLabel", "title", "display_name")) {

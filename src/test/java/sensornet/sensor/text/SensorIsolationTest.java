@@ -88,7 +88,7 @@ class SensorIsolationTest {
     }
 
     @Test
-    void twoMapsToOneColumnLeaveTheOtherSensorsOfTheSourceAlone() {
+    void mappingTwoFieldsOfOneSensorToTheSameColumnDoesNotAffectOtherSensors() {
         ParserHost host = new ParserHost("bed:map=t1:temperature_c", "bed:map=t2:temperature_c", "shed:map=t2:temperature_f");
         assertEquals(Map.of("temperature_c_2", "2"), host.post("bed", "{`t1`:1,`t2`:2}").get(0).further());
         assertEquals("-5.00", host.post("shed", "{`t2`:23}").get(0).temperature());
@@ -138,7 +138,7 @@ class SensorIsolationTest {
         "|`device`:`board`,`room`:21.5|`room`:101|101", "board|`room`:21.5|`room`:101|101", "|`probe`:21.5|`probe`:`7`|7",
         "|`model`:`esp`,`room`:21.5|`model`:`esp`,`room`:`pantry`|pantry",
         "|`id`:7,`sn`:`12`|`sn`:`AB123456`|AB123456"})
-    void fieldStillNamesASensorAfterAnotherDeviceUsedItForAMeasurement(String path, String measuring, String named, String name) {
+    void fieldIsStillUsedInASensorIdAfterAnotherDeviceSentItAsAMeasurement(String path, String measuring, String named, String name) {
         ParserHost host = new ParserHost();
         host.post(path, "{`temp`:-20.5," + measuring + "}");
         String message = "{`temp`:4," + named + "}";

@@ -99,9 +99,13 @@ class SketchLinesTest {
     }
 
     @Test
-    void nmeaWithABadChecksumIsRefusedAndUnsupportedSentencesAreSkipped() {
+    void nmeaSentenceWithAWrongOrMissingChecksumIsReported() {
         assertTrue(Fed.follow("$INMTW,17.8,C*1B").says("wrong checksum"));
         assertTrue(Fed.follow("$INMTW,17").says("without its checksum"));
+    }
+
+    @Test
+    void unsupportedNmeaSentencesGiveNoReading() {
         Fed gps = Fed.follow(nmea("GPGLL,4916.45,N,12311.12,W,225444,A") + "\n" + nmea("GPVTG,1,T,,M") + "\n" + nmea("INMTW,17.9,X"));
         assertEquals(List.of(), gps.readings());
         assertEquals(2, gps.said().size(), gps.said().toString());

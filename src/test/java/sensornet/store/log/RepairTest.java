@@ -41,7 +41,7 @@ class RepairTest extends DamagedRecord {
 
     @ParameterizedTest
     @EnumSource(Harm.class)
-    void repairOfTheActiveJournalLosesNoReadingAndNeverGuessesAView(Harm harm) throws IOException {
+    void repairOfTheActiveJournalLosesNoReadingAndAssignsNoneToAWrongGroupView(Harm harm) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             record(seed, UNSEALED);
             Random random = new Random(seed);

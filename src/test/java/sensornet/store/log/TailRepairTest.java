@@ -56,7 +56,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     @Test
-    void aRowWhoseNumberIsDamagedIsNotRecordedAgain() throws IOException {
+    void csvRowWithADamagedSequenceNumberIsRepairedAndNotAddedToTheJournal() throws IOException {
         record(16, UNSEALED);
         String moved = "\n" + (sound.last() + 1) + ",";
         rows.forEach((name, text) -> f.disk.put(name, text.replace("\n120,", moved).replace("\n130,", "\n930,")

@@ -115,7 +115,7 @@ class LogbookFileTest {
     }
 
     @Test
-    void aDamagedLineIsFoundAndPutAsideAndTheRestStays() throws IOException {
+    void damagedLineIsMovedToASeparateFileAndTheOtherEventsAreKept() throws IOException {
         String text = new String(withEvents(200), US_ASCII);
         disk.put(NAME, text.replace("|freezer-1||", "|freezer-7||").getBytes(US_ASCII));
         assertEquals(new LogbookScan(199, 1, text.indexOf('\n') + 1), LogbookScan.of(disk.open(NAME), event -> true));

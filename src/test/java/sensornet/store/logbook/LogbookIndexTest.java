@@ -53,7 +53,7 @@ class LogbookIndexTest {
     }
 
     @Test
-    void aLineThatIsDamagedLaterIsLeftOutAndComesBackWithItsRepair() throws IOException {
+    void eventDamagedAfterIndexingIsOmittedUntilItsLineIsRepaired() throws IOException {
         Past.Indexed index = LogbookScan.index(dir);
         write(lines(1, 4));
         assertEquals(List.of(1L, 2L, 3L, 4L), counters(index));

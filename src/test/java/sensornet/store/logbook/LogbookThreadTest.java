@@ -25,7 +25,7 @@ class LogbookThreadTest {
     }
 
     @Test
-    void damageIsRepairedWithinAWeekAndSoonerIfAReaderMeetsIt() throws IOException, InterruptedException {
+    void damageIsRepairedWithinAWeekAndSoonerIfAReadFailsOrTheFileShrinks() throws IOException, InterruptedException {
         LogbookFile file = new LogbookFile(disk);
         file.append(Events.churnTexts(1, 1, 9));
         AtomicLong nanos = new AtomicLong();

@@ -118,7 +118,7 @@ class TrustedClockTest {
     }
 
     @Test
-    void readingsOldByTheLastTrustedTimeExpireDespiteAClockJump() throws IOException {
+    void readingsThatWereTooOldBeforeAClockJumpStillExpire() throws IOException {
         record(START - 40 * DAY, START - DAY);
         assertEquals(1, boot(START + YEAR));
     }
