@@ -39,7 +39,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(ints = {11, 180})
-    void stallAfterStartupDoesNotHideAPowerFailure(int seconds) {
+    void powerFailureIsReportedEvenIfTheHostsStallJustAfterStartup(int seconds) {
         g.freeze("a", "b", "c");
         g.pause(3 * HOUR);
         g.start("a", "b", "c");
@@ -169,7 +169,7 @@ class UnexcusedSilenceAlarmTest extends FreezerScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void alreadySilentSensorNeitherHidesAnOutageNorTurnsARebootIntoOne(boolean isOutage) {
+    void hourOfDowntimeIsReportedButAQuickRebootIsNotEvenIfSensorsWereAlreadySilent(boolean isOutage) {
         g.stops("other");
         for (int i = 0; i < 3; i++) {
             g.run(10 * MINUTE);

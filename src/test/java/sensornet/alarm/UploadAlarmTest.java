@@ -135,7 +135,7 @@ class UploadAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void readingsDeliveredByAMergeDoNotDelayALaterSilenceAlarm() throws RuleException {
+    void backlogDeliveredAfterANetworkPartitionDoesNotDelayALaterSilenceAlarm() throws RuleException {
         watch("freezer above -15");
         g.run(10 * MINUTE);
         g.cut(List.of("c"), List.of("a", "b"));

@@ -314,7 +314,7 @@ class ValueAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aDamagedFileIsReportedAsBeingRebuilt(@TempDir Path dir) throws RuleException {
+    void damagedHistoryFileIsReportedAsBeingRebuiltAndDoesNotPreventAnAlarm(@TempDir Path dir) throws RuleException {
         WrittenFiles files = new WrittenFiles(dir, () -> 0, 1 << 20);
         PageSums sums = files.findOrCreate("freezer.csv");
         sums.add(new byte[1], 0, 1);

@@ -48,8 +48,12 @@ class HttpResponseStreamTest {
     }
 
     @Test
-    void status100IsSkippedAndStatus204And304HaveAnEmptyBody() throws IOException {
+    void interim100ResponseIsSkipped() throws IOException {
         assertEquals("abc", body("HTTP/1.1 100 Continue\r\nContent-Length: 1\r\n\r\n" + OK + "\r\nabc"));
+    }
+
+    @Test
+    void responseWithStatus204Or304HasAnEmptyBody() throws IOException {
         assertEquals("", body("HTTP/1.1 204 No Content\r\n\r\nabc"));
         assertEquals("", body("HTTP/1.1 304 Not Modified\r\nContent-Length: 3\r\n\r\n"));
     }

@@ -41,7 +41,7 @@ class CatalogTest {
     }
 
     @Test
-    void twoIdsWithOneNameAreOneSensorUntilThatIsUndone() {
+    void twoIdsWithTheSameNameAreOneSensorUntilTheNameIsRemovedFromOneId() {
         ask(desk -> desk.name("Nexus-TH-1-181", " Ku\u0308hler 冷凍庫\n"));
         assertEquals("Nexus-TH-1-42 is now called Kühler 冷凍庫, and is merged with Nexus-TH-1-181",
                 ask(desk -> desk.name("Nexus-TH-1-42", "Kühler 冷凍庫")));
@@ -60,7 +60,7 @@ class CatalogTest {
     }
 
     @Test
-    void invalidNameHideAndNoteRequestsAreRefusedWithAHint() {
+    void invalidRequestToNameHideOrAnnotateASensorIsRefusedWithAHint() {
         assertEquals("there is no sensor 'porbe': did you mean 'probe'?", refusal(desk -> desk.name("porbe", "x")));
         assertThat(refusal(desk -> desk.name("probe", "x".repeat(101)))).endsWith("shorten it to 100");
         assertThat(refusal(desk -> desk.hide("*", true))).contains("every sensor");
@@ -69,7 +69,7 @@ class CatalogTest {
     }
 
     @Test
-    void hideWithTheStopRecordingOptionAlsoCoversNewSensorsMatchingItsPatternUntilUndone() {
+    void hidingAPatternWithStopRecordingAlsoStopsNewMatchingSensorsUntilUnhidden() {
         ask(desk -> desk.hide("Toyota-*", true));
         ask(desk -> desk.hide("probe", false));
         assertTrue(catalog().isStopped("Toyota-77") && catalog().isHidden("Toyota-f1") && catalog().isHidden("probe"));

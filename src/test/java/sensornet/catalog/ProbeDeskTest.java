@@ -58,7 +58,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void repeatedRequestsChangeNothing() {
+    void repeatingAnAddReplaceRemoveIgnoreOrUndoRequestWritesNoLogbookEvent() {
         connect("b", NEW);
         waitAMinute();
         List<Function<ProbeDesk, CatalogDesk.Decision>> requests = List.of(desk -> desk.ignore("b"),

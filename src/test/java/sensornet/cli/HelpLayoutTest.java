@@ -39,7 +39,7 @@ class HelpLayoutTest {
     }
 
     @Test
-    void theHeartbeatAndElectionOptionsFollowTheEverydayOnes() {
+    void heartbeatsAndElectionsSectionDirectlyFollowsTheEverydaySection() {
         List<String> headings = HELP.stream().filter(line -> line.matches("\\S.*:")).toList();
         assertEquals("Heartbeats and elections:", headings.get(headings.indexOf("Everyday:") + 1));
     }

@@ -27,7 +27,7 @@ class CsvLineTest {
     }
 
     @Test
-    void theNewestRowsAreReadWithoutTheOneThatIsBeingWritten(@TempDir Path dir) throws IOException {
+    void readingTheNewestRowsSkipsAnIncompleteLastLine(@TempDir Path dir) throws IOException {
         Path path = dir.resolve(CsvName.of("s1"));
         Files.writeString(path, new String(CsvHeader.line(List.of("lux")), StandardCharsets.US_ASCII)
                 + "1," + TIME + ",s1,1,,,\n4," + TIME + ",s1,,2,,9\n5," + TIME + ",s1,1");

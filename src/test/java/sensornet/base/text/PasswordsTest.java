@@ -27,7 +27,7 @@ class PasswordsTest {
         "curl -b sid=horse x", "curl --cookie 'a=horse; b=staple' x", "curl -E c.pem:horse x", "mosquitto_sub -P odd-x,horse",
         "http -a bob:horse x", "smbclient -U bob%horse x", "influx query -t horse", "mongosh -u a -p horse", "read.py --passwort horse",
         "PASSWORT=horse read.py", "grep -q a b && mosquitto_sub -P horse", "date -u +%H:%M; curl -u +49:horse x"})
-    void noPieceOfAPasswordIsShown(String command) {
+    void passwordInACommandIsFullyMaskedAndRemovedFromErrorText(String command) {
         String shown = Passwords.hide(command);
         assertTrue(shown.contains("****"), shown);
         assertFalse(shown.matches(".*(?:horse|staple).*"), shown);

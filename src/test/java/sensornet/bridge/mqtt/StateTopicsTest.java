@@ -201,7 +201,7 @@ class StateTopicsTest {
     }
 
     @Test
-    void oldReadingDelaysTheStateMessageButASecondOneAMinuteLaterDoesNotExtendTheDelay() throws TargetFailure {
+    void stateOfAnHourOldReadingIsDeferredButPublishedAfterAMinuteDespiteAnotherOldReading() throws TargetFailure {
         reading(0, -HOUR, "1", "");
         assertEquals(List.of(), on("t/state/s"));
         reading(MINUTE, -HOUR, "2", "");

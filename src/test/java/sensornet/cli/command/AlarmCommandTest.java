@@ -94,7 +94,7 @@ class AlarmCommandTest {
 
     @Test
     @Tag("long")
-    void alarmIsRaisedAcknowledgedClearedAndThenListedInTheHistory() throws IOException, UsageException {
+    void alarmSubcommandsAndHttpRoutesReflectEachStepFromAddingARuleToRemovingIt() throws IOException, UsageException {
         try (StandIn webhook = new StandIn(); InProcessPeer started = InProcessPeer.ready(dir, "--notify",
                 "ops=http://" + webhook.address())) {
             peer = started;

@@ -36,7 +36,7 @@ class AlarmTablesTest {
 
     @ParameterizedTest
     @CsvSource({"0, not have raised an alarm", "1, have raised an alarm 1 time", "2, have raised an alarm 2 times"})
-    void alarmTryOutputUsesTheRightWordingForZeroOneOrTwoAlarms(int count, String outcome) {
+    void alarmTryOutputPhrasesZeroOneAndTwoAlarmsAsNegativeSingularAndPlural(int count, String outcome) {
         assertHas(AlarmTables.trial(Map.of("text", "", "count", count, "readings", 9, "from", TIME)), "It would " + outcome + " in 9");
     }
 

@@ -136,7 +136,7 @@ class FirstReportTest {
     }
 
     @Test
-    void timeBeforeInstallationIsNotFlaggedInHtmlButStaysInTheCsv() throws IOException, UsageException {
+    void timeBeforeInstallationCountsAsMissingDataInCsvButIsNotFlaggedInHtml() throws IOException, UsageException {
         fridge(i -> i == 0 ? "5" : "5,40");
         assertEquals(List.of("The readings of Fridge stayed within their limits. " + SINCE), verdict());
         String page = report("");
@@ -240,7 +240,7 @@ class FirstReportTest {
 
     @ParameterizedTest
     @CsvSource({"2, hall above 30, false", "12, * battery_pct below 10, false", "13, hall above 30, true", "2, p2 above 30, true"})
-    void probeThatJoinsASensorSoonAfterInstallationIsListedSeparatelyOnlyIfItWasMonitored(int rows, String rule, boolean isShown)
+    void probeMergedIntoASensorIsAlsoListedSeparatelyOnlyIfItHadARuleOrAnHourOfReadings(int rows, String rule, boolean isShown)
             throws IOException, UsageException {
         fridge(i -> "5");
         rule(INSTALLED, rule);

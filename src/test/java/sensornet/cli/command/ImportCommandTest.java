@@ -278,7 +278,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void peerRefusesRowsThatArriveWithoutADeclaredImport() {
+    void peerRefusesRowsWhoseTimeSpanWasNotFirstDeclaredAsImported() {
         assertThrows(IllegalArgumentException.class,
                 () -> desk.answer(ImportDesk.ROWS, "me", "DATA|s|2025-01-01T00:00Z|1||".getBytes(StandardCharsets.US_ASCII)));
         assertEquals(List.of(), record.rows());

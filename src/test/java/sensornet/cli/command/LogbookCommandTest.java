@@ -129,7 +129,7 @@ class LogbookCommandTest {
     }
 
     @Test
-    void lineSeparatorsAndMarksOfDirectionAreEscaped() {
+    void unicodeLineSeparatorsAndBidiControlCharactersAreEscaped() {
         assertEquals("\\u2028\\u2029\\u202a\\u2066\\u2069\u202f\u206a", LogbookText.escaped("\u2028\u2029\u202a\u2066\u2069\u202f\u206a"));
     }
 

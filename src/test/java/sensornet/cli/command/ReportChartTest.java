@@ -65,7 +65,8 @@ class ReportChartTest {
 
     @ParameterizedTest
     @CsvSource({"C,1,0", "F,1.8,32"})
-    void rangeMeanGapAndLimitsAreDrawnAtTheRightAxisPositions(String unit, double factor, double zero) throws IOException, UsageException {
+    void plottedRangeMeanGapAndLimitsMatchTheAxisLabelsInCelsiusAndFahrenheit(String unit, double factor, double zero)
+            throws IOException, UsageException {
         record.add("f", FIRST, Duration.ofMinutes(5), 30 * PER_DAY,
                 i -> i / PER_DAY == 9 ? null : i == 500 ? "-5" : i % 2 == 0 ? "-22" : "-18");
         record.change(FIRST, "anna", Edit.put("rule", "f above -15", Map.of()));

@@ -199,7 +199,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void reportHashesOnlyItsOwnRowsIfTheHistoryIsLarge() throws IOException, UsageException, NoSuchAlgorithmException {
+    void hashCoversOnlyTheReportedSensorsAndPeriodIfTheHistoryIsLarge() throws IOException, UsageException, NoSuchAlgorithmException {
         record.add("a", "2025-10-31T23:59:00Z", MINUTE, 3, i -> "1");
         record.add("b", DAY, "2");
         record.add("other", DAY, "3");
@@ -214,7 +214,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void reportHashesOnlyItsOwnRowsIfTheHistoryHasMissingRows() throws IOException, UsageException, NoSuchAlgorithmException {
+    void hashCoversOnlyTheReportedPeriodIfTheHistoryHasMissingRows() throws IOException, UsageException, NoSuchAlgorithmException {
         record.add("gone", DAY, "1");
         record.add("a", "2025-11-30T23:59:59.5Z", "1");
         record.add("a", "2025-12-01T00:00Z", "2");

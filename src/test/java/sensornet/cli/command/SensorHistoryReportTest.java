@@ -83,7 +83,7 @@ class SensorHistoryReportTest {
     }
 
     @Test
-    void spareProbesEarlierReadingsAndExclusionDoNotCountForTheSensorItJoins() throws IOException, UsageException {
+    void earlierReadingsAndExclusionOfASpareProbeDoNotCountForTheSensorItJoins() throws IOException, UsageException {
         freezer(41);
         record.add("b", JUNE, STEP, 70 * DAY, i -> i < 39 * DAY ? "22" : "-20");
         record.command("2025-06-20T00:00:00Z", desk -> desk.note("b", "bench", ms(JUNE), ms("2025-06-15T00:00:00Z"), true, 0));

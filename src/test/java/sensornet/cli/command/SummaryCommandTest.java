@@ -59,7 +59,7 @@ class SummaryCommandTest {
 
     @Test
     @Tag("long")
-    void addedScheduleIsListedAndWhoRanSummaryCheckAppearsInTheListAndReport() throws IOException {
+    void schedulesCanBeAddedAndRemovedAndTheAuthorOfACheckAppearsInTheListAndReport() throws IOException {
         peer.record(List.of("{\"sensor\":\"fridge\",\"temperature\":4}"));
         assertHas(run(0, "summary", "add", "daily 8:00 UTC"), "\nWarning: no channel gets this summary yet");
         assertHas(run(0, "summary", "add", "daily", "08:00", "UTC"), "already");

@@ -86,7 +86,7 @@ class TwoProbesReportTest {
 
     @ParameterizedTest
     @CsvSource({"15, 15, 6", "15, 15, 0", "60, 60, 59", "15, 600, 7", "180, 5, 1"})
-    void interleavedReadingsOfAnInRangeProbeDoNotSplitTheOthersExcursion(int warmEvery, int coldEvery, int offset)
+    void excursionOfOneProbeIsNotSplitByInRangeReadingsOfTheOtherProbe(int warmEvery, int coldEvery, int offset)
             throws IOException, UsageException {
         probe("a", 0, warmEvery, second -> within(second, TEN_O_CLOCK, 180) ? "-4" : "-21");
         probe("b", offset, coldEvery, second -> "-21");

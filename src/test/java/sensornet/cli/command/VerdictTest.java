@@ -116,7 +116,7 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({"2025-05-31T20:00:00Z, 2025-06-01T04:00:00Z, true", "2025-05-02T10:00:00Z, 2025-05-02T18:00:00Z, false"})
-    void excursionFromThePreviousMonthGetsOnlyItsOwnAcknowledgement(String since, String ackRemoved, boolean isOwn)
+    void excursionFromLastMonthShowsItsAcknowledgementButNotThatOfAnEarlierAlarm(String since, String ackRemoved, boolean isOwn)
             throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= DAY - 48 && i < DAY + 48 ? "-5" : "-80");
         suppressedAlarm(Map.of("type", "limit", "sensor", "f1", "quantity", "temperature_c"), since, ackRemoved);
@@ -149,7 +149,7 @@ class VerdictTest {
     }
 
     @Test
-    void suppressedHostAlarmExplainsOnlyItsOwnGap() throws IOException, UsageException {
+    void suppressedHostAlarmIsCitedAsTheCauseOfAConcurrentGapButNotOfALaterGap() throws IOException, UsageException {
         probe("f1", "lab2", THREE_DAYS_SILENT);
         probe("f2", "lab2", i -> i >= 20 * DAY && i < 21 * DAY ? null : "-80");
         suppressedAlarm(Map.of("type", "host", "host", "lab2"), TUESDAY_TIME);

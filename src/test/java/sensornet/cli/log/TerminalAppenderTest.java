@@ -45,7 +45,7 @@ class TerminalAppenderTest {
     /** This wait keeps the log in order with standard error, and slows a burst down to the reader's pace. */
     @Test
     @Tag("long")
-    void appendWaitsForTheTerminalWhenItFirstStalls() {
+    void firstLogLineToAStalledTerminalBlocksTheCallerBriefly() {
         long began = System.nanoTime();
         terminal.append(event("first"));
         long waitedMs = (System.nanoTime() - began) / 1_000_000;

@@ -121,7 +121,7 @@ class DoctorCommandTest {
 
     @Test
     @Tag("long")
-    void aRunningPeerIsFoundByItsDirectory() throws Exception {
+    void doctorLocatesARunningPeerByItsDataDirectoryAndPrintsItsFindings() throws Exception {
         try (InProcessPeer peer = InProcessPeer.ready(dir, "--notify", "siren=run:true")) {
             peer.record(List.of("{\"sensor\":\"freezer\",\"temperature\":-20}"));
             Await.until("it knows both", () -> peer.get("/alarms").contains("siren") && peer.get("/alarms").contains("freezer"));
@@ -131,13 +131,23 @@ class DoctorCommandTest {
     }
 
     @Test
-    void unsetClockUnreadableKeyAndFileInPlaceOfADirectoryAreEachReported() throws IOException {
-        Needs.unix("the owners of files");
+    void clockEarlierThanTheBuildDateIsReported() {
         Instant built = Instant.parse("2026-12-01T00:00:00Z");
         assertThat(MachineFindings.clock("a", Instant.EPOCH, built).orElseThrow().line()).contains("1970");
         assertEquals(Optional.empty(), MachineFindings.clock("a", built.plusSeconds(1), built));
+    }
+
+    @Test
+    void keyFileThatTheServiceCannotReadIsReportedWithAChgrpHint() throws IOException {
+        Needs.unix("the owners of files");
         GroupKey.random().write(dir.resolve("key"));
         assertThat(HostFindings.readableByService(dir.resolve("key")).orElseThrow()).contains("chgrp sensornet");
+    }
+
+    @Test
+    void dataDirectoryWhoseParentIsAFileIsReported() throws IOException {
+        Needs.unix("the owners of files");
+        GroupKey.random().write(dir.resolve("key"));
         assertThat(HostFindings.disk(dir.resolve("key/a")).orElseThrow()).contains("is a file");
     }
 

@@ -67,7 +67,7 @@ class MapCorrectionsTest {
     @CsvSource({"bed:map=t1:temperature_c,shed:map=t2:temperature_c", "bed:map=t1:temperature_c,bed:map=t2:humidity",
         "bed:map=t1:temperature_c,bed:map=t2:ambient_temp", "web:map=t1:temperature_c,bed:map=t1:temperature_f",
         "bed:drop=t1,bed:map=t1:temperature_c", "bed:drop=t1,bed:drop=t2"})
-    void unrelatedOptionsStayWithoutAMessage(String earlier, String later) throws Exception {
+    void nonConflictingMapOrDropOptionsAreBothKeptWithoutAMessage(String earlier, String later) throws Exception {
         setup(earlier);
         assertEquals(List.of(), messages(setup(later)));
         assertEquals(List.of(earlier, later), fieldOptions("a"));
@@ -85,7 +85,7 @@ class MapCorrectionsTest {
     }
 
     @Test
-    void theJoinLineCarriesACorrectionToAnotherHost() throws Exception {
+    void joiningAgainReplacesAMapOptionThatWasCorrectedOnTheFirstHost() throws Exception {
         SetupCommandTest.run(dir, "b", setup("bed:map=t1:temperature_c"), "--no-start", "--yes", "--join");
         String out = SetupCommandTest.run(dir, "b", setup("bed:map=t2:temperature_c"), "--no-start", "--yes", "--join");
         assertEquals(1, messages(out).size(), out);

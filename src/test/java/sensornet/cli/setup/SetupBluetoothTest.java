@@ -67,7 +67,7 @@ class SetupBluetoothTest {
     }
 
     @Test
-    void firstValuesCheckPrintsNothingForABluetoothSourceWithoutReadings() throws IOException {
+    void setupPrintsNoWarningIfABluetoothSourceHasNoReadingsYet() throws IOException {
         HostOptions options = new HostOptions(dir.resolve("a"));
         options.set(Opt.DATA_DIR, dir.resolve("data").toString());
         options.set(Opt.SENSOR, "bluetooth");

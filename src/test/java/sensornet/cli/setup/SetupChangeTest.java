@@ -75,7 +75,7 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
-    void pingPromptShowsTimingAdviceAndMayBeLeftUnanswered() throws Exception {
+    void pingUrlCanBeSetSkippedOrRemovedAtThePromptAndSettingItShowsTimingAdvice() throws Exception {
         String answers = "a\n127.0.0.1\nnone\n\n\nno\n";
         String out = setup("a", answers + "nonsense\nhttp://127.0.0.1:1/check\n", "--notify", NTFY + "lab");
         assertEquals(List.of("http://127.0.0.1:1/check"), options("a").all(Opt.PING));

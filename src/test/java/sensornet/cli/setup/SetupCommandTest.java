@@ -189,7 +189,7 @@ class SetupCommandTest {
     }
 
     @Test
-    void aHostThatWasSetUpByHandStaysInItsGroup() throws Exception {
+    void setupOnAManuallyConfiguredHostKeepsItsGroupAndDoesNotRegenerateAMissingKey() throws Exception {
         String env = "PEER_BIND=127.0.0.1\nPEER_DATA_DIR=" + dir.resolve("data") + "\n";
         write("data/attic/journal", "");
         write("a/peer.env", env);
