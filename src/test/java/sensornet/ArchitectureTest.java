@@ -76,7 +76,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void aLayerUsesOnlyThoseBelowIt() throws IOException {
+    void eachLayerDependsOnlyOnLowerLayers() throws IOException {
         Map<String, Set<String>> layers = layers();
         List<String> names = List.copyOf(layers.keySet());
         LayeredArchitecture rule = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ChangelogTest {
     /** The Debian changelog takes the newest date from these headings. */
     @Test
-    void onlyTheNewestVersionMayLackItsDate() throws IOException {
+    void everyVersionHeadingBelowTheNewestHasAReleaseDate() throws IOException {
         Stream<String> earlier = Files.readString(Path.of("CHANGELOG.md")).lines().filter(line -> line.startsWith("## ")).skip(1);
         assertEquals(List.of(), earlier.filter(heading -> !heading.matches("## [\\d.]+ \\(\\d{4}-\\d\\d-\\d\\d\\)")).toList());
     }

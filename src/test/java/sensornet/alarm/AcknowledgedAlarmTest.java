@@ -63,7 +63,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void onlyAWorsenedAlarmHasTheItGotWorsePrefix() throws RuleException {
+    void messageOfAWorsenedAlarmSaysThatItGotWorseButTheFirstMessageDoesNot() throws RuleException {
         assertFalse(last().text().startsWith("It got worse"), last().text());
         acknowledge();
         assertRaisedAgainAt(-9);
@@ -124,7 +124,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void acknowledgedDefrostPeaksRaiseOnlyTwoNewAlarmsButALastingThawRaisesAnother() throws RuleException {
+    void fiveAcknowledgedWarmPeaksRaiseOnlyTwoNewAlarmsButALastingThawRaisesAnother() throws RuleException {
         acknowledge();
         for (int peak = 0; peak < 5; peak++) {
             g.run(10 * MINUTE);
@@ -198,7 +198,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void alarmOfAnOutOfRangeSensorEndsUnresolvedWhenItsSilenceEndsOrItsRuleIsRemoved() throws RuleException {
+    void alarmThatEndsIsMarkedUnresolvedOnlyIfTheSensorIsStillOutOfRange() throws RuleException {
         g.stops("freezer");
         assertSentOnlyAfter(MINUTE, "raised");
         assertReadingSends(-10, "cleared");

@@ -57,7 +57,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void storedRulesWithReorderedChannelsAreRemovedSeparately() throws RuleException {
+    void removingARuleKeepsAStoredRuleThatDiffersOnlyInChannelOrder() throws RuleException {
         addRuleForTwoOfThreeChannels();
         g.member("c").logbook.append("anna", Edit.put(AlarmBook.RULE, "f above 5 to b,a", Map.of()));
         g.ask((desk, now) -> desk.remove("f above 5 to b,a", now));
@@ -128,7 +128,7 @@ class AlarmDeskTest {
     }
 
     @Test
-    void ruleTrialListsWhenPastReadingsWouldHaveRaisedAlarms() throws RuleException {
+    void testingARuleAgainstTheHistoryListsWhenItWouldHaveRaisedAlarms() throws RuleException {
         long day = BEGIN - 24 * HOUR;
         g.reports("s", 9);
         for (int minute = 0; minute < 120; minute++) { // older than the row before them, as after an import

@@ -29,7 +29,7 @@ class AlarmErrorPathsTest extends FreezerScenario {
     }
 
     @Test
-    void nothingRecordedAlarmIsRaisedAfterTwoMinutesIfTheHistoryIsUnreadable() {
+    void twoMinutesWithoutAnyReadingRaiseAnAlarmEvenIfTheHistoryIsUnreadable() {
         for (String host : List.of("a", "b", "c")) {
             ((MemoryReadings) g.lookback(host).past()).unreadable = "freezer";
         }

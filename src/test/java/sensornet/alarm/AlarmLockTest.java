@@ -65,7 +65,7 @@ class AlarmLockTest {
     }
 
     @Test
-    void requestsGiveUpAtTheirDeadlines() {
+    void queriesAndChangesWaitingForTheLockAreRefusedAtTheirDeadlines() {
         FutureTask<String> query = start(() -> lock.query(4_000, () -> "done"));
         FutureTask<String> change = start(() -> lock.change(() -> "done"));
         now.set(4_000);

@@ -95,7 +95,7 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
-    void hostThatStaysAloneAfterARestartRaisesTheAlarmAfterTenSeconds() throws RuleException {
+    void hostThatRestartsWithoutTheOtherHostsWaitsTenSecondsBeforeRaisingAnAlarm() throws RuleException {
         watch("freezer above -15 for 1s");
         g.reports("freezer", -10);
         g.freeze("a", "b", "c");

@@ -69,7 +69,7 @@ class AlarmThreadTest {
     }
 
     @Test
-    void recoveredThreadAcceptsChangesBeforeTheNextSelfCheck() {
+    void threadStillReportedAsStalledAcceptsChangesAfterASuccessfulStep() {
         Semaphore steps = new Semaphore(0);
         try (AlarmThread thread = new AlarmThread(watcher(Set::of), steps::release, () -> true)) {
             thread.start();

@@ -54,7 +54,7 @@ class AlarmsInOutageTest extends OutageScenario {
 
     @ParameterizedTest
     @CsvSource({"true, abc", "false, abc", "true, cab", "false, cab"})
-    void anAcknowledgedSilenceIsNotSentAgainWhenItsHostReturns(boolean sensorReturnsFirst, String order) throws RuleException {
+    void acknowledgedSilenceAlarmIsNotSentAgainWhenItsHostReconnects(boolean sensorReturnsFirst, String order) throws RuleException {
         silenceHostAndSensor();
         g.ask((desk, now) -> desk.acknowledge("freezer-c", "", now));
         if (sensorReturnsFirst) {

@@ -42,13 +42,13 @@ class CommandSequenceTest {
     }
 
     @Test
-    void randomCommandsNeverEndMonitoringUnannouncedForThreeSeeds() {
+    void everyRandomCommandThatStopsMonitoringSaysSoInItsResponseForThreeSeeds() {
         IntStream.range(0, 3).forEach(CommandSequenceTest::assertNoUnannouncedLoss);
     }
 
     @Test
     @Tag("long")
-    void randomCommandsNeverEndMonitoringUnannouncedForManySeeds() {
+    void everyRandomCommandThatStopsMonitoringSaysSoInItsResponseForManySeeds() {
         int first = Integer.getInteger("commands.first", 3);
         IntStream.range(first, first + Integer.getInteger("commands.seeds", 60)).forEach(CommandSequenceTest::assertNoUnannouncedLoss);
     }

@@ -107,10 +107,14 @@ class CoverageTest {
     }
 
     @Test
-    void wideningRuleHoursOrExtendingASnoozeAddsNoCoverageWarning() {
+    void editingRuleHoursWarnsOfLostMonitoringOnlyIfSomeHoursAreDropped() {
         lab.add("lab1-3 above -15 during 08:00-09:00 UTC");
         assertThat(lab.edit("3", "lab1-3 above -15 during 07:00-19:00 UTC")).doesNotContain("now without");
         assertThat(lab.edit("3", "lab1-3 above -15 during Mon-Sat 07:00-19:00 UTC")).contains("now without");
+    }
+
+    @Test
+    void extendingAPatternSnoozeDoesNotWarnThatAnotherSnoozeStillApplies() {
         lab.snooze("Freezer 1", "1h");
         lab.snooze("Freezer*", "1h");
         assertThat(lab.snooze("Freezer*", "2h")).doesNotContain("still applies");
@@ -221,7 +225,7 @@ class CoverageTest {
     }
 
     @Test
-    void snoozingAnIdSharedByASensorAndItsHostCoversTheHostUntilADefrostReplacesTheSnooze() {
+    void snoozeOfAnIdSharedBySensorAndHostSuppressesTheHostAlarmUntilReplacedByADefrost() {
         assertWarns(lab.snooze("lab1", "2h"), "snoozed and unmonitored until 05:00: " + ON_LAB1);
         lab.reads("lab1", 20);
         lab.group.kill("lab1");
@@ -267,7 +271,7 @@ class CoverageTest {
     }
 
     @Test
-    void anUnconfirmedChangeKeepsItsWarnings() {
+    void errorForAnUnconfirmedLogbookWriteIncludesTheWarningsOfTheChange() {
         CheckedChange change = new CheckedChange("Done.", "\nWarning: lost.",
                 CompletableFuture.completedFuture(Logbook.Outcome.UNCONFIRMED));
         assertThat(assertThrows(ChangeRefused.class, change::awaitResponse).getMessage()).endsWith("see peer status. Done. Warning: lost.");

@@ -125,7 +125,7 @@ class DefrostMishapTest extends DefrostScenario {
     @ParameterizedTest
     @ValueSource(strings = {"freezer below -30 during 22:00-02:00 UTC;freezer above -15 during 22:00-02:00 UTC",
         "freezer above -15 for 10m;freezer above -25 during 22:00-02:00 UTC"})
-    void daytimeDefrostUsesNightRulesForRecoveryOnlyIfNoOtherRuleApplies(String rules) throws RuleException {
+    void ruleOutsideItsHoursDecidesWhenADefrostEndsOnlyIfNoOtherRuleIsActive(String rules) throws RuleException {
         useRules(-20, rules.split(";"));
         defrost("freezer", "24h");
         reads(15, MINUTE);
@@ -293,7 +293,7 @@ class DefrostMishapTest extends DefrostScenario {
     }
 
     @Test
-    void defrostOfTwoProbesWithSkewedClocksCausesNoLateAlarm() throws RuleException {
+    void warmPhaseOfADefrostRaisesNoAlarmAfterwardsIfTheClocksOfTwoProbesDiffer() throws RuleException {
         useRules(-20, "freezer above -15");
         g.clockErrors.put("b", -20 * SECOND);
         g.clockErrors.put("c", 20 * SECOND);
@@ -353,7 +353,7 @@ class DefrostMishapTest extends DefrostScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void snoozesThatEndTogetherShareOneMessage(boolean recover) throws RuleException {
+    void defrostsThatEndTogetherAreAnnouncedInOneMessage(boolean recover) throws RuleException {
         List<String> ids = IntStream.range(0, 20).mapToObj(i -> "freezer-" + i).toList();
         ids.forEach(id -> g.reports(id, -20));
         defrost("freezer-*", "30m");

@@ -93,7 +93,7 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void extendedDefrostRemembersTheWarmPhaseButANewDefrostDoesNot() throws RuleException {
+    void extendedDefrostEndsOnRecoveryButANewDefrostWaitsForItsOwnWarmPhase() throws RuleException {
         defrost("freezer", "2h");
         reads(15, HOUR);
         reads(-20, MINUTE);
@@ -209,7 +209,7 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void sensorClockThatIsAheadCausesNoLateAlarmAfterADefrost() throws RuleException {
+    void warmPhaseOfADefrostRaisesNoAlarmAfterwardsIfTheSensorClockIsAhead() throws RuleException {
         g.ask((desk, now) -> desk.put(RULE, "freezer above -15", null, now));
         g.clockErrors.put("b", 20 * SECOND);
         g.clockErrors.put("c", 20 * SECOND);
@@ -237,9 +237,13 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void defrostIsRefusedForAHostOrWhileAMemberRunsAnOlderRelease() {
+    void defrostOfAHostIsRefused() {
         assertEquals("no sensor matches b: did you mean freezer?",
                 assertThrows(RuleException.class, () -> defrost("b", "1h")).getMessage());
+    }
+
+    @Test
+    void defrostIsRefusedWhileAMemberRunsAnOlderRelease() {
         g.logbooks.noDeputies.add("b");
         g.view("a", "b", "c");
         assertThat(assertThrows(RuleException.class, () -> defrost("freezer", "1h")).getMessage()).contains("before 0.9.0: upgrade b");
@@ -253,7 +257,7 @@ class DefrostTest extends DefrostScenario {
     }
 
     @Test
-    void openBatteryAlarmDoesNotLetADefrostHideTheNextThaw() throws RuleException {
+    void thawAfterADefrostRaisesAnAlarmAlthoughABatteryAlarmIsStillOpen() throws RuleException {
         weakBattery(2);
         g.add("freezer battery_pct below 20");
         weakBattery(5);

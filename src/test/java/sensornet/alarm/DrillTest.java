@@ -123,7 +123,7 @@ class DrillTest {
     }
 
     @Test
-    void aChangedScheduleReplacesTheOldOne() {
+    void rescheduledDrillIsSentOnlyAtTheNewTime() {
         set(MONTHLY);
         g.run(MINUTE);
         set("monthly Mon 05:00 UTC");
@@ -220,7 +220,7 @@ class DrillTest {
 
     /** The boards have no battery, and come back at night with the time of the cut. */
     @Test
-    void drillInterruptedByAPowerFailureIsNotSentWhenPowerReturns() {
+    void undeliveredDrillIsNotSentAfterAPowerFailureThatStoppedTheClocks() {
         set(MONTHLY);
         g.offline.addAll(List.of("a", "b", "c"));
         g.run(HOUR + MINUTE);
@@ -357,7 +357,7 @@ class DrillTest {
     }
 
     @Test
-    void drillAnswersOfRemovedPhonesAreCappedWhileAnActivePhoneStaysConfirmed() {
+    void logbookKeepsOnly200DrillAnswersOfRemovedPhonesAndAnActivePhoneStaysConfirmed() {
         append(List.of(new PhoneAnswer("owner", 1, List.of("1")).edit()));
         append(IntStream.range(0, 300).mapToObj(i -> new PhoneAnswer("old" + i, 1, List.of("1")).edit()).toList());
         assertEquals(201, book().logbook().all(PhoneAnswer.KIND).size());

@@ -51,7 +51,7 @@ class JudgeTest {
     }
 
     @Test
-    void excursionIsRememberedForThreeTimesTheRuleDelay() throws RuleException {
+    void evaluationBecomesIdleAfterABriefExcursionOnceThreeTimesTheRuleDelayHasPassed() throws RuleException {
         under("freezer above -15 for 10m");
         read(-10, -20, -20, -20, -20, -20, -20);
         assertFalse(judge.isIdle());

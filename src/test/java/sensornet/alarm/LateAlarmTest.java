@@ -116,7 +116,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void coldProbeHidesNeitherAThawNorAFailureOfTheOtherProbe() throws RuleException {
+    void thawOrFailureOfOneProbeRaisesAnAlarmAlthoughTheOtherProbeIsCold() throws RuleException {
         List.of("p1", "p2").forEach(id -> names.give(id, "freezer"));
         g.reports("p1", 8);
         g.reports("p2", -20);
@@ -180,7 +180,7 @@ class LateAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void anAcknowledgementDoesNotCoverAPeakInALaterUpload() throws RuleException {
+    void worsePeakUploadedAfterAnAcknowledgementRaisesANewAlarm() throws RuleException {
         offlineForAnHour();
         upload(0, -14);
         assertSentOnlyAfter(10 * MINUTE, "raised");

@@ -83,7 +83,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void slowRiseRaisesNoNewAlarmInTheFirstHoursButDoesADayLater() throws RuleException {
+    void slowRiseRaisesOneAlarmInTenHoursAndANewAlarmWhenItResumesADayLater() throws RuleException {
         watch();
         for (int hour = 0; hour < 10; hour++) {
             online(HOUR, -14 + 2 * hour);
@@ -248,7 +248,7 @@ class LaterNewsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-20, 0, 20})
-    void aThawInUploadsKeepsItsStartAndLengthIfTheClockIsALittleOff(long errorSeconds) throws RuleException {
+    void uploadedThawIsReportedWithItsTrueStartAndDurationDespiteClockSkew(long errorSeconds) throws RuleException {
         watchUploads(errorSeconds);
         batches(10 * MINUTE, -20);
         batches(70 * MINUTE, -5);
@@ -375,7 +375,7 @@ class LaterNewsTest {
     }
 
     @Test
-    void returnToTheLastNotifiedValueRaisesNoNewAlarm() throws RuleException {
+    void valueThatImprovesAndThenWorsensToTheLastNotifiedValueRaisesNoNewAlarm() throws RuleException {
         watch();
         online(25 * MINUTE, -5);
         online(10 * MINUTE, -14);

@@ -202,7 +202,7 @@ class NetworkOutageTest extends OutageScenario {
     }
 
     @Test
-    void hostThatWasOffIsReportedAsAPastAlarmAndNotAsANetworkOutage() {
+    void hostDowntimeDuringAnInternetFailureIsSentAsAPastAlarmAndNotAsANetworkOutage() {
         g.offline.addAll(HOSTS);
         g.kill("c");
         g.run(5 * MINUTE);

@@ -49,7 +49,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void returningLaptopAllowsHostsTimeToReconnectAndThenReportsTheMissingOne() throws RuleException {
+    void returningLaptopWaitsForHostsToReconnectBeforeReportingAFailedHost() throws RuleException {
         g.start("slow", "dead");
         start("freezer above -15", List.of());
         g.cut(List.of("pi", "slow", "dead"), List.of("laptop"));
@@ -114,7 +114,7 @@ class OnlookerAlarmTest {
     }
 
     @Test
-    void retiredLaptopThatIsTheOnlyKnownHostDoesNotCountAsAway() throws RuleException {
+    void retiredLaptopThatIsTheOnlyKnownHostIsNotTreatedAsDisconnectedFromItsGroup() throws RuleException {
         g.channels = List.of();
         g.start("laptop");
         g.ask((desk, now) -> desk.retire("laptop", false, now));

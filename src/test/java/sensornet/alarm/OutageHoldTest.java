@@ -66,7 +66,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void aHostWhoseClockIsSetAsItReconnectsReportsNoOutage() {
+    void hostWhoseClockIsSetAsItReconnectsReportsNoOutageIfAnotherHostKeptRunning() {
         g.kill("a");
         g.run(HOUR);
         g.clockErrors.put("a", -30 * MINUTE);
@@ -208,7 +208,7 @@ class OutageHoldTest {
     }
 
     @Test
-    void quickRebootOfTheOtherHostDoesNotConfirmASuspectedOutage() {
+    void hostThatWasOffReportsNoOutageIfTheOtherHostOnlyRebootedMeanwhile() {
         g.reports("b", "room", Rule.TEMPERATURE, 21);
         g.kill("a");
         g.run(HOUR);

@@ -150,7 +150,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aNewProbeTakesThePlaceOfTheLostOneButADoorContactDoesNot() throws RuleException {
+    void failedProbeIsReplacedByANewProbeWithTheSameNameButNotByADoorContact() throws RuleException {
         loseP1();
         names.give("door", "freezer");
         g.reports("b", "door", "door_open", 0);
@@ -225,7 +225,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void stoppedProbeWithinALongSilenceLimitIsNotDescribedAsStillMonitoring() throws RuleException {
+    void silenceAlarmDoesNotSayThatTheOtherProbeStillMonitorsIfBothHaveStopped() throws RuleException {
         g.add("freezer silent for 20m");
         g.stops("p1");
         g.run(10 * MINUTE);
@@ -287,7 +287,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void probeStatusIsLostOnceItsFailedHostIsAcknowledgedAndGoneOnceTheHostIsRetired() throws RuleException {
+    void acknowledgingAFailedHostMarksItsProbeAsLostAndRetiringTheHostMarksItAsGone() throws RuleException {
         g.kill("b");
         assertSentOnlyAfter(2 * MINUTE, "raised");
         g.ask((desk, now) -> desk.acknowledge("b", "", now));
@@ -310,7 +310,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void aNewProbeReplacesTheStoppedOneOnItsOwnHost() {
+    void ifBothProbesAreSilentANewProbeReplacesOnlyTheProbeOnTheSameHost() {
         assertStoppingRaisesAlarm("p1");
         assertStoppingRaisesAlarm("p2");
         names.give("p3", "freezer");
@@ -335,7 +335,7 @@ class PairAlarmTest extends FreezerScenario {
     }
 
     @Test
-    void acknowledgingAFailedColdProbeDuringARecoveryKeepsTheAllClear() throws RuleException {
+    void acknowledgingAFailedColdProbeDoesNotPreventTheAllClearOfTheRecoveringProbe() throws RuleException {
         assertStoppingRaisesAlarm("p1");
         reads("p2", -12);
         assertSentOnlyAfter(5 * MINUTE, "raised");

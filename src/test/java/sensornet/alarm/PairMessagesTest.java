@@ -150,7 +150,7 @@ class PairMessagesTest {
     }
 
     @Test
-    void staleWarmValueOfAReturningProbeRaisesNoAlarm() throws RuleException {
+    void probeThatWasWarmWhenItsHostFailedRaisesNoNewAlarmIfItReturnsCold() throws RuleException {
         stays("p1", -12, 10);
         g.kill("b");
         g.run(5 * MINUTE);

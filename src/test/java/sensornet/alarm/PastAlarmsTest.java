@@ -25,7 +25,7 @@ import sensornet.store.logbook.MadeUpPast;
 @Tag("long")
 class PastAlarmsTest {
     @Test
-    void theIndexGivesTheAlarmsOfAFullScan(@TempDir Path dir) throws IOException {
+    void indexedAlarmHistoryMatchesAFullScanOfTheLogbook(@TempDir Path dir) throws IOException {
         int compared = 0;
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);

@@ -36,7 +36,8 @@ class RealSeriesTest {
     /** @param most a quarter of the needless silence alarms of release 0.4.0 */
     @ParameterizedTest
     @CsvSource({"flat, * outside 10..30 for 20m, 84", "tower, tower below 0 for 20m, 0"})
-    void realSeriesRaiseEveryDueAlarmAndFewNeedlessSilenceAlarms(String name, String text, int most) throws IOException, RuleException {
+    void replayedRealReadingsRaiseEveryExpectedAlarmAndFewFalseSilenceAlarms(String name, String text, int most)
+            throws IOException, RuleException {
         List<Row> rows = read(RealSeries.file(name + ".csv.gz"));
         replay(rows, text);
         Rule rule = RuleParser.parse(text);

@@ -28,7 +28,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void readingThatArrivedBeforeItsFieldMappingIsEvaluatedAgain() throws RuleException {
+    void earlierWarmReadingRaisesAnAlarmOnceItsFieldIsMappedToTemperature() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("c", "other", "freezer_temp", -20);
         g.add("* freezer_temp above -15");
@@ -42,7 +42,7 @@ class RenamedAlarmTest {
     }
 
     @Test
-    void removingAProbeFromASensorEndsItsAlarmAndRestoresTheOldProbesValue() throws RuleException {
+    void removingAReplacementProbeEndsItsAlarmAndReportsTheOldProbeAsSilent() throws RuleException {
         AlarmGroup g = group(names);
         g.reports("old", -20);
         names.give("old", "Freezer");
@@ -90,7 +90,7 @@ class RenamedAlarmTest {
 
     @Test
     @Tag("long")
-    void randomRenamesSendFewMessagesAndTheLastOnesMatchTheCurrentState() throws RuleException {
+    void randomRenamesSendFewMessagesAndLeaveAlarmsOpenExactlyForOutOfRangeSensors() throws RuleException {
         for (long seed = 1; seed <= 60; seed++) {
             try {
                 assertConsistentAfterRandomRenames(new Random(seed));

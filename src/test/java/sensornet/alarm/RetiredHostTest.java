@@ -45,7 +45,7 @@ class RetiredHostTest {
 
     @ParameterizedTest
     @CsvSource({"true, lab1 above -15", "false, lab* above -15", "false, lab2 silent for 1d"})
-    void runningRetiredHostWithAChannelOrMonitoredSensorGetsAdviceUntilUnretired(boolean hasChannel, String rule) throws RuleException {
+    void runningRetiredHostWithAChannelOrMonitoredSensorCausesAFindingUntilUnretired(boolean hasChannel, String rule) throws RuleException {
         startWithRetiredHost(hasChannel, rule);
         assertEquals(List.of(), adviceOn("lab1"));
         group.start("lab2");
@@ -58,7 +58,7 @@ class RetiredHostTest {
     }
 
     @Test
-    void aLaptopWithAnUnmonitoredSensorComesAndGoesWithoutAdviceOrAlarm() throws RuleException {
+    void retiredHostWithNoChannelOrMonitoredSensorStartsAndStopsWithoutAdviceOrAlarm() throws RuleException {
         startWithRetiredHost(false, "lab1 above -15");
         for (int trip = 0; trip < 2; trip++) {
             group.start("lab2");

@@ -84,7 +84,7 @@ class RetiredProbeTest {
     }
 
     @Test
-    void aRuleForAnotherSensorDoesNotRebuildTheCatalog() {
+    void addingARuleUnrelatedToTheRetiredProbeLeavesTheCatalogVersionUnchanged() {
         replace();
         long version = lab.catalog().version();
         lab.add("Freezer 1 above -10");

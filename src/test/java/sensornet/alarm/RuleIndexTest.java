@@ -37,7 +37,7 @@ class RuleIndexTest {
     }
 
     @Test
-    void candidatesForASensorExcludeTheRulesOfOtherSensors() throws RuleException {
+    void lookupForASensorExcludesTheRulesOfOtherSensors() throws RuleException {
         Rule own = RuleParser.parse("Freezer above -15");
         names.give("p1", "Freezer");
         RuleIndex index = new RuleIndex(List.of(own, RuleParser.parse("p2 above 8")));

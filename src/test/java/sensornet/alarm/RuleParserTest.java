@@ -91,7 +91,7 @@ class RuleParserTest {
     }
 
     @Test
-    void aPatternMatchesAsTheSameRegularExpressionDoes() {
+    void wildcardPatternMatchesTheSameNamesAsTheEquivalentRegularExpression() {
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
             String pattern = word(random, "ab*");

@@ -151,7 +151,7 @@ class SensorStatesTest extends FreezerScenario {
     }
 
     @Test
-    void doorContactThatReportsOnlyChangesIsNotSilentAfterAFewMinutes() throws RuleException {
+    void doorContactThatReportsOnlyChangesIsStillOkAfterFourMinutesWithoutAReading() throws RuleException {
         g.reports("other", 1);
         for (int i = 1; i <= 4; i++) {
             g.run(5 * SECOND);

@@ -212,7 +212,7 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void failureOfAnUnrelatedHostRaisesNoAlarmForASensorWithOneEarlyReading() throws RuleException {
+    void sensorWithASingleReadingRaisesNoAlarmWhenAnUnrelatedHostFails() throws RuleException {
         AlarmGroup other = new AlarmGroup();
         other.withoutKeepData.add("c");
         other.start("a", "b", "c").record("b", "cellar", other.wall("b"), Rule.TEMPERATURE, 5);
@@ -249,7 +249,7 @@ class SilenceAlarmTest {
     }
 
     @Test
-    void nothingRecordedAlarmWaitsThreeIntervalsOfASlowSensor() {
+    void groupWithOnlyASlowSensorRaisesAnAlarmAfterThreeIntervalsWithoutAReading() {
         g.start("c");
         for (int i = 0; i < 10; i++) {
             g.record("c", "s", g.wall("c"), Rule.TEMPERATURE, 1);

@@ -82,7 +82,7 @@ class StoppedClockTest {
 
     @ParameterizedTest
     @MethodSource("boots")
-    void outageIsReportedOnceWithItsTrueTimes(Boot boot) throws RuleException {
+    void powerFailureIsReportedOnceWithItsTrueTimesAfterTheHostClocksAreSet(Boot boot) throws RuleException {
         monitorFreezersOf(boot.hostsWithSensor());
         failPower();
         HOSTS.forEach(host -> bootWithoutNetwork(host, boot.minutesBehind().get(HOSTS.indexOf(host)) * MINUTE));
@@ -177,7 +177,7 @@ class StoppedClockTest {
     }
 
     @Test
-    void sensorOfARetiredHostRaisesNoAlarmWhenTheClockIsSet() throws RuleException {
+    void sensorOfARetiredHostRaisesNoSilenceAlarmWhenTheClockIsSetAfterAPowerFailure() throws RuleException {
         monitorFreezersOf(HOSTS);
         g.kill("b");
         g.run(MINUTE);
@@ -205,7 +205,7 @@ class StoppedClockTest {
     }
 
     @Test
-    void slowDeviceInAWrongTimeZoneDoesNotTurnARebootIntoAnOutage() {
+    void quickRebootIsNotReportedAsAnOutageDespiteASlowDeviceInAWrongTimeZone() {
         g.start("a", "b");
         runDevice(-2 * HOUR, 5 * MINUTE);
         g.freeze("a", "b");
@@ -235,7 +235,7 @@ class StoppedClockTest {
     }
 
     @Test
-    void clockThatBootsAheadAndIsCorrectedCausesNoOutage() throws RuleException {
+    void hostWhoseClockIsAheadAtBootAndThenCorrectedReportsNoOutage() throws RuleException {
         monitorFreezersOf(HOSTS);
         g.freeze("a", "b");
         g.clockErrors.put("a", 2 * HOUR);

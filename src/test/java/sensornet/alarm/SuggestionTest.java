@@ -103,7 +103,7 @@ class SuggestionTest {
     }
 
     @Test
-    void anIncubatorGetsLessMarginThanARoom() throws RuleException {
+    void suggestedRangeIsNarrowerForAnIncubatorThanForARoom() throws RuleException {
         assertEquals("s outside 34..40 for 30m", suggest(series(7, 5, minute -> 37 + Math.sin(minute / 9.0) / 2)).rule());
         assertEquals("s outside 15..27 for 30m", suggest(series(7, 5, minute -> 21 + Math.sin(minute / 9.0) / 2)).rule());
     }
