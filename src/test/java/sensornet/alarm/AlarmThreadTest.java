@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,12 +9,14 @@ import java.time.ZoneOffset;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
 import sensornet.feed.Arrival;
 import sensornet.feed.ImportedRows;
+import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.process.Await;
 
@@ -99,6 +102,25 @@ class AlarmThreadTest {
         });
         thread.caughtUp();
         assertTrue(watcher.hearsSensors(later));
+    }
+
+    @Test
+    @Tag("long")
+    void stepThatFailsOnAFullLogbookReportsDelayedAlarmsAndIsRetried() {
+        AtomicBoolean isFull = new AtomicBoolean(true);
+        AlarmWatcher watcher = watcher(() -> {
+            if (isFull.get()) {
+                throw new LogbookFullException("the logbook is full");
+            }
+            return Set.of();
+        });
+        try (AlarmThread thread = new AlarmThread(watcher, () -> { })) {
+            thread.start();
+            Await.until("a step has failed", () -> thread.lastFailure() != null);
+            assertThat(thread.lastFailure()).isEqualTo("alarms are delayed: the logbook is full");
+            isFull.set(false);
+            Await.until("a retry has succeeded", () -> thread.lastFailure() == null);
+        }
     }
 
     private static AlarmWatcher watcher(Supplier<Set<String>> channels) {

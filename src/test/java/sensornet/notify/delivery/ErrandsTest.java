@@ -133,6 +133,24 @@ class ErrandsTest {
     }
 
     @Test
+    void siteIsBackMessageIsSentOnceAndOnlyAfterTheSiteDarkMessageWasDelivered() {
+        // The ntfy channel schedules a message with a new id if the previous message has been delivered.
+        group.service = (host, send) -> send.errand() instanceof Errand.Renew
+                ? new SendResult(new ServiceAnswer.Scheduled(group.now < 2 * HOUR ? "first" : "second", group.now + 45 * MINUTE, 0))
+                : SendResult.SENT;
+        startThree(false, 45 * MINUTE, PHONE);
+        group.run(HOUR);
+        List.of("a", "b", "c").forEach(group::kill);
+        group.run(HOUR);
+        assertThat(memos()).isEmpty();
+
+        startThree(false, 45 * MINUTE, PHONE);
+        group.run(HOUR);
+        assertThat(memos()).singleElement().asString().startsWith("phone The group is recording and can send again.");
+        assertThat(group.errands(Errand.Unschedule.class)).isEmpty();
+    }
+
+    @Test
     void pushoverEmergencyIsPolledAfterFailoverAndCancelledOnAcknowledgement() {
         group.service = (host, send) -> new SendResult(new ServiceAnswer.Emergency("r", List.of("f")));
         startThree(false, 0, ChannelSpec.of("pager", Kind.PUSHOVER, 0));
@@ -243,6 +261,7 @@ class ErrandsTest {
     void webhookThatRefusedAllHostsLeavesNoFindingOnceItIsFixed() {
         startThree(false, 0, HOOK);
         afterMessage(raised("f"), "abc", SendResult.refused("HTTP 404"));
+        assertThat(findings("a")).isNotEmpty();
         afterMessage(cleared("f"), "", SendResult.SENT);
         List.of("a", "b", "c").forEach(host -> assertEquals(List.of(), findings(host)));
     }
