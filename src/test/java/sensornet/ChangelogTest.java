@@ -1,11 +1,10 @@
 package sensornet;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +13,6 @@ class ChangelogTest {
     @Test
     void everyVersionHeadingBelowTheNewestHasAReleaseDate() throws IOException {
         Stream<String> earlier = Files.readString(Path.of("CHANGELOG.md")).lines().filter(line -> line.startsWith("## ")).skip(1);
-        assertEquals(List.of(), earlier.filter(heading -> !heading.matches("## [\\d.]+ \\(\\d{4}-\\d\\d-\\d\\d\\)")).toList());
+        assertThat(earlier).isNotEmpty().allMatch(heading -> heading.matches("## [\\d.]+ \\(\\d{4}-\\d\\d-\\d\\d\\)"));
     }
 }

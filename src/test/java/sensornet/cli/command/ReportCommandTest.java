@@ -1,5 +1,6 @@
 package sensornet.cli.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -184,7 +185,7 @@ class ReportCommandTest {
     void futureDaysAreOmittedAndAFutureMonthIsRefused() throws IOException, UsageException {
         record.add("f", DAY, "1");
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
-        assertTrue(days("--from " + today.minusDays(1) + " --to " + today.plusDays(9), "day").size() <= 3);
+        assertThat(days("--from " + today.minusDays(1) + " --to " + today.plusDays(9), "day")).hasSizeBetween(1, 3);
         assertHas(assertThrows(UsageException.class, () -> report("--month 2999-01")).getMessage(), "has not begun");
     }
 

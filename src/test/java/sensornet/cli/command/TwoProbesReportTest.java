@@ -196,6 +196,6 @@ class TwoProbesReportTest {
         record.fourth = "rain_mm";
         probe("a", 0, 60, second -> ",,,100");
         probe("b", 30, 60, second -> ",,,7");
-        assertThat(page()).doesNotContain("measured at the same time");
+        assertThat(page()).contains("Freezer").doesNotContain("measured at the same time");
     }
 }

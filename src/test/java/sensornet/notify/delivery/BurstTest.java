@@ -1,5 +1,6 @@
 package sensornet.notify.delivery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -101,7 +102,7 @@ class BurstTest {
     void standbyHostSeesEveryDeliveryDuringASlowBurst() {
         beginSlowBurst();
         SendingGroup.Node standby = group.nodes.get("b");
-        assertEquals(standby.logbook.all(SendRecord.KIND).size(), standby.state.records.size());
+        assertThat(standby.state.records).isNotEmpty().hasSameSizeAs(standby.logbook.all(SendRecord.KIND));
     }
 
     /** Runs until host a reuses its state only because nothing has changed. */
@@ -116,10 +117,15 @@ class BurstTest {
     }
 
     @Test
+    @Tag("long")
     void acknowledgementDuringABurstOfRemindersStopsAllUnsentReminders() {
+        hand(State.RAISED);
+        group.run(2_000);
+        group.tries.clear();
         List<String> texts = hand(State.REMINDER);
         group.run(10);
         List<String> begun = group.received("hook");
+        assertThat(begun).hasSizeBetween(1, MESSAGES - 1);
         group.hushed.addAll(texts);
         group.run(2_000);
         assertEquals(begun, group.received("hook"));

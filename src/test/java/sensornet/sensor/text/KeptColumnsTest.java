@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.HashSet;
@@ -166,14 +167,16 @@ class KeptColumnsTest {
         parser.reading("Box temp: 16 C");
         parser.reading("Bed temp: 2 C");
         Object written = logbook.all(FirstChoices.KIND);
+        assertThat(written).asString().contains("bed_temp");
         parser.reading("Bed temp: 3 C");
         assertEquals(written, logbook.all(FirstChoices.KIND));
     }
 
     @Test
     void competingFieldNamedInADropOptionLogsNoConflictWarning() {
-        assertEquals(List.of(), Fed.follow("Box temp: 16.5 C\n" + "{\"bed_temp_c\":2}\n".repeat(3), "drop=bed_temp").said().stream()
-                .filter(line -> line.contains("same claim")).toList());
+        String input = "Box temp: 16.5 C\n" + "{\"bed_temp_c\":2}\n".repeat(3);
+        assertThat(Fed.follow(input).said()).anyMatch(line -> line.contains("same claim"));
+        assertThat(Fed.follow(input, "drop=bed_temp").said()).noneMatch(line -> line.contains("same claim"));
     }
 
     @Test
