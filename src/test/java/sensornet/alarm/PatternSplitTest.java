@@ -143,7 +143,7 @@ class PatternSplitTest {
     }
 
     @Test
-    void splitDoesNotDuplicateARuleThatTheSensorAlreadyHas() {
+    void splittingAWildcardRuleIntoPerSensorRulesDoesNotDuplicateAnExistingRule() {
         lab.add("Freezer 1 outside -30..-10");
         assertThat(change("outside -30..-10")).contains("later will not get this limit");
         assertEquals(List.of("Vaccines outside -30..-15", "Freezer 1 outside -30..-10", "\"Freezer 2\" outside -30..-15",

@@ -220,7 +220,7 @@ class SilenceLimitTest extends FreezerScenario {
     }
 
     @Test
-    void duplicateReadingsRaiseASilenceAlarmOnlyAfterAHungHostOnAnOlderReleaseLeaves() throws RuleException {
+    void sensorRepeatingAStaleReadingIsReportedSilentOnlyAfterAHungHostOnAnOlderReleaseLeaves() throws RuleException {
         g.logbooks.noDeputies.add("a");
         g.view("a", "b", "c");
         g.reports("dead", -20);

@@ -111,7 +111,7 @@ class SharedRulesTest {
     }
 
     @Test
-    void receiverIsDownIfAllSensorsAreSilentButHasWeakReceptionIfOnlyOneSensorIs() {
+    void receiverIsDownIfItMissesAllSensorsThatOtherHostsReceiveAndWeakIfItMissesOnlyOne() {
         OwnClaims claims = new OwnClaims();
         claims.heard("radio", "far", "0", -60_000);
         for (int i = 0; i < OwnClaims.MISSES; i++) {

@@ -59,7 +59,7 @@ class YieldingTest {
     }
 
     @Test
-    void identicalReadingsFromDifferentKnownOriginsAreStillResubmitted() throws IOException {
+    void readingsTruncatedInAMergeAreResubmittedIfTheWinnersIdenticalOnesComeFromAnotherPeer() throws IOException {
         assertEquals(List.of("a:1", "a:2"), submitted(of(A, 1, 2), of(B, 1, 2), 0));
     }
 
