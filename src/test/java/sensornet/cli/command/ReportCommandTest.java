@@ -185,7 +185,8 @@ class ReportCommandTest {
     void futureDaysAreOmittedAndAFutureMonthIsRefused() throws IOException, UsageException {
         record.add("f", DAY, "1");
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
-        assertThat(days("--from " + today.minusDays(1) + " --to " + today.plusDays(9), "day")).hasSizeBetween(1, 3);
+        List<String> days = days("--from " + today.minusDays(1) + " --to " + today.plusDays(9), "day");
+        assertThat(days).isNotEmpty().noneMatch(day -> LocalDate.parse(day).isAfter(LocalDate.now(ZoneOffset.UTC)));
         assertHas(assertThrows(UsageException.class, () -> report("--month 2999-01")).getMessage(), "has not begun");
     }
 

@@ -146,9 +146,8 @@ class DoctorCommandTest {
 
     @Test
     void dataDirectoryWhoseParentIsAFileIsReported() throws IOException {
-        Needs.unix("the owners of files");
-        GroupKey.random().write(dir.resolve("key"));
-        assertThat(HostFindings.disk(dir.resolve("key/a")).orElseThrow()).contains("is a file");
+        Path file = Files.createFile(dir.resolve("file"));
+        assertThat(HostFindings.disk(file.resolve("data")).orElseThrow()).contains("is a file");
     }
 
     @Test
