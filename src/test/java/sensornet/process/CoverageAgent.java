@@ -34,10 +34,18 @@ public final class CoverageAgent {
         Path dir = Path.of(System.getProperty("coverage.dir"));
         String jacoco = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.contains("org.jacoco.agent")).findFirst().orElseThrow();
-        return List.of(jacoco + ",output=none", "-javaagent:" + writeJar(dir) + "=" + dir);
+        String jar = jacoco.substring("-javaagent:".length(), jacoco.indexOf('='));
+        try {
+            // Some peers run as another user, who cannot read Maven's local repository.
+            Path copy = dir.resolve("jacoco-" + ProcessHandle.current().pid() + ".jar");
+            Files.copy(Path.of(jar), copy, StandardCopyOption.REPLACE_EXISTING);
+            return List.of(jacoco.replace(jar, copy.toString()) + ",output=none", "-javaagent:" + writeJar(dir) + "=" + dir);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static Path writeJar(Path dir) {
+    private static Path writeJar(Path dir) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", CoverageAgent.class.getName());
@@ -47,8 +55,6 @@ public final class CoverageAgent {
                 InputStream in = CoverageAgent.class.getResourceAsStream("/" + entry)) {
             out.putNextEntry(new JarEntry(entry));
             in.transferTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return file;
     }
