@@ -28,7 +28,8 @@ enum OldRelease {
     V0_8_0("e2e67221"),
     V0_9_0("d4ffa579"),
     V0_10_0("20a222d4"),
-    V0_11_0("e23fa917");
+    V0_11_0("e23fa917"),
+    V0_12_0("864c15e0");
 
     private static final String LIBRARIES = "libraries.jar";
 
