@@ -19,6 +19,7 @@ import sensornet.mdns.DnsFuzz;
 import sensornet.net.DatagramFuzz;
 import sensornet.notify.ChannelUrlFuzz;
 import sensornet.notify.channel.ServiceAnswerFuzz;
+import sensornet.sensor.device.ScratchpadFuzz;
 import sensornet.sensor.text.JsonFuzz;
 import sensornet.sensor.text.StdinFuzz;
 import sensornet.store.SavedSumsFuzz;
@@ -53,6 +54,7 @@ enum FuzzTarget {
     SETUP(SetupFuzz.class, SetupFuzz::fuzzerTestOneInput, SetupFuzz::seeds, 1_000),
     SCHEDULE(ScheduleFuzz.class, ScheduleFuzz::fuzzerTestOneInput, ScheduleFuzz::seeds, 200),
     HOSTS(KnownHostsFuzz.class, KnownHostsFuzz::fuzzerTestOneInput, KnownHostsFuzz::seeds, 1_000),
+    SCRATCHPAD(ScratchpadFuzz.class, ScratchpadFuzz::fuzzerTestOneInput, ScratchpadFuzz::seeds, 200),
     PROTOCOL(ProtocolFuzz.class, ProtocolFuzz::fuzzerTestOneInput, ProtocolFuzz::seeds, 16_000);
 
     final Class<?> type;

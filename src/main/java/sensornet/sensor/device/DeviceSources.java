@@ -123,7 +123,8 @@ public final class DeviceSources {
         DevicePoll poll = new DevicePoll(id, only(wanted, device), () -> only(wanted, find.get()), options.temperatureUnit(id, own),
                 options.humidityUnit(id, own, unit), spells, Thread::sleep);
         Duration limit = options.timeLimit(id, own);
-        return new ProbePoll.Named(id, poll, new GuardedPoll(id, poll, limit == null ? SensorOptions.TIME_LIMIT : limit,
+        Supplier<Duration> queueTime = () -> limit == null ? new WiredProbes(setup.sysfs()).queueTime(poll.device()) : Duration.ZERO;
+        return new ProbePoll.Named(id, poll, new GuardedPoll(id, poll, limit == null ? SensorOptions.TIME_LIMIT : limit, queueTime,
                 new Gate(id, own, () -> poll.ranges(kind), options, spells), spells));
     }
 

@@ -44,7 +44,7 @@ public final class HostSensors {
     /**
      * Reads all sensors at the same time.
      *
-     * @param limit for each sensor
+     * @param limit for each sensor; a 1-Wire probe also gets the time that it waits for the other probes
      */
     public static List<Found> list(Duration limit) throws InterruptedException {
         return list(Sysfs.ROOT, limit);
@@ -54,8 +54,10 @@ public final class HostSensors {
     public static List<Found> list(Path sysfs, Duration limit) throws InterruptedException {
         List<Device> iio = new IioDevices(sysfs, Sysfs::text).all();
         List<Device> hwmon = new HwmonDevices(sysfs, Sysfs::text).all();
+        WiredProbes bus = new WiredProbes(sysfs);
         List<Asked> asked = Stream.concat(iio.stream().map(d -> new Asked(d, iio, Ranges.IIO, HumidityUnit.AUTO, limit)),
-                hwmon.stream().map(d -> new Asked(d, hwmon, Ranges.HWMON, HumidityUnit.MILLI_PERCENT, limit))).toList();
+                hwmon.stream().map(d -> new Asked(d, hwmon, Ranges.HWMON, HumidityUnit.MILLI_PERCENT, limit.plus(bus.queueTime(d)))))
+                .toList();
         asked.forEach(Thread::start);
         for (Asked a : asked) {
             a.join();

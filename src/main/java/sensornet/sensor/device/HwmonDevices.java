@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import sensornet.internal.choice.ProbeFamily;
 import sensornet.payload.Payload;
 import sensornet.sensor.source.Quantity;
 
@@ -81,8 +82,9 @@ final class HwmonDevices implements Device.Finder {
 
     private Device device(Path chip, Path dir, String file, String part, List<Device.Channel> channels, List<String> others) {
         String name = Sysfs.textOrNone(dir.resolve("name"));
-        return new Device(kind(), name, name, "", Sysfs.realName(chip.resolve("device")), file, part, chip, List.copyOf(channels),
-                List.copyOf(others));
+        String address = Sysfs.realName(chip.resolve("device"));
+        String model = name.equals(WiredProbes.CHIP) && ProbeFamily.isThermocouple(address) ? "max31850" : name;
+        return new Device(kind(), name, model, "", address, file, part, chip, List.copyOf(channels), List.copyOf(others));
     }
 
     private static TreeSet<Integer> numbers(Path dir, String type, String end) {
@@ -98,7 +100,9 @@ final class HwmonDevices implements Device.Finder {
 
     private void channel(Path dir, Quantity quantity, String name, List<Device.Channel> channels) {
         if (Files.exists(dir.resolve(name + "_input"))) {
-            channels.add(Device.Channel.of(quantity, () -> value(dir, name, "_input")));
+            Device.Read read = () -> value(dir, name, "_input");
+            boolean isProbe = Sysfs.textOrNone(dir.resolve("name")).equals(WiredProbes.CHIP);
+            channels.add(Device.Channel.of(quantity, isProbe ? () -> Scratchpad.checked(read.value(), reader, dir) : read));
         }
     }
 

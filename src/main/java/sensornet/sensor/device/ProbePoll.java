@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.Reading;
 
@@ -18,7 +19,7 @@ final class ProbePoll implements PolledSource.Poll {
     private static final Logger LOG = LoggerFactory.getLogger(ProbePoll.class);
 
     /** A poll bound to one sensor id, with that id's options and calibration. */
-    record Named(String id, DevicePoll device, PolledSource.Poll guarded) {
+    record Named(String id, DevicePoll device, GuardedPoll guarded) {
     }
 
     private final BiFunction<String, Device, Named> naming;
@@ -56,6 +57,10 @@ final class ProbePoll implements PolledSource.Poll {
     /** Returns the device's address if it has given values since the last call. Any thread. */
     Optional<String> takeReporting() {
         return Optional.ofNullable(reporting.getAndSet(null)).map(Device::address);
+    }
+
+    boolean isTooCold() {
+        return current.guarded.isTooCold();
     }
 
     @Override

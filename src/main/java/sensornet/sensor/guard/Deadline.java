@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Runs the reads of one device on their own daemon thread. A read that is stuck in the kernel cannot be interrupted, but
@@ -17,12 +18,19 @@ import java.util.concurrent.TimeoutException;
  */
 final class Deadline {
     private final Duration limit;
+    private final Supplier<Duration> queueTime;
     private final ExecutorService worker;
     private Future<?> last;
     private long lastBegan;
 
     Deadline(String threadName, Duration limit) {
+        this(threadName, limit, () -> Duration.ZERO);
+    }
+
+    /** @param queueTime how much longer a read may take, because it waits for other devices. It is asked once the limit has passed */
+    Deadline(String threadName, Duration limit, Supplier<Duration> queueTime) {
         this.limit = limit;
+        this.queueTime = queueTime;
         worker = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, threadName);
             thread.setDaemon(true);
@@ -40,14 +48,20 @@ final class Deadline {
             throw new IOException("a read that began " + (System.nanoTime() - lastBegan) / 1_000_000_000 + " s ago still hangs");
         }
         lastBegan = System.nanoTime();
+        Duration extension = Duration.ZERO;
         try {
             Future<T> future = worker.submit(read);
             last = future;
-            return future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            try {
+                return future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                extension = queueTime.get();
+                return future.get(extension.toNanos(), TimeUnit.NANOSECONDS);
+            }
         } catch (RejectedExecutionException e) {
             throw new InterruptedException("the peer stops");
         } catch (TimeoutException e) {
-            throw new IOException("no answer within " + limit.toMillis() + " ms");
+            throw new IOException("no answer within " + limit.plus(extension).toMillis() + " ms");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof IOException io) {

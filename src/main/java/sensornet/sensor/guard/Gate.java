@@ -30,6 +30,7 @@ public final class Gate {
     private final Spells spells;
     /** The temperature of the reading before, or null. */
     private BigDecimal before;
+    private volatile boolean isTooCold;
 
     /**
      * @param id the id that most readings have, so that messages need not repeat it
@@ -65,6 +66,7 @@ public final class Gate {
             before = measured;
         }
         String temperature = nothing ? "" : pass(r, Quantity.TEMPERATURE, calibrated);
+        isTooCold = measured != null && ranges.get().isTooColdForDs18b20(measured);
         String humidity = nothing ? "" : pass(r, Quantity.HUMIDITY, null);
         String pressure = pass(r, Quantity.PRESSURE, null);
         if (temperature.equals(r.temperature()) && humidity.equals(r.humidity()) && pressure.equals(r.pressure())
@@ -73,6 +75,11 @@ public final class Gate {
         }
         return temperature.isEmpty() && humidity.isEmpty() && pressure.isEmpty() && r.further().isEmpty() ? null
                 : new Reading(r.sensor(), r.timestamp(), temperature, humidity, pressure, further);
+    }
+
+    /** Returns whether the last temperature was too cold for the DS18B20 that gave it. Any thread. */
+    boolean isTooCold() {
+        return isTooCold;
     }
 
     /** @param calibrated replaces the offset of the options, so that no probe is corrected twice; or null */

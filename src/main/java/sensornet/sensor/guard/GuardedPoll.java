@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import sensornet.base.Internal;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.Texts;
@@ -21,8 +23,14 @@ public final class GuardedPoll implements PolledSource.Poll {
     private final Spells spells;
 
     public GuardedPoll(String sensor, PolledSource.Poll poll, Duration limit, Gate gate, Spells spells) {
+        this(sensor, poll, limit, () -> Duration.ZERO, gate, spells);
+    }
+
+    /** @param queueTime how much longer than {@code limit} a read may take, because it waits for other devices on its bus */
+    @Internal
+    public GuardedPoll(String sensor, PolledSource.Poll poll, Duration limit, Supplier<Duration> queueTime, Gate gate, Spells spells) {
         this.poll = poll;
-        this.deadline = new Deadline("sensor-" + sensor + "-read", limit);
+        this.deadline = new Deadline("sensor-" + sensor + "-read", limit, queueTime);
         this.gate = gate;
         this.spells = spells;
     }
@@ -57,6 +65,12 @@ public final class GuardedPoll implements PolledSource.Poll {
     @Override
     public String trouble() {
         return spells.latest();
+    }
+
+    /** Returns whether the last temperature was too cold for the DS18B20 that gave it. Any thread. */
+    @Internal
+    public boolean isTooCold() {
+        return gate.isTooCold();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import sensornet.internal.choice.ProbeFamily;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 
@@ -28,6 +29,7 @@ public record Ranges(String of, Range temperature, Range humidity, Range pressur
     /** Chips for which all bits 0 and all bits 1 are the ends of both ranges. */
     private static final Pattern LINEAR = Pattern.compile("sht|hdc|aht|dht20|htu|si70");
     private static final Set<String> ONE_WIRE = Set.of("w1_slave_temp", "ds18b20");
+    private static final String COLDEST_PROBE = Integer.toString(ProbeFamily.COLDEST);
     /** For barometers without a row of their own. */
     private static final Range AIR = Range.of("300", "1100");
 
@@ -54,14 +56,16 @@ public record Ranges(String of, Range temperature, Range humidity, Range pressur
                 chip("si7020", "-40", "125", AIR), chip("htu21", "-40", "125", AIR), chip("sht3x", "-40", "125", AIR),
                 chip("sht4x", "-40", "125", AIR),
                 // w1_slave_temp is the name of the 1-wire thermometers in hwmon. They give 127.9375 when a wire is off.
-                chip("w1_slave_temp", "-55", "125", AIR), chip("ds18b20", "-55", "125", AIR), chip("aht10", "-40", "85", AIR),
-                chip("aht20", "-40", "85", AIR), chip("dht20", "-40", "80", AIR));
+                chip("w1_slave_temp", COLDEST_PROBE, "125", AIR), chip("ds18b20", COLDEST_PROBE, "125", AIR),
+                chip("aht10", "-40", "85", AIR), chip("aht20", "-40", "85", AIR), chip("dht20", "-40", "80", AIR));
         Map<String, Ranges> byName = new HashMap<>();
         for (String name : List.of("hdc100x", "hdc1000", "hdc1008", "hdc1010", "hdc1050", "hdc1080", "hdc2010", "hdc2080", "hdc3020",
                 "hdc3021", "hdc3022", "sht20", "sht21", "sht25", "shtc3", "si7013", "si7021")) {
             byName.put(name, chip(name, "-40", "125", AIR));
         }
         rows.forEach(r -> byName.put(r.of, r));
+        // A thermocouple can measure more than 125 °C too, but the upper bound also filters the values of a broken wire.
+        byName.put("max31850", chip("w1_slave_temp", "-270", "125", AIR));
         return byName;
     }
 
@@ -83,13 +87,18 @@ public record Ranges(String of, Range temperature, Range humidity, Range pressur
      * @param before the temperature of the reading before
      */
     boolean isNothing(BigDecimal temperature, BigDecimal humidity, BigDecimal before) {
-        if (temperature == null || CHIPS.get(of) != this) {
+        if (temperature == null || !CHIPS.containsKey(of)) {
             return false;
         }
         if (ONE_WIRE.contains(of)) {
             return temperature.compareTo(POWER_UP) == 0 && (before == null || before.subtract(POWER_UP).abs().compareTo(STEP) > 0);
         }
         return humidity != null && LINEAR.matcher(of).lookingAt() && !this.temperature.holdsInside(temperature, NEAR) && !this.humidity.holdsInside(humidity, NEAR);
+    }
+
+    /** Returns whether this is the row of a DS18B20, and the temperature is below it. */
+    boolean isTooColdForDs18b20(BigDecimal celsius) {
+        return this == CHIPS.get("w1_slave_temp") && celsius.compareTo(temperature.least()) < 0;
     }
 
     Range range(Quantity quantity) {

@@ -38,6 +38,28 @@ public final class FakeSysfs {
         return link(root.resolve("class/hwmon/hwmon" + number), dir);
     }
 
+    /** Adds a 1-Wire probe that answers at once. Returns its directory in hwmon. */
+    public Path probe(int number, String serial, int millidegrees) {
+        Path chip = hwmon(number, serial, WiredProbes.CHIP);
+        measure(chip, millidegrees);
+        return chip;
+    }
+
+    /** Sets the temperature of a healthy 1-Wire probe. */
+    public static void measure(Path probe, int millidegrees) {
+        write(probe, "device/w1_slave", w1Slave("00 00 4b 46 7f ff 0c 10 c8", "YES", millidegrees), "temp1_input", "" + millidegrees);
+    }
+
+    /** Shorts the probe's data line to ground. The driver then reports 0 without an error, because nine zero bytes pass the CRC. */
+    public static void shortCircuit(Path probe) {
+        write(probe, "device/w1_slave", w1Slave("00 00 00 00 00 00 00 00 00", "YES", 0), "temp1_input", "0");
+    }
+
+    /** Returns the text of the attribute {@code w1_slave}. The bytes need not match the temperature. */
+    static String w1Slave(String bytes, String verdict, int millidegrees) {
+        return bytes + " : crc=" + bytes.substring(bytes.length() - 2) + " " + verdict + "\n" + bytes + " t=" + millidegrees;
+    }
+
     /** The same as kernels before 3.15 had it: the attributes are with the hardware. */
     Path oldHwmon(int number, String device, String name, String... attributes) {
         Path hardware = directory(root.resolve("devices/platform/" + device));
