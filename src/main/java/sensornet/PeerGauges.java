@@ -49,6 +49,7 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSenso
 
     private List<SilentSensor> silent() {
         PeerSensors started = sensors.get();
-        return started == null ? List.of() : Stream.concat(started.silent().stream(), listeners.silent().stream()).toList();
+        return started == null ? List.of() : Stream.concat(started.silent().stream(), listeners.silent().stream())
+                .map(sensor -> warnings.services().hasReadings(sensor.id()) ? sensor.withHistory() : sensor).toList();
     }
 }

@@ -173,6 +173,11 @@ final class PeerServices implements AutoCloseable {
         return limit;
     }
 
+    /** Returns whether any probe of the id's sensor has readings. */
+    boolean hasReadings(String id) {
+        return catalog.ids(id).stream().anyMatch(currentValues::contains);
+    }
+
     Logbook logbook() {
         return logbook;
     }

@@ -2,7 +2,7 @@
 
 import {act, commit, entry, form, inform} from './dialog.js';
 import {$, button, copyField, make} from './dom.js';
-import {offerButtons, undoOf} from './offers.js';
+import {askToUndoReplacement, offerButtons, undoOf} from './offers.js';
 import {refreshWired, shortSerial, wired} from './wired.js';
 
 /** @typedef {import('./wired.js').WiredProbe} WiredProbe */
@@ -13,8 +13,9 @@ const STATES = {new: 'New', moved: 'Moved here', ignored: 'Ignored', removed: 'R
 const STEPS = {
   'Wired probe (DS18B20)': [
     ['For a Raspberry Pi’s first probe only, enable its driver:', 'echo dtoverlay=w1-gpio | sudo tee -a /boot/firmware/config.txt'],
-    ['With the host off, wire VDD to pin 1, data to pin 7 and GND to pin 6. All probes share one 4.7 kΩ resistor between pins 1 and 7.'],
-    ['Switch the host on. When the probe’s tile appears, press Add or Replace.'],
+    ['Switch the host off. The other hosts then report it as missing, so the phones ring.'],
+    ['Wire one probe: VDD to pin 1, data to pin 7 and GND to pin 6. All probes share one 4.7 kΩ resistor between pins 1 and 7.'],
+    ['Put the probe into its appliance, and switch the host on. Once the probe has cooled, press Add or Replace on its tile.'],
   ],
   'Bluetooth thermometer': [
     ['Run this once on each host in range, which needs Debian 13. It names any missing package:', 'sudo peer setup --sensor bluetooth'],
@@ -41,7 +42,8 @@ const fold = (title, body) => make('details', {}, make('summary', {}, title), bo
 /** @param {WiredProbe} probe */
 function unreadRow(probe) {
   const formerly = probe.id && probe.state !== 'new' ? ', last in ' + probe.name : '';
-  const undo = probe.state === 'ignored' ? button('Stop ignoring', () => act('Stop ignoring', ...undoOf('ignore', probe))) : null;
+  const isIgnored = probe.state === 'ignored' || probe.dismissed;
+  const undo = isIgnored ? button('Stop ignoring', () => act('Stop ignoring', ...undoOf('ignore', probe))) : null;
   return entry(labelOf(probe), STATES[probe.state] + formerly, make('span', {class: 'buttons'}, ...offerButtons(probe), undo));
 }
 
@@ -51,10 +53,7 @@ function addedRow(probe) {
   const remove = () => form({title: `Remove the probe of ${name}?`, action: 'Remove',
     about: `${host} stops reading this probe. Its readings and rules are kept, so retire the sensor too if you no longer need it.`,
     send: () => commit('probes/remove', {serial}, undoOf('remove', probe))});
-  const takeBack = () => form({title: 'Undo the replacement?', action: 'Undo',
-    about: `${name} goes back to its earlier probe, and this probe is offered as new again.`,
-    send: () => commit(...undoOf('replace', probe))});
-  const undo = probe.replaces ? button('Undo replacement', takeBack) : null;
+  const undo = probe.replaces ? button('Undo replacement', () => askToUndoReplacement(probe)) : null;
   return entry(name, labelOf(probe), make('span', {class: 'buttons'}, undo, button('Remove', remove)));
 }
 

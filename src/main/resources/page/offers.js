@@ -14,20 +14,46 @@ export const undoOf = (action, {serial}) => ['probes/' + action, {serial, undo: 
 /** @type {(probe: WiredProbe) => WiredProbe[]} */
 const replaceableBy = probe => wired.silent.filter(old => old.id !== probe.id);
 
-/** Other probes get no tile, because a probe on the bench would raise the alarm of its old freezer. */
+/**
+ * A replaced probe gets a tile, because it may be the only working probe of its appliance. Probes that were removed or retired get none,
+ * since the owner knows that they are not read.
+ */
 export function showOffers() {
-  const shown = wired.offered.filter(({state}) => ['new', 'moved'].includes(state));
-  refill($('offers'), JSON.stringify([shown, wired.silent]), () => shown.map(tile));
+  const shown = wired.offered.filter(({state, dismissed}) => ['new', 'moved', 'replaced'].includes(state) && !dismissed);
+  refill($('offers'), JSON.stringify([shown, wired.silent, wired.added]),
+    () => shown.map(probe => probe.state === 'replaced' ? replacedTile(probe) : offerTile(probe)));
+}
+
+/** @type {(probe: WiredProbe, title: string, note: string, buttons: HTMLElement[]) => HTMLElement} */
+function tile(probe, title, note, buttons) {
+  const {serial, host} = probe;
+  const ignore = () => act('Ignore', 'probes/ignore', {serial, host}, undoOf('ignore', probe));
+  return make('li', {'class': 'card', 'data-serial': serial}, make('h3', {}, title),
+    make('small', {}, 'Serial number ends in ' + shortSerial(probe) + note),
+    make('p', {class: 'offer'}, ...buttons, button('Ignore', ignore)));
 }
 
 /** @param {WiredProbe} probe */
-function tile(probe) {
-  const {serial, host, name, state} = probe;
-  const ignore = () => act('Ignore', 'probes/ignore', {serial, host}, undoOf('ignore', probe));
-  return make('li', {'class': 'card', 'data-serial': serial},
-    make('h3', {}, state === 'moved' ? `Probe of ${name}, now on ${host}` : `New probe on ${host}`),
-    make('small', {}, 'Serial number ends in ' + shortSerial(probe)),
-    make('p', {class: 'offer'}, ...offerButtons(probe), button('Ignore', ignore)));
+function offerTile(probe) {
+  const {host, name, state} = probe;
+  return tile(probe, state === 'moved' ? `Probe of ${name}, now on ${host}` : `New probe on ${host}`, '', offerButtons(probe));
+}
+
+/** @param {WiredProbe} probe */
+function replacedTile(probe) {
+  const {id, host, name} = probe;
+  const successor = id && wired.added.find(one => one.replaces === id); // There is none if setup has replaced the probe.
+  const title = `${name ? 'The replaced probe of ' + name : 'A replaced probe'} is still connected to ${host}`;
+  if (!successor) return tile(probe, title, '. It is not read.', []);
+  return tile(probe, title, '. It is not read. Press Undo if the new probe is in another appliance.',
+    [button('Undo', () => askToUndoReplacement(successor))]);
+}
+
+/** @param {WiredProbe} successor */
+export function askToUndoReplacement(successor) {
+  form({title: 'Undo the replacement?', action: 'Undo',
+    about: `${successor.name} goes back to its earlier probe, and the probe ${shortSerial(successor)} is offered as new again.`,
+    send: () => commit(...undoOf('replace', successor))});
 }
 
 /** @type {(probe: WiredProbe) => HTMLElement[]} Returns the Add button, and the Replace button if there is a probe to replace. */
@@ -65,9 +91,11 @@ function addAsNew(probe) {
 /** @param {WiredProbe} probe */
 function replace(probe) {
   const {serial, host} = probe;
-  const options = replaceableBy(probe).map(old => [old.id, `${old.name} (probe ${shortSerial(old)} on ${old.host})`]);
+  const candidates = replaceableBy(probe);
+  const options = candidates.map(old => [old.id, `${old.name} (probe ${shortSerial(old)} on ${old.host})`]);
   // If two probes have moved together, the only choice for each is the other's sensor, which is rarely meant.
-  const isObvious = options.length === 1 && probe.state !== 'moved';
+  // A new probe on another host is probably in another appliance.
+  const isObvious = candidates.length === 1 && probe.state !== 'moved' && candidates[0].host === host;
   const choice = select('replaces', isObvious ? options : [['', 'Choose a sensor'], ...options]);
   choice.required = true;
   form({title: 'Replace a probe', action: 'Replace',

@@ -14,6 +14,7 @@ import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, l
 import {attempt, now} from './server.js';
 import {snoozeOf} from './snoozes.js';
 import {change, charted, hasTiles, MOST_CHARTED, onChange, RANGES, settle, state} from './state.js';
+import {setValueless} from './thermometer.js';
 import {receiversOf, refreshSparks, showTiles} from './tiles.js';
 import {count} from './units.js';
 
@@ -51,8 +52,9 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   await countToday([...new Set([...sensors.map(sensor => sensor.id), ...charted()])]);
   const glanceOf = glanceFactory(limits, new Set(quiet), isCopying);
   shown = (isWall && !state.match ? allSensors() : sensors).map(glanceOf);
-  const valueless = state.page ? [] : hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})))
-    .filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
+  const allValueless = hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})));
+  setValueless(allValueless);
+  const valueless = state.page ? [] : allValueless.filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
   // The module is imported on demand, so that phones do not download it.
   if (isWall) return (await import('./wall.js')).showWall(shown, valueless, mock, matching);

@@ -6,7 +6,8 @@ import {probeOf, takeWorseValues, withoutGone} from './probes.js';
 import {ask, attempt, now} from './server.js';
 import {described, learnQuantities, value, valuesOf} from './units.js';
 
-const TODAY_EVERY_MS = 15_000, RECENTLY_MS = 60_000, MOST_SENSORS = 10_000;
+const TODAY_EVERY_MS = 15_000, RECENTLY_MS = 60_000;
+export const MOST_SENSORS = 10_000;
 /** The peer takes addresses of 2,000 characters, and an id has up to 64. */
 export const IDS_AT_ONCE = 24;
 const known = new Map(); // each id of a sensor -> its entry in /sensors

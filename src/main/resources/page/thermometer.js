@@ -1,17 +1,29 @@
 // The tile and the dialog of a new Bluetooth thermometer or wired probe, which has no name or rule yet.
 
-import {act, done, field, form, learnMore} from './dialog.js';
+import {act, field, form, learnMore} from './dialog.js';
 import {button, make, say} from './dom.js';
 import {alternativesOf} from './fields.js';
-import {durationOf, limitFields} from './limitfields.js';
-import {addRule, limitText, quoted} from './ruleform.js';
+import {limitFields} from './limitfields.js';
+import {isNameInUse, saveNewSensor} from './naming.js';
 import {allSensors, askSensors, sensorOf} from './sensors.js';
-import {Refusal, tell} from './server.js';
+import {Refusal} from './server.js';
 import {amount, degrees, valuesOf} from './units.js';
-import {refreshWired, shortSerial, wired} from './wired.js';
+import {shortSerial, wired} from './wired.js';
 
 const VALUE_EVERY_MS = 1000;
-const NO_VALUE = 'This probe has not sent a value yet. Try again in a moment, or check its wiring.';
+const TOO_COLD = 'This probe is too cold: a DS18B20 cannot measure below -55 °C (-67 °F). Use a thermocouple.';
+/** @type {{id: string, reason?: string, too_cold?: boolean}[]} The sensors that have given no value since their host started. */
+let valueless = [];
+
+/** @param {typeof valueless} latest */
+export const setValueless = latest => { valueless = latest; };
+
+/** @type {(id: string) => string} Returns why the probe has no value, or '' if its host has reported no problem yet. */
+function troubleOf(id) {
+  const probe = valueless.find(one => one.id === id);
+  if (!probe?.reason) return '';
+  return probe.too_cold ? TOO_COLD : 'This probe has not sent a value yet. Check its wiring.';
+}
 
 /** @param {Sensor} sensor */
 const addedProbe = ({id}) => wired.added.find(probe => probe.id === id);
@@ -57,66 +69,51 @@ async function currentValue(id) {
   return main ? amount(main[1], main[0]) : '';
 }
 
-/** @type {(id: string, line: HTMLElement) => Promise<void>} Keeps the value current, so that a warm hand can identify the probe. */
+/** @type {(id: string, line: HTMLElement) => Promise<void>} Keeps the value current, so that the owner sees when the probe has cooled. */
 async function followValue(id, line) {
   while (line.closest('dialog')?.open) {
     const value = await currentValue(id).catch(() => '');
     if (value) say(line, 'Now ' + value);
+    else if (troubleOf(id)) say(line, troubleOf(id));
     await new Promise(wake => { setTimeout(wake, VALUE_EVERY_MS); });
   }
 }
 
-/** @type {(id: string, model: string) => void} */
-export function openNameDialog(id, model) {
+/**
+ * @param {string} id
+ * @param {string} model
+ * @param {Record<string, string>} typed the form's values, if the owner comes back to change them
+ */
+export function openNameDialog(id, model, typed = {}) {
   const value = make('b', {}, 'Waiting for the first value …');
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
+  const {name = '', place = '', low = '', high = '', delay = ''} = typed;
   // If there are several temperatures, the rule dialog opens afterwards and asks which to monitor.
   const hasChoice = alternativesOf(sensorOf(id)).length > 0;
   form({title: 'Your ' + model, about: make('span', {}, value, make('br'), 'Name it, and set a limit to get alarms.'), action: 'Save',
-    fields: [field('Name', text({name: 'name', required: true, placeholder: 'Freezer 1'}),
+    fields: [field('Name', text({name: 'name', required: true, placeholder: 'Freezer 1', value: name}),
       'Probes with the same name count as one sensor.'),
-      field('Place (optional)', text({name: 'place', list: 'places'})),
-      make('datalist', {id: 'places'}, ...[...places].map(place => new Option(place))),
-      hasChoice ? null : limitFields('°' + unit).box,
+      field('Place (optional)', text({name: 'place', list: 'places', value: place})),
+      make('datalist', {id: 'places'}, ...[...places].map(one => new Option(one))),
+      hasChoice ? null : limitFields('°' + unit, {low, high, delay}).box,
       learnMore('With a limit, you also get an alarm if the thermometer stops reporting.')],
     async send(/** @type {Record<string, string>} */ values) {
       const hasValue = sensorOf(id) || await currentValue(id).catch(() => '');
-      if (!hasValue) throw new Refusal(NO_VALUE);
-      await replaceNamesake(id, values.name.trim());
-      await save(id, values, unit);
-      if (hasChoice) await addRule(id);
+      if (!hasValue) throw new Refusal(troubleOf(id) || 'This probe has not sent a value yet. Try again in a moment.');
+      const save = () => saveNewSensor(id, values, unit, hasChoice);
+      if (await isNameInUse(id, values.name)) confirmSameSensor(values.name.trim(), save, () => openNameDialog(id, model, values));
+      else await save();
     }});
   followValue(id, value);
 }
 
-/**
- * Turns Add into Replace if a wired probe gets the name of a silent probe on its host. Otherwise the host would keep reporting the old
- * probe as a problem.
- *
- * @param {string} id
- * @param {string} name
- */
-async function replaceNamesake(id, name) {
-  const probe = wired.added.find(one => one.id === id && one.name === id);
-  const old = wired.silent.find(one => one.name === name && one.host === probe?.host && one.id !== id);
-  if (!old) return;
-  await tell('probes/add', {serial: probe.serial, undo: true});
-  await tell('probes/replace', {serial: probe.serial, host: probe.host, replaces: old.id});
-  await refreshWired();
-}
-
-/**
- * Saves the name, place and limit. If the peer rejects one request, it is safe to send them all again.
- *
- * @type {(id: string, values: Record<string, string>, unit: string) => Promise<void>}
- */
-async function save(id, values, unit) {
-  const name = values.name.trim(), limit = limitText(values.low, values.high);
-  const delay = Number(values.delay) ? ' for ' + durationOf(Number(values.delay)) : '';
-  const answers = [await tell('name', {sensor: id, name})];
-  if (values.place.trim()) answers.push(await tell('place', {pattern: name, place: values.place}));
-  if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit}${delay}`, unit}));
-  // Reverse the responses, because the limit matters most and all lines but the first are collapsed.
-  done(answers.map(answer => answer.text).reverse().join('\n'));
+/** @type {(name: string, save: () => Promise<void>, goBack: () => void) => void} */
+function confirmSameSensor(name, save, goBack) {
+  const no = button('No, choose another name', goBack);
+  form({title: `Does this probe measure ${name} too?`, action: 'Yes, it does', send: save,
+    about: `There is already a sensor named ${name}. With the same name, this probe becomes its second probe, or replaces its failed `
+      + 'probe. The sensor keeps its place and limits.',
+    fields: [no]});
+  no.focus(); // A second press of Enter must not merge two freezers.
 }

@@ -5,7 +5,8 @@ import {polled} from './poll.js';
 /**
  * `id` and `name` are those of the probe's sensor, and are empty if it never had one.
  *
- * @typedef {{serial: string, host: string, id: string, name: string, state?: string, replaces?: string}} WiredProbe
+ * @typedef {{serial: string, host: string, id: string, name: string, state?: string, dismissed?: boolean,
+ *   replaces?: string}} WiredProbe
  */
 
 const EVERY_MS = 5000;

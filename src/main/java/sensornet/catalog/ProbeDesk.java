@@ -44,7 +44,7 @@ public final class ProbeDesk {
             return new Decision(added(host, use.id()), List.of());
         }
         Probe probe = requireOffer(host);
-        String id = asNew || probe.id().isEmpty() ? unusedId(probe) : probe.id();
+        String id = asNew || probe.id().isEmpty() || isUndoneReplacement() ? unusedId(probe) : probe.id();
         List<Edit> edits = new ArrayList<>(unhide(id));
         edits.add(new ProbeUse(serial, ProbeState.ADDED, use.state(), host, id, "").edit(added(host, id)));
         String text = added(host, id) + leftBehind(probe, id) + outdatedHost(probe.id());
@@ -96,8 +96,7 @@ public final class ProbeDesk {
         edits.addAll(names.removeName(use.id()).edits());
         // Hide the id, or its few readings would stay on the dashboard as a silent sensor.
         edits.addAll(new CatalogDesk(Catalog.EMPTY, Set.of(use.id())).hide(use.id(), false).edits());
-        // The alarm engine does not reopen a silence alarm that the replacement has ended.
-        String effect = use.replaces().isEmpty() ? "" : " Repair or replace its earlier probe, whose silence may raise no new alarm.";
+        String effect = use.replaces().isEmpty() ? "" : " If its earlier probe is silent, you get an alarm within ten minutes.";
         return new Decision(summary + noLongerRead(use.id(), effect), edits);
     }
 
@@ -119,7 +118,10 @@ public final class ProbeDesk {
     public Decision ignore(String host) {
         String summary = "Ignored the probe " + serial + " on " + host;
         ProbeState state = requireOffer(host).state();
-        if (state != ProbeState.NEW && state != ProbeState.MOVED) {
+        if (use.state() == ProbeState.REPLACED) {
+            return new Decision(summary, use.isDismissed() ? List.of() : List.of(use.dismissed(true).edit(summary)));
+        }
+        if (!Set.of(ProbeState.NEW, ProbeState.MOVED, ProbeState.REPLACED).contains(state)) {
             return new Decision(summary, List.of());
         }
         String warning = use.state() == ProbeState.ADDED ? noLongerRead(use.id()) : "";
@@ -129,6 +131,9 @@ public final class ProbeDesk {
     /** Undoes {@link #remove} or {@link #ignore}, if the probe still has that state. */
     public Decision restore(ProbeState state) {
         String summary = "The probe " + serial + " is no longer " + state.word();
+        if (state == ProbeState.IGNORED && use.isDismissed()) {
+            return new Decision(summary, List.of(use.dismissed(false).edit(summary)));
+        }
         return new Decision(summary, use.state() == state ? List.of(use.undone().edit(summary)) : List.of());
     }
 
@@ -138,9 +143,9 @@ public final class ProbeDesk {
                         + ", since it is already in use or not connected: see the list under Add a sensor"));
     }
 
-    /** Returns an id for the probe that carries no name or rule of another sensor. */
+    /** Returns an id for the probe that carries no name, rule or readings of another sensor. */
     private String unusedId(Probe probe) {
-        if (!probe.id().isEmpty() && isAnonymous(probe.id())) {
+        if (!probe.id().isEmpty() && isAnonymous(probe.id()) && !isUndoneReplacement()) {
             return probe.id();
         }
         String id = ProbeIds.spareId(probe.host(), serial);
@@ -148,6 +153,11 @@ public final class ProbeDesk {
             id = ProbeIds.spareId(probe.host(), serial + "-" + n);
         }
         return id;
+    }
+
+    /** Returns whether the probe's id has readings of an appliance whose probe it has replaced by mistake. */
+    private boolean isUndoneReplacement() {
+        return use.wasTakenBack() && !use.replaces().isEmpty();
     }
 
     /** Returns whether the id was made up for this probe, and the owner has done nothing with it since. */

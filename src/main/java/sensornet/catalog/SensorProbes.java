@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import sensornet.alarm.Pairing;
 import sensornet.alarm.ProbeRole;
 import sensornet.base.Internal;
+import sensornet.internal.choice.ProbeUse;
 import sensornet.internal.series.SilenceLimit;
 import sensornet.internal.series.UsualInterval;
 import sensornet.query.SensorTable.Last;
@@ -52,6 +53,12 @@ public final class SensorProbes {
     public ProbeRole role(Last probe) {
         ProbeRole role = alarmRoles.get(probe.id());
         return role != null ? role : pairing(probe).role(probe.quietSince(now) != null, isOutlived(probe));
+    }
+
+    /** Returns whether another probe has taken over, either by the owner's choice or because this one has stopped. */
+    boolean isReplaced(Last probe) {
+        return catalog.isSuperseded(probe.id()) || isOutlived(probe)
+                || catalog.logbook().filter(logbook -> ProbeUse.hasSuccessor(logbook, probe.id())).isPresent();
     }
 
     private Stream<Last> withSameName(Last probe) {

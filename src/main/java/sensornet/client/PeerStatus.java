@@ -72,7 +72,8 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
     }
 
     private static SilentSensor silentSensor(Answer sensor) {
-        return new SilentSensor(sensor.text("id"), sensor.text("source"), sensor.text("reason").isEmpty() ? null : sensor.text("reason"));
+        return new SilentSensor(sensor.text("id"), sensor.text("source"), sensor.text("reason").isEmpty() ? null : sensor.text("reason"),
+                sensor.is("has_history"), sensor.is("too_cold"));
     }
 
     /**

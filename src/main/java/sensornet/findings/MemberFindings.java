@@ -7,6 +7,7 @@ import sensornet.base.Internal;
 import sensornet.catalog.Catalog;
 import sensornet.client.AlarmStatus;
 import sensornet.client.PeerStatus;
+import sensornet.internal.choice.ProbeFamily;
 import sensornet.internal.choice.ProbeIds;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.Roster;
@@ -148,14 +149,22 @@ public final class MemberFindings {
         if (sensor.source().equals(BluetoothRadio.SOURCE)) {
             return deaf(host, sensor.id(), shownReason == null ? "sudo peer doctor on " + host + " says why" : shownReason);
         }
+        String name = names.apply(sensor.id());
+        String cause = "host " + host + " reads this sensor from " + sensor.source() + (shownReason == null ? "" : ": " + shownReason);
+        return Finding.trouble("no_value", sensor.id(), cause, valuelessRemedy(host, sensor))
+                .meaning(sensor.hasHistory() ? "a probe of " + name + " has given no value since its host started"
+                        : "sensor " + name + " has never reported a value, so it is not monitored");
+    }
+
+    private static String valuelessRemedy(String host, SilentSensor sensor) {
+        if (sensor.isTooCold()) {
+            return "the probe is too cold, since " + ProbeFamily.RANGE_TEXT + ": use a thermocouple";
+        }
         boolean mayBuffer = sensor.source().equals("follow") && sensor.reason() == null;
         String buffering = mayBuffer ? "the program may be buffering its output, so make it flush each line. Otherwise " : "";
         boolean isProbe = ProbeIds.isSerial(sensor.source().replaceFirst("^hwmon:", ""));
         String replacing = isProbe ? "if you have wired a new probe, press Replace on its tile on the dashboard. Otherwise " : "";
-        return Finding.trouble("no_value", sensor.id(), "host " + host + " reads this sensor from " + sensor.source()
-                + (shownReason == null ? "" : ": " + shownReason),
-                buffering + replacing + "check the device and the log of " + host
-                        + "; list the attached sensors with peer sensors, and choose which to read with peer setup")
-                .meaning("sensor " + names.apply(sensor.id()) + " has never reported a value, so it is not monitored");
+        return buffering + replacing + "check the device and the log of " + host
+                + "; list the attached sensors with peer sensors, and choose which to read with peer setup";
     }
 }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import sensornet.alarm.Rule;
@@ -11,8 +12,10 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.base.text.MomentText;
 import sensornet.catalog.Catalog;
+import sensornet.catalog.ProbeRange;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonWriter;
+import sensornet.query.SensorTable.Last;
 
 /** Handles the HTTP routes {@code /alarms} and {@code /retire}, and the paths below them. */
 public final class AlarmRoutes {
@@ -22,21 +25,24 @@ public final class AlarmRoutes {
 
     private final AlarmService alarms;
     private final Supplier<Catalog> catalog;
+    private final Supplier<List<Last>> values;
     /** Limits concurrent history queries, rule trials and suggestions. They read whole files, and any viewer may request them. */
     private final Semaphore readers = new Semaphore(2);
 
-    private AlarmRoutes(AlarmService alarms, Supplier<Catalog> catalog) {
+    private AlarmRoutes(AlarmService alarms, Supplier<Catalog> catalog, Supplier<List<Last>> values) {
         this.alarms = alarms;
+        this.values = values;
         this.catalog = catalog;
     }
 
     /** Registers the routes. Call this before {@code front} is started. */
     public static void serve(HttpFront front, AlarmService alarms) {
-        serve(front, alarms, () -> Catalog.EMPTY);
+        serve(front, alarms, () -> Catalog.EMPTY, List::of);
     }
 
-    static void serve(HttpFront front, AlarmService alarms, Supplier<Catalog> catalog) {
-        AlarmRoutes routes = new AlarmRoutes(alarms, catalog);
+    /** @param values supplies the sensors' current values without waiting for the feed, which may be stalled */
+    static void serve(HttpFront front, AlarmService alarms, Supplier<Catalog> catalog, Supplier<List<Last>> values) {
+        AlarmRoutes routes = new AlarmRoutes(alarms, catalog, values);
         front.serve("/alarms", routes::board);
         front.serve("/alarms/limits", routes::limits);
         front.serve("/alarms/history", routes::history);
@@ -94,7 +100,8 @@ public final class AlarmRoutes {
 
     private String put(ChangeRequest request, String old, String rule) throws IOException {
         TemperatureScale scale = requestScale(request);
-        return change(request, (desk, now) -> desk.put(old, rule, scale, now));
+        ProbeRange range = new ProbeRange(catalog.get(), values.get());
+        return change(request, (desk, now) -> range.check(desk.put(old, rule, scale, now)));
     }
 
     private String putForOne(ChangeRequest request) throws IOException {
@@ -102,7 +109,8 @@ public final class AlarmRoutes {
         String rule = request.text("to");
         String sensor = request.text("sensor");
         TemperatureScale scale = requestScale(request);
-        return change(request, (desk, now) -> desk.putForOne(old, rule, sensor, scale, now));
+        ProbeRange range = new ProbeRange(catalog.get(), values.get());
+        return change(request, (desk, now) -> range.check(desk.putForOne(old, rule, sensor, scale, now)));
     }
 
     /** Returns the temperature scale in the request's {@code unit} member, or null if there is none. */

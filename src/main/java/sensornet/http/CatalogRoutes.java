@@ -16,6 +16,7 @@ import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.Hiding;
 import sensornet.catalog.LiveCatalog;
 import sensornet.catalog.Note;
+import sensornet.catalog.Separation;
 import sensornet.catalog.Successions;
 import sensornet.internal.choice.GroupSetting;
 import sensornet.json.JsonWriter;
@@ -60,8 +61,8 @@ public final class CatalogRoutes {
             AlarmService alarms) {
         CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history, alarms);
         front.serve("/catalog", routes::all);
-        front.serveChange("/name", r -> routes.changeChecked(r, desk -> r.flag("undo") ? desk.removeName(r.text("sensor"))
-                : desk.name(r.text("sensor"), r.text("name"))));
+        front.serveChange("/name", r -> routes.changeChecked(r, desk -> new Separation(catalog.get(), sensors.sensors())
+                .keepTexts(r.flag("undo") ? desk.removeName(r.text("sensor")) : desk.name(r.text("sensor"), r.text("name")))));
         front.serveChange("/place", r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));
         front.serveChange("/instruct", r -> routes.change(r,
                 desk -> desk.instruct(r.text("sensor"), r.flag("undo") ? null : r.text("text"))));

@@ -37,7 +37,8 @@ record NeighbourState(String phase, double uptime, long last, long committed, lo
                         ? Duration.between(Instant.now(), Instant.parse(time)).toSeconds() : 0,
                 some(answer.get("warnings")).map(NeighbourState::text).toList(), some(answer.get("mock_sensors")).map(NeighbourState::text).toList(),
                 some(answer.get("silent_sensors")).map(o -> (Map<?, ?>) o)
-                        .map(s -> new SilentSensor(text(s.get("id")), text(s.get("source")), text(s.get("reason")))).toList());
+                        .map(s -> new SilentSensor(text(s.get("id")), text(s.get("source")), text(s.get("reason")),
+                                Boolean.TRUE.equals(s.get("has_history")), Boolean.TRUE.equals(s.get("too_cold")))).toList());
     }
 
     private static java.util.stream.Stream<?> some(Object list) {

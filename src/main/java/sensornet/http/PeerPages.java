@@ -103,7 +103,7 @@ public final class PeerPages {
         Metrics metrics = new Metrics(status::snapshot, sensors::sensors, disk, sources.catalog());
         front.serve("/metrics", new MetricsText(alarms == null ? metrics : AlarmMetrics.addedTo(metrics, alarms)));
         if (alarms != null) {
-            AlarmRoutes.serve(front, alarms, sources.catalog());
+            AlarmRoutes.serve(front, alarms, sources.catalog(), sensors::measuredLive);
         }
         front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();

@@ -78,7 +78,7 @@ final class ProbeRoutes {
         ProbeOffers offers = offers();
         JsonWriter json = new JsonWriter().beginObject().name("offered").beginArray();
         offers.offered().forEach(one -> beginProbe(json, one.serial(), one.host(), one.id()).member("state", one.state().word())
-                .endObject());
+                .member("dismissed", ProbeUse.of(logbook, one.serial()).isDismissed()).endObject());
         json.endArray().name("added").beginArray();
         ProbeUse.added(logbook.all(ProbeUse.KIND))
                 .forEach(one -> beginProbe(json, one.serial(), one.host(), one.id()).member("replaces", one.replaces()).endObject());

@@ -126,6 +126,12 @@ public final class SensorTable implements Follower {
         return ordered.stream().filter(CurrentValue::isMeasuredLive).map(CurrentValue::last).toList();
     }
 
+    /** Returns whether the id has readings. Unlike {@link #sensors}, it does not wait for the feed. */
+    @Internal
+    public synchronized boolean contains(String id) {
+        return byId.containsKey(id);
+    }
+
     /** Whether the sensor's newest reading itself has a value in that column, and does not only carry an older one. */
     @Internal
     public synchronized boolean isInNewest(String id, String column) {

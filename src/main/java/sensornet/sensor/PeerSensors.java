@@ -166,7 +166,13 @@ public final class PeerSensors implements AutoCloseable {
         }
         String selector = sensor.source().substring(sensor.source().indexOf(':') + 1);
         Optional<String> serial = ProbeIds.isSerial(selector) ? Optional.of(selector) : new SensorOrigins(logbook).probe(sensor.id());
-        return serial.isPresent() && ProbeUse.of(logbook, serial.get()).hasLeft(host);
+        return serial.isPresent() && (ProbeUse.of(logbook, serial.get()).hasLeft(host) || hasSuccessor(serial.get()));
+    }
+
+    /** A replaced probe's own entry lapses if an option reads it once more, but the entry of its successor stays. */
+    private boolean hasSuccessor(String serial) {
+        return new ProbeIds(logbook.all(ProbeClaim.KIND)).ofProbe(serial).filter(claim -> ProbeUse.hasSuccessor(logbook, claim.id()))
+                .isPresent();
     }
 
     @Override

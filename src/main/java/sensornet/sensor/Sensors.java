@@ -249,7 +249,8 @@ public final class Sensors implements AutoCloseable {
 
     private static SilentSensor describe(Running sensor) {
         SensorSpec spec = sensor.spec;
-        return new SilentSensor(sensor.feed.id(), spec.isProgram() || spec.isBluetooth() ? spec.source() : spec.shown(), sensor.trouble());
+        return new SilentSensor(sensor.feed.id(), spec.isProgram() || spec.isBluetooth() ? spec.source() : spec.shown(), sensor.trouble(),
+                false, WiredProbes.isTooCold(sensor.feed.source()));
     }
 
     /**

@@ -109,7 +109,7 @@ public final class StatusJson {
     public static void silent(JsonWriter json, List<SilentSensor> sensors) {
         json.beginArray();
         sensors.forEach(s -> json.beginObject().member("id", s.id()).member("source", s.source()).member("reason", s.reason())
-                .endObject());
+                .member("has_history", s.hasHistory()).member("too_cold", s.isTooCold()).endObject());
         json.endArray();
     }
 

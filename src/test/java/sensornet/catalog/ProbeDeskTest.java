@@ -123,6 +123,38 @@ class ProbeDeskTest {
     }
 
     @Test
+    void ignoredReplacedProbeStaysReplacedAndIsReadAgainAfterTheReplacementIsUndone() {
+        connect("b", OLD, NEW);
+        waitAMinute();
+        apply(desk(OLD).add("b", false));
+        apply(desk(NEW).replace("b", "a"));
+        apply(desk(OLD).ignore("b"));
+        assertTrue(ProbeUse.of(logbook, OLD).isDismissed());
+        assertEquals(List.of(), desk(OLD).ignore("b").edits());
+        assertEquals(List.of(ProbeState.REPLACED), offered());
+
+        apply(desk(NEW).takeBack());
+        assertTrue(ProbeUse.of(logbook, OLD).isReadBy("b"));
+        assertFalse(ProbeUse.hasSuccessor(logbook, "a"));
+        apply(desk(NEW).replace("b", "a"));
+        assertFalse(ProbeUse.of(logbook, OLD).isDismissed(), "a new replacement shows the tile again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replace", "add", "add as new"})
+    void spareOfAnUndoneReplacementDoesNotBringTheFreezersReadingsToAnotherSensor(String request) {
+        read("a", "28-0000075d1a03", "fridge");
+        connect("b", NEW);
+        waitAMinute();
+        apply(desk(NEW).replace("b", "a"));
+        read("b", NEW, NEW_ID);
+        apply(desk(NEW).takeBack());
+        apply(request.equals("replace") ? desk(NEW).replace("b", "fridge") : desk(NEW).add("b", request.equals("add as new")));
+        assertEquals(NEW_ID + "-2", ProbeUse.of(logbook, NEW).id());
+        assertTrue(Catalog.of(logbook).isHidden(NEW_ID));
+    }
+
+    @Test
     void removingOrIgnoringAMonitoredProbeWarnsAboutItsSensor() {
         connect("b", OLD);
         waitAMinute();
@@ -144,6 +176,8 @@ class ProbeDeskTest {
         apply(new CatalogDesk(Catalog.of(logbook), Set.of("a-2")).name("a-2", "Freezer"));
         assertEquals(List.of(ProbeState.REPLACED), offered());
         assertEquals(List.of(), offers().replaceable());
+        apply(desk(OLD).ignore("a"));
+        assertEquals(List.of(ProbeState.IGNORED), offered());
     }
 
     @Test

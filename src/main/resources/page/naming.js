@@ -1,0 +1,79 @@
+// Saves the name, place and limit of a new thermometer. If a sensor already has the name, the thermometer becomes one of its probes.
+
+import {done} from './dialog.js';
+import {durationOf} from './limitfields.js';
+import {addRule, limitText, quoted} from './ruleform.js';
+import {askSensors, MOST_SENSORS} from './sensors.js';
+import {ask, Refusal, tell} from './server.js';
+import {refreshWired, wired} from './wired.js';
+
+/** @type {(typed: string) => string} Returns a name as the peer stores it. */
+const normalized = typed => typed.trim().normalize();
+
+/** @type {(error: Error) => never} A guess could merge two freezers, so nothing is saved if the host does not answer. */
+function refuse(error) {
+  throw error instanceof Refusal ? error : new Refusal('This host did not answer in time. Try again.');
+}
+
+/** @type {(id: string, name: string) => Promise<Sensor | undefined>} Returns the sensor that has the name through another probe. */
+async function namesakeOf(id, name) {
+  /** @type {{sensors: Sensor[]}} */
+  const {sensors} = await askSensors({limit: MOST_SENSORS, match: name}).catch(refuse);
+  return sensors.find(sensor => sensor.name === name && sensor.ids.some(other => other !== id));
+}
+
+/** @type {(sensor: Sensor) => Promise<boolean>} */
+async function hasTemperatureLimit({newestId}) {
+  /** @type {{limits: Limit[]}} */
+  const {limits} = await ask('alarms/limits', {sensor: newestId}).catch(refuse);
+  return limits.some(limit => limit.quantity === 'temperature_c');
+}
+
+/** @type {(id: string, name: string) => {serial: string, host: string, replaces: string} | undefined} */
+function replacementBy(id, name) {
+  const probe = wired.added.find(one => one.id === id && one.name === id);
+  const old = wired.silent.find(one => one.name === name && one.host === probe?.host && one.id !== id);
+  return old && {serial: probe.serial, host: probe.host, replaces: old.id};
+}
+
+/** @type {(id: string, typed: string) => Promise<boolean>} Returns whether the owner must confirm that two probes share an appliance. */
+export async function isNameInUse(id, typed) {
+  const name = normalized(typed), namesake = await namesakeOf(id, name);
+  return Boolean(namesake) && !namesake.ids.includes(id) && !replacementBy(id, name);
+}
+
+/**
+ * Turns Add into Replace if a wired probe gets the name of a silent probe on its host. Otherwise the host would keep reporting the old
+ * probe as a problem.
+ *
+ * @type {(id: string, name: string) => Promise<void>}
+ */
+async function replaceNamesake(id, name) {
+  const replacement = replacementBy(id, name);
+  if (!replacement) return;
+  await tell('probes/add', {serial: replacement.serial, undo: true});
+  await tell('probes/replace', replacement);
+  await refreshWired();
+}
+
+/**
+ * Saves the form. If the peer rejects one request, it is safe to send them all again.
+ *
+ * @param {string} id
+ * @param {Record<string, string>} values
+ * @param {string} unit 'C' or 'F'
+ * @param {boolean} hasChoice whether the rule dialog must ask which of several temperatures to monitor
+ */
+export async function saveNewSensor(id, values, unit, hasChoice) {
+  const name = normalized(values.name), limit = limitText(values.low, values.high);
+  const delay = Number(values.delay) ? ' for ' + durationOf(Number(values.delay)) : '';
+  const namesake = await namesakeOf(id, name), hasLimit = namesake && await hasTemperatureLimit(namesake);
+  await replaceNamesake(id, name);
+  const answers = [await tell('name', {sensor: id, name})];
+  if (values.place.trim() && !namesake?.place) answers.push(await tell('place', {pattern: name, place: values.place}));
+  if (limit && hasLimit) answers.push({text: `Added the probe to ${name}, which keeps its own limit.`});
+  else if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit}${delay}`, unit}));
+  // Reverse the responses, because the limit matters most and all lines but the first are collapsed.
+  done(answers.map(answer => answer.text).reverse().join('\n'));
+  if (hasChoice && !hasLimit) await addRule(id);
+}
