@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# A Debian guest in qemu, for try-system.sh. Needs $work, a directory, and a function "fail". The guest has no login: a service runs
-# each script that appears in a shared directory, and answers on a serial port. So it obeys without a network, too.
+# A Debian guest in qemu, for try-system.sh. Needs the directories $root and $work, and a function "fail". The guest has no login:
+# a service runs each script that appears in a shared directory, and answers on a serial port. So it obeys without a network, too.
 # shellcheck disable=SC2154
 
 guest_address=10.77.0.2
@@ -16,9 +16,10 @@ make_image() {
     echo MODULES=list >"$tree/etc/initramfs-tools/conf.d/small"
     printf '%s\n' virtio_pci virtio_blk ext4 >"$tree/etc/initramfs-tools/modules"
     DEBIAN_FRONTEND=noninteractive unshare --fork --pid --mount-proc="$tree/proc" chroot "$tree" \
-        apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io linux-image-amd64 default-jre-headless \
-        nut-server nut-client restic bluez bluez-test-tools rfkill python3-{bleak,habluetooth} \
+        apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io linux-{image,headers}-amd64 make \
+        default-jre-headless nut-server nut-client restic bluez bluez-test-tools rfkill python3-{bleak,habluetooth} \
         python3-{govee,inkbird,xiaomi,bthome,ruuvitag,sensorpush,thermopro,thermobeacon,qingping}-ble
+    build_bus "$tree"
     echo guest >"$tree/etc/hostname"
     echo '127.0.0.1 localhost guest' >"$tree/etc/hosts"
     : >"$tree/etc/resolv.conf"
@@ -40,6 +41,14 @@ END
     mke2fs -q -F -t ext4 -d "$tree" "$work/image.new" 4G
     mv "$work/image.new" "$work/image"
     rm -rf --one-file-system "$tree"
+}
+
+# build_bus TREE: compiles a kernel module that emulates 1-Wire probes below Linux's own driver. Only the guest loads it.
+build_bus() {
+    mkdir "$1/opt/w1"
+    cp "$root/src/test/resources/w1/fakebus.c" "$1/opt/w1"
+    echo 'obj-m := fakebus.o' >"$1/opt/w1/Kbuild"
+    chroot "$1" sh -c 'make -s -C /usr/src/linux-headers-*-amd64 M=/opt/w1 CONFIG_DEBUG_INFO_BTF_MODULES= modules'
 }
 
 fresh_disk() {

@@ -18,6 +18,7 @@ work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
 unit=sensornet-peer@guest
 data=/var/lib/sensornet/guest
 log=/var/log/sensornet/guest_log.txt
+bus_controls=/sys/module/fakebus/parameters
 # shellcheck source=scripts/guest.sh
 source "$root/scripts/guest.sh"
 
@@ -127,27 +128,41 @@ step_restart() {
     check 'doctor examines it' guest 'peer doctor || test $? = 3'
 }
 
-# qemu has no 1-Wire bus, so a directory stands in for the kernel's hwmon class.
 step_probe() {
-    local serial=28-0000075d1a01 token
-    local file=$work/neighbour/neighbour/guest-$serial.csv
-    check 'it restarts with an empty bus' guest "mount -t tmpfs hwmon /sys/class/hwmon; systemctl restart $unit"
-    guest "cd /sys/class/hwmon; mkdir $serial hwmon0; echo w1_slave_temp >hwmon0/name; echo -19500 >hwmon0/temp1_input
-        ln -s ../$serial hwmon0/device"
+    local old=28-0000075d1a01 new=28-0000075d1a02 token
+    local file=$work/neighbour/neighbour/guest-$old.csv spare=$work/neighbour/neighbour/guest-$new.csv
+    check "Linux's 1-Wire driver loads" guest 'modprobe w1_therm; insmod /opt/w1/fakebus.ko'
     token=$(guest 'peer link --change' | sed -n 's/.*change=\([^&]*\).*/\1/p' | head -n 1)
-    check 'a new probe can be added' within 90 change_probe add $serial "$token"
-    check 'its readings reach a second host' within 90 grep -q -- -19.5 "$file"
-    check 'peer sensors knows it' guest "peer sensors | grep 'added on the dashboard'"
-    check 'it restarts' guest "systemctl stop $unit; echo -21500 >/sys/class/hwmon/hwmon0/temp1_input; systemctl start $unit"
-    check 'the probe is read again' within 120 grep -q -- -21.5 "$file"
-    check 'it can be removed' change_probe remove $serial "$token"
-    guest "peer hide guest-$serial; umount /sys/class/hwmon" >/dev/null
+    bus probe '1 ok -19500'
+    check 'a new probe can be added' within 90 change_probe add $old "$token"
+    check 'its readings reach a second host' within 90 grep -q ,-19.5 "$file"
+    check 'peer sensors knows it' guest "peer sensors | grep -A 1 -e -19.5 | grep 'added on the dashboard'"
+    forget_log
+    bus low 1
+    check 'a shorted line is logged' log_has 'WARN.*shorted'
+    bus probe '1 ok -21500'
+    bus low 0
+    check 'the repaired probe is read again' within 180 grep -q ,-21.5 "$file"
+    check 'the short was not recorded as 0 °C' test "$(grep -c ,0.000 "$file")" = 0
+    check 'it restarts' guest "systemctl stop $unit; echo 1 ok 0 >$bus_controls/probe; systemctl start $unit"
+    check 'a true 0 °C is recorded' within 120 grep -q ,0.000 "$file"
+    bus probe '1 off'
+    bus probe '2 ok -22500'
+    check 'the unplugged probe can be replaced' within 180 change_probe replace $new "$token" "guest-$old"
+    check "the new probe's readings reach a second host" within 90 grep -q ,-22.5 "$spare"
+    check 'it can be removed' change_probe remove $new "$token"
+    guest "peer hide guest-$old; rmmod fakebus" >/dev/null
 }
 
-# change_probe ACTION SERIAL TOKEN
+# bus CONTROL VALUE: fakebus.c lists the controls.
+bus() {
+    guest "echo $2 >$bus_controls/$1"
+}
+
+# change_probe ACTION SERIAL TOKEN [REPLACED_ID]
 change_probe() {
-    curl -sS --fail-with-body --noproxy '*' -H "Authorization: Bearer $3" --json "{\"serial\": \"$2\", \"host\": \"guest\"}" \
-        "http://$guest_address:8080/probes/$1"
+    curl -sS --fail-with-body --noproxy '*' -H "Authorization: Bearer $3" \
+        --json "{\"serial\": \"$2\", \"host\": \"guest\"${4:+, \"replaces\": \"$4\"}}" "http://$guest_address:8080/probes/$1"
 }
 
 step_java_update() {
