@@ -151,7 +151,8 @@ step_probe() {
     check 'the unplugged probe can be replaced' within 180 change_probe replace $new "$token" "guest-$old"
     check "the new probe's readings reach a second host" within 90 grep -q ,-22.5 "$spare"
     check 'it can be removed' change_probe remove $new "$token"
-    guest "peer hide guest-$old; rmmod fakebus" >/dev/null
+    bus probe '2 off'
+    guest "peer hide guest-$old" >/dev/null
 }
 
 # bus CONTROL VALUE: fakebus.c lists the controls.

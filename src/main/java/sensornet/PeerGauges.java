@@ -49,7 +49,10 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSenso
 
     private List<SilentSensor> silent() {
         PeerSensors started = sensors.get();
-        return started == null ? List.of() : Stream.concat(started.silent().stream(), listeners.silent().stream())
+        if (started == null) {
+            return List.of();
+        }
+        return Stream.concat(started.silent().stream(), listeners.silent().stream())
                 .map(sensor -> warnings.services().hasReadings(sensor.id()) ? sensor.withHistory() : sensor).toList();
     }
 }

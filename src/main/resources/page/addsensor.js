@@ -13,9 +13,9 @@ const STATES = {new: 'New', moved: 'Moved here', ignored: 'Ignored', removed: 'R
 const STEPS = {
   'Wired probe (DS18B20)': [
     ['For a Raspberry Pi’s first probe only, enable its driver:', 'echo dtoverlay=w1-gpio | sudo tee -a /boot/firmware/config.txt'],
-    ['Switch the host off. The other hosts then report it as missing, so the phones ring.'],
+    ['Switch the host off. If you have other hosts, they report it as missing, so the phones ring.'],
     ['Wire one probe: VDD to pin 1, data to pin 7 and GND to pin 6. All probes share one 4.7 kΩ resistor between pins 1 and 7.'],
-    ['Put the probe into its appliance, and switch the host on. Once the probe has cooled, press Add or Replace on its tile.'],
+    ['Put the probe into its appliance, and switch the host on. Let the probe cool for ten minutes, and press Add or Replace on its tile.'],
   ],
   'Bluetooth thermometer': [
     ['Run this once on each host in range, which needs Debian 13. It names any missing package:', 'sudo peer setup --sensor bluetooth'],

@@ -15,11 +15,19 @@ function refuse(error) {
   throw error instanceof Refusal ? error : new Refusal('This host did not answer in time. Try again.');
 }
 
-/** @type {(id: string, name: string) => Promise<Sensor | undefined>} Returns the sensor that has the name through another probe. */
+/**
+ * Returns the sensor that has the name through another probe. A retired probe does not count, because a new freezer often gets the name of
+ * the old one.
+ *
+ * @type {(id: string, name: string) => Promise<Sensor | undefined>}
+ */
 async function namesakeOf(id, name) {
   /** @type {{sensors: Sensor[]}} */
-  const {sensors} = await askSensors({limit: MOST_SENSORS, match: name}).catch(refuse);
-  return sensors.find(sensor => sensor.name === name && sensor.ids.some(other => other !== id));
+  const {sensors} = await askSensors({limit: MOST_SENSORS, match: name, hidden: ''}).catch(refuse);
+  /** @type {{hidden: {pattern: string, retired: boolean}[]}} */
+  const {hidden} = await ask('catalog', {brief: ''}).catch(refuse);
+  const skipped = [id, ...hidden.filter(one => one.retired).map(one => one.pattern)];
+  return sensors.find(sensor => sensor.name === name && sensor.ids.some(other => !skipped.includes(other)));
 }
 
 /** @type {(sensor: Sensor) => Promise<boolean>} */
@@ -44,16 +52,17 @@ export async function isNameInUse(id, typed) {
 
 /**
  * Turns Add into Replace if a wired probe gets the name of a silent probe on its host. Otherwise the host would keep reporting the old
- * probe as a problem.
+ * probe as a problem. Returns the probe's id, which a replacement changes.
  *
- * @type {(id: string, name: string) => Promise<void>}
+ * @type {(id: string, name: string) => Promise<string>}
  */
 async function replaceNamesake(id, name) {
   const replacement = replacementBy(id, name);
-  if (!replacement) return;
+  if (!replacement) return id;
   await tell('probes/add', {serial: replacement.serial, undo: true});
-  await tell('probes/replace', replacement);
+  const replaced = await tell('probes/replace', replacement);
   await refreshWired();
+  return replaced.id;
 }
 
 /**
@@ -68,8 +77,7 @@ export async function saveNewSensor(id, values, unit, hasChoice) {
   const name = normalized(values.name), limit = limitText(values.low, values.high);
   const delay = Number(values.delay) ? ' for ' + durationOf(Number(values.delay)) : '';
   const namesake = await namesakeOf(id, name), hasLimit = namesake && await hasTemperatureLimit(namesake);
-  await replaceNamesake(id, name);
-  const answers = [await tell('name', {sensor: id, name})];
+  const answers = [await tell('name', {sensor: await replaceNamesake(id, name), name})];
   if (values.place.trim() && !namesake?.place) answers.push(await tell('place', {pattern: name, place: values.place}));
   if (limit && hasLimit) answers.push({text: `Added the probe to ${name}, which keeps its own limit.`});
   else if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit}${delay}`, unit}));

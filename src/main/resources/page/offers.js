@@ -42,8 +42,9 @@ function offerTile(probe) {
 /** @param {WiredProbe} probe */
 function replacedTile(probe) {
   const {id, host, name} = probe;
-  const successor = id && wired.added.find(one => one.replaces === id); // There is none if setup has replaced the probe.
-  const title = `${name ? 'The replaced probe of ' + name : 'A replaced probe'} is still connected to ${host}`;
+  // There is no successor if setup has replaced the probe. It has another name if the owner has separated the two since.
+  const successor = id && wired.added.find(one => one.replaces === id && one.name === name);
+  const title = `${name && name !== id ? 'The replaced probe of ' + name : 'A replaced probe'} is still connected to ${host}`;
   if (!successor) return tile(probe, title, '. It is not read.', []);
   return tile(probe, title, '. It is not read. Press Undo if the new probe is in another appliance.',
     [button('Undo', () => askToUndoReplacement(successor))]);

@@ -69,7 +69,7 @@ async function currentValue(id) {
   return main ? amount(main[1], main[0]) : '';
 }
 
-/** @type {(id: string, line: HTMLElement) => Promise<void>} Keeps the value current, so that the owner sees when the probe has cooled. */
+/** @type {(id: string, line: HTMLElement) => Promise<void>} Keeps the value current, so that the owner can compare it with a display. */
 async function followValue(id, line) {
   while (line.closest('dialog')?.open) {
     const value = await currentValue(id).catch(() => '');
@@ -89,6 +89,7 @@ export function openNameDialog(id, model, typed = {}) {
   const unit = degrees(), places = new Set(allSensors().map(sensor => sensor.place).filter(place => place));
   const text = (/** @type {object} */ attributes) => make('input', {maxlength: 100, autocomplete: 'off', ...attributes});
   const {name = '', place = '', low = '', high = '', delay = ''} = typed;
+  const serial = wired.added.find(probe => probe.id === id)?.serial;
   // If there are several temperatures, the rule dialog opens afterwards and asks which to monitor.
   const hasChoice = alternativesOf(sensorOf(id)).length > 0;
   form({title: 'Your ' + model, about: make('span', {}, value, make('br'), 'Name it, and set a limit to get alarms.'), action: 'Save',
@@ -99,10 +100,12 @@ export function openNameDialog(id, model, typed = {}) {
       hasChoice ? null : limitFields('°' + unit, {low, high, delay}).box,
       learnMore('With a limit, you also get an alarm if the thermometer stops reporting.')],
     async send(/** @type {Record<string, string>} */ values) {
-      const hasValue = sensorOf(id) || await currentValue(id).catch(() => '');
-      if (!hasValue) throw new Refusal(troubleOf(id) || 'This probe has not sent a value yet. Try again in a moment.');
-      const save = () => saveNewSensor(id, values, unit, hasChoice);
-      if (await isNameInUse(id, values.name)) confirmSameSensor(values.name.trim(), save, () => openNameDialog(id, model, values));
+      // An earlier attempt may have turned Add into Replace, which gives the probe another id.
+      const currentId = wired.added.find(probe => probe.serial === serial)?.id ?? id;
+      const hasValue = sensorOf(currentId) || await currentValue(currentId).catch(() => '');
+      if (!hasValue) throw new Refusal(troubleOf(currentId) || 'This probe has not sent a value yet. Try again in a moment.');
+      const save = () => saveNewSensor(currentId, values, unit, hasChoice);
+      if (await isNameInUse(currentId, values.name)) confirmSameSensor(values.name.trim(), save, () => openNameDialog(id, model, values));
       else await save();
     }});
   followValue(id, value);

@@ -33,7 +33,7 @@ export function showTiles(groups, never, mock, shared) {
     tiles.clear();
     all.forEach(({sensor: {id}}) => tiles.set(id, before.get(id) ?? tile(id)));
     const rooms = groups.map(({title, members}) => [title, members.map(one => tiles.get(one.sensor.id).box)]);
-    if (rooms[0]?.[0]) rooms.push(['No readings yet', never.map(neverSeen)]);
+    if (rooms[0]?.[0]) rooms.push(['Without a value', never.map(neverSeen)]);
     else rooms[0] = ['', [...rooms[0]?.[1] ?? [], ...never.map(neverSeen)]];
     return rooms.filter(([, boxes]) => boxes.length).map(room);
   });
@@ -73,8 +73,8 @@ function tile(id) {
   return t;
 }
 
-function neverSeen({id, source, reason, host}) {
-  return make('li', {class: 'tile never', 'data-sensor': id}, make('h3', {}, id), make('p', {class: 'big'}, 'no reading yet'),
+function neverSeen({id, source, reason, host, has_history: hasHistory}) {
+  return make('li', {class: 'tile never', 'data-sensor': id}, make('h3', {}, id), make('p', {class: 'big'}, hasHistory ? 'no value since startup' : 'no reading yet'),
     make('p', {class: 'more'}, source + (reason ? ': ' + reason : '')), make('span', {class: 'age'}, 'on ' + host));
 }
 

@@ -33,14 +33,15 @@ function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMo
 
 /**
  * @param {Glance[]} all
- * @param {{id: string}[]} valueless the sensors that have never reported a value
+ * @param {{id: string, has_history?: boolean}[]} valueless the sensors that have given no value since their host started
  * @param {Set<string>} mock
  * @param {number} total the number of sensors that have reported a value
  */
 export function showWall(all, valueless, mock, total) {
   const cells = problemsFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));
   cells.splice(all.filter(one => one.status && one.level !== 'maintenance').length, 0,
-    ...valueless.map(({id}) => ({id, look: 'quiet', name: id, text: '–', unit: '', note: 'no reading yet'})));
+    ...valueless.map(({id, has_history: hasHistory}) =>
+      ({id, look: 'quiet', name: id, text: '–', unit: '', note: hasHistory ? 'no value since startup' : 'no reading yet'})));
   if (total + valueless.length > MAX_CELLS) {
     const text = count(total + valueless.length - MAX_CELLS + 1);
     cells.splice(MAX_CELLS - 1, Infinity, {id: '', look: 'unjudged', name: 'Not shown', text, unit: 'more', note: ''});

@@ -44,7 +44,7 @@ public final class ProbeDesk {
             return new Decision(added(host, use.id()), List.of());
         }
         Probe probe = requireOffer(host);
-        String id = asNew || probe.id().isEmpty() || isUndoneReplacement() ? unusedId(probe) : probe.id();
+        String id = idForAdding(probe, asNew);
         List<Edit> edits = new ArrayList<>(unhide(id));
         edits.add(new ProbeUse(serial, ProbeState.ADDED, use.state(), host, id, "").edit(added(host, id)));
         String text = added(host, id) + leftBehind(probe, id) + outdatedHost(probe.id());
@@ -53,6 +53,13 @@ public final class ProbeDesk {
                     + " Restore it in the list below the tiles.";
         }
         return new Decision(text, edits);
+    }
+
+    private String idForAdding(Probe probe, boolean asNew) {
+        if (use.wasTakenBack() && !use.replaces().isEmpty()) {
+            return unclaimedId(probe); // Its id has the readings of the appliance whose probe it has replaced by mistake.
+        }
+        return asNew || probe.id().isEmpty() ? unusedId(probe) : probe.id();
     }
 
     private String added(String host, String id) {
@@ -71,7 +78,8 @@ public final class ProbeDesk {
         if (oldId.equals(probe.id()) || offers.replaceable().stream().noneMatch(old -> old.id().equals(oldId))) {
             throw new IllegalArgumentException(quoted(name) + " has no silent wired probe to replace: choose another sensor");
         }
-        String id = unusedId(probe);
+        // The sensor's rules would apply to what the probe has measured before an undo, which may have been another appliance.
+        String id = use.wasTakenBack() ? unclaimedId(probe) : unusedId(probe);
         // The name comes before the entry, so that a crash in between leaves the probe on offer and the request can be repeated.
         List<Edit> edits = new ArrayList<>(unhide(id));
         edits.addAll(new CatalogDesk(catalog, Set.of(id, oldId)).name(id, name).edits());
@@ -96,7 +104,8 @@ public final class ProbeDesk {
         edits.addAll(names.removeName(use.id()).edits());
         // Hide the id, or its few readings would stay on the dashboard as a silent sensor.
         edits.addAll(new CatalogDesk(Catalog.EMPTY, Set.of(use.id())).hide(use.id(), false).edits());
-        String effect = use.replaces().isEmpty() ? "" : " If its earlier probe is silent, you get an alarm within ten minutes.";
+        String effect = use.replaces().isEmpty() ? ""
+                : " Repair or replace its earlier probe. A silence alarm that has ended returns within ten minutes.";
         return new Decision(summary + noLongerRead(use.id(), effect), edits);
     }
 
@@ -143,21 +152,18 @@ public final class ProbeDesk {
                         + ", since it is already in use or not connected: see the list under Add a sensor"));
     }
 
-    /** Returns an id for the probe that carries no name, rule or readings of another sensor. */
+    /** Returns an id for the probe that carries no name or rule of another sensor. */
     private String unusedId(Probe probe) {
-        if (!probe.id().isEmpty() && isAnonymous(probe.id()) && !isUndoneReplacement()) {
-            return probe.id();
-        }
+        return !probe.id().isEmpty() && isAnonymous(probe.id()) ? probe.id() : unclaimedId(probe);
+    }
+
+    /** Returns an id that has no readings either. */
+    private String unclaimedId(Probe probe) {
         String id = ProbeIds.spareId(probe.host(), serial);
         for (int n = 2; offers.claims.isTaken(id); n++) {
             id = ProbeIds.spareId(probe.host(), serial + "-" + n);
         }
         return id;
-    }
-
-    /** Returns whether the probe's id has readings of an appliance whose probe it has replaced by mistake. */
-    private boolean isUndoneReplacement() {
-        return use.wasTakenBack() && !use.replaces().isEmpty();
     }
 
     /** Returns whether the id was made up for this probe, and the owner has done nothing with it since. */

@@ -9,7 +9,7 @@ import sensornet.sensor.SilentSensor;
 /**
  * The parsed response of {@code /status}. A field that the peer omits becomes an empty string, 0, or a null {@link Number}.
  *
- * @param valueless the peer's sensors that have never reported a value
+ * @param valueless the peer's sensors that have given no value since it started
  */
 @Internal
 public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<SilentSensor> valueless,

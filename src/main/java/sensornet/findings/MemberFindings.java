@@ -67,7 +67,7 @@ public final class MemberFindings {
         return member.identity().reads(WireVersion.FINDINGS);
     }
 
-    /** Returns findings that other members may not know: this host is unreachable, a sensor never had a value, or a host is missing. */
+    /** Returns findings that other members may not know: this host is unreachable, a sensor has no value yet, or a host is missing. */
     public static List<Finding> ofSelf(String self, StatusSource.Troubles state, Catalog names) {
         List<Finding> found = new ArrayList<>();
         if (state.unreachable() != null) {
@@ -93,7 +93,7 @@ public final class MemberFindings {
         return found;
     }
 
-    /** Returns a finding for each of the peer's sensors that never reported a value, with the reason that the group's list omits. */
+    /** Returns a finding for each of the peer's sensors without a value since startup, with the reason that the group's list omits. */
     public static List<Finding> withReasons(PeerStatus status) {
         return withReasons(status, id -> id);
     }

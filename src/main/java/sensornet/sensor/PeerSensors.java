@@ -155,7 +155,7 @@ public final class PeerSensors implements AutoCloseable {
         return omittedByRemoved.get() + all().mapToLong(Sensors::omitted).sum();
     }
 
-    /** Returns the sensors that have never given a value, without the leftover options of replaced and moved probes. */
+    /** Returns the sensors without a value since startup, except the leftover options of replaced and moved probes. */
     public List<SilentSensor> silent() {
         return all().flatMap(sensors -> sensors.silent().stream()).filter(sensor -> !hasLeft(sensor)).toList();
     }

@@ -155,6 +155,29 @@ class ProbeDeskTest {
     }
 
     @Test
+    void spareOfAnUndoneAdditionDoesNotBringItsReadingsToTheSensorThatItRepairs() {
+        connect("b", NEW);
+        apply(desk(NEW).add("b", true));
+        read("b", NEW, NEW_ID);
+        apply(desk(NEW).takeBack());
+        waitAMinute();
+        apply(desk(NEW).replace("b", "a"));
+        assertEquals(List.of("a", NEW_ID + "-2"), Catalog.of(logbook).ids("a"));
+    }
+
+    @Test
+    void firstProbeStillHasASuccessorAfterThatWasReplacedInTurn() {
+        String third = "28-0000075d1a03";
+        connect("b", NEW, third);
+        waitAMinute();
+        apply(desk(NEW).replace("b", "a"));
+        read("b", NEW, NEW_ID);
+        waitAMinute();
+        apply(desk(third).replace("b", NEW_ID));
+        assertTrue(ProbeUse.hasSuccessor(logbook, "a"));
+    }
+
+    @Test
     void removingOrIgnoringAMonitoredProbeWarnsAboutItsSensor() {
         connect("b", OLD);
         waitAMinute();

@@ -59,6 +59,7 @@ class ProbeSlipsIT {
             lab.run(a, "place", "Freezer", "Cellar");
             saveNewProbeAsFreezer(phone, a);
             screenshot(phone, "name-in-use");
+            assertEquals("No, choose another name", phone.evaluate("document.activeElement.textContent"));
             phone.press("dialog", "No");
             assertThat(HttpIT.get(a, "/catalog")).doesNotContain(NEW);
             assertEquals("Attic-10", phone.evaluate("['place', 'high'].map(n => document.querySelector(`[name=${n}]`).value).join('')"));
@@ -76,14 +77,68 @@ class ProbeSlipsIT {
             PeerProcess a = startWithFreezer("none");
             lab.run(a, "alarm", "remove", "Freezer above -15");
             saveNewProbeAsFreezer(phone, a);
-            phone.evaluate("""
-                    window.realFetch = fetch;
-                    window.fetch = (path, init) => path === 'alarms/add' ? Promise.reject(new Error()) : realFetch(path, init)""");
+            failOnce(phone, "alarms/add");
             phone.press("dialog", "Yes");
             phone.awaitText("dialog .problem", "did not answer");
-            phone.evaluate("window.fetch = realFetch");
             phone.press("dialog", "Yes");
             phone.awaitText("#tiles", "^AtticFreezer.*Limit ≤ -10 °C.*2 probes");
+        }
+    }
+
+    @Test
+    void nameOfAHiddenSensorIsConfirmedToo() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            PeerProcess a = startWithFreezer("none");
+            lab.run(a, "hide", "Freezer");
+            saveNewProbeAsFreezer(phone, a);
+            assertThat(HttpIT.get(a, "/catalog")).doesNotContain(NEW);
+        }
+    }
+
+    @Test
+    void addThatBecomesAReplacementCanBeRepeatedAfterItFailsHalfway() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            PeerProcess a = startWithFreezer("none");
+            lab.run(a, "alarm", "remove", "Freezer above -15");
+            lab.unplug(OLD);
+            lab.plug(NEW, "a", -22);
+            open(phone, a);
+            phone.awaitText("#offers", "Replace");
+            failOnce(phone, "alarms/add");
+            typeNewProbeAsFreezer(phone);
+            phone.awaitText("dialog .problem", "did not answer");
+            WiredLab.awaitRows(a, "a-" + NEW + "-2", 3);
+            phone.press("dialog", "Save");
+            phone.awaitText("#tiles", "^AtticFreezer.*-22.0.*Limit ≤ -10 °C");
+            assertThat(HttpIT.get(a, "/sensors")).contains("\"ids\":[\"a-" + OLD + "\",\"a-" + NEW + "-2\"]");
+        }
+    }
+
+    @Test
+    void probeThatSetupReplacedGetsATileWithoutUndo() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            WiredLab.stop(startWithFreezer("hwmon:" + OLD));
+            lab.plug(NEW, "a", -22);
+            PeerProcess a = lab.start("a", "spare=hwmon:" + NEW);
+            WiredLab.awaitRows(a, "spare", 3);
+            lab.run(a, "name", "spare", "Freezer");
+            open(phone, a);
+            phone.awaitText("#offers", "^The replaced probe of Freezer.*It is not read.Ignore$");
+            phone.press("#offers", "Ignore");
+            phone.awaitText("#offers", "^$");
+        }
+    }
+
+    @Test
+    void anotherHostsDashboardDoesNotSayThatAProbeWithAHistoryHasNoReadingYet() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            WiredLab.stop(startWithFreezer("hwmon:" + OLD));
+            lab.unplug(OLD);
+            PeerProcess b = lab.start("b", "none");
+            Peers.awaitOneGroup(List.of(lab.start("a", "hwmon:" + OLD), b));
+            open(phone, b);
+            phone.awaitText(".tile.never", "no value since startup");
+            screenshot(phone, "without-value");
         }
     }
 
@@ -102,6 +157,8 @@ class ProbeSlipsIT {
             screenshot(phone, "too-cold");
             assertThat((String) phone.evaluate("document.querySelector('dialog').textContent")).doesNotContain("wiring");
             WiredLab.await(a, "/findings", "has never reported a value[^}]*-55 °C");
+            lab.unplug(NEW);
+            phone.awaitText("dialog .about", "Check its wiring");
         }
     }
 
@@ -167,13 +224,27 @@ class ProbeSlipsIT {
     private void saveNewProbeAsFreezer(Browser phone, PeerProcess host) throws IOException {
         lab.plug(NEW, host.id(), -22);
         open(phone, host);
+        typeNewProbeAsFreezer(phone);
+        phone.awaitText("dialog", "^Does this probe measure Freezer too");
+    }
+
+    private static void typeNewProbeAsFreezer(Browser phone) {
         phone.press("#offers", "Add");
         phone.awaitText("dialog", "Now -22.0 °C");
         phone.fill("name", "Freezer");
         phone.fill("place", "Attic");
         phone.fill("high", "-10");
         phone.press("dialog", "Save");
-        phone.awaitText("dialog", "^Does this probe measure Freezer too");
+    }
+
+    private static void failOnce(Browser phone, String failingPath) {
+        phone.evaluate("""
+                window.realFetch = fetch;
+                window.fetch = (path, init) => {
+                  if (path !== '%s') return realFetch(path, init);
+                  window.fetch = realFetch;
+                  return Promise.reject(new Error());
+                }""".formatted(failingPath));
     }
 
     private void open(Browser phone, PeerProcess host) {

@@ -77,7 +77,7 @@ public final class Gate {
                 : new Reading(r.sensor(), r.timestamp(), temperature, humidity, pressure, further);
     }
 
-    /** Returns whether the last temperature was too cold for the DS18B20 that gave it. Any thread. */
+    /** Returns whether the last temperature was too cold for the DS18B20 that gave it. Any thread may call this. */
     boolean isTooCold() {
         return isTooCold;
     }

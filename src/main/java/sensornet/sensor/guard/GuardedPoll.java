@@ -21,6 +21,7 @@ public final class GuardedPoll implements PolledSource.Poll {
     private final Deadline deadline;
     private final Gate gate;
     private final Spells spells;
+    private volatile boolean hasValues;
 
     public GuardedPoll(String sensor, PolledSource.Poll poll, Duration limit, Gate gate, Spells spells) {
         this(sensor, poll, limit, () -> Duration.ZERO, gate, spells);
@@ -42,8 +43,10 @@ public final class GuardedPoll implements PolledSource.Poll {
             read = deadline.call(() -> poll.read(now));
         } catch (IOException | UncheckedIOException e) {
             spells.bad("reading", "no reading: " + Texts.reason(e) + "; it is tried again at every interval");
+            hasValues = false;
             return List.of();
         }
+        hasValues = !read.isEmpty();
         spells.good("reading", "it answers");
         List<Reading> good = new ArrayList<>(read.size());
         for (Reading reading : read) {
@@ -67,10 +70,10 @@ public final class GuardedPoll implements PolledSource.Poll {
         return spells.latest();
     }
 
-    /** Returns whether the last temperature was too cold for the DS18B20 that gave it. Any thread. */
+    /** Returns whether the last read gave a temperature that is too cold for a DS18B20. Any thread may call this. */
     @Internal
     public boolean isTooCold() {
-        return gate.isTooCold();
+        return hasValues && gate.isTooCold();
     }
 
     @Override

@@ -115,6 +115,13 @@ class OneWireTest {
     }
 
     @Test
+    void queueTimeCoversTwoReadsOfEveryOtherProbeWithParasitePower() {
+        IntStream.range(0, CROWD).forEach(n -> sysfs.probe(n, serial(n), 0));
+        Device probe = new HwmonDevices(dir, Sysfs::text).all().get(0);
+        assertThat(new WiredProbes(dir).queueTime(probe)).isGreaterThan(Duration.ofMillis(1_560).multipliedBy(2 * (CROWD - 1)));
+    }
+
+    @Test
     void crowdedBusExtendsNeitherAnExplicitLimitNorThatOfAnotherChip() {
         IntStream.range(1, CROWD).forEach(n -> sysfs.probe(n, serial(n), 1_000));
         FakeSysfs.hanging(sysfs.probe(0, serial(0), 1_000), "temp1_input");

@@ -10,6 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class ScratchpadTest {
     @Test
+    void nineZeroBytesAreRejectedAlthoughTheyPassTheCrc() {
+        assertThrows(IOException.class, () -> Scratchpad.millidegrees(FakeSysfs.w1Slave("00 00 00 00 00 00 00 00 00", "YES", 0)));
+    }
+
+    @Test
     void anyNonZeroBytesGiveTheirValueUnlessTheCrcFailsOrTheFirstLineIsCutOff() throws IOException {
         Random random = new Random(152);
         for (int i = 0; i < 200; i++) {
