@@ -1,5 +1,8 @@
 package sensornet.base;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
 /** Starts daemon threads, and waits for them for a bounded time. */
 public final class Threads {
     private Threads() {
@@ -24,6 +27,17 @@ public final class Threads {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Sleeps like {@link #sleep}, but returns false as soon as {@code stop} is counted down. */
+    @Internal
+    public static boolean sleepUnless(CountDownLatch stop, long ms) {
+        try {
+            return !stop.await(ms, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

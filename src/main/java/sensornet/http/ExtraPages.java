@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
@@ -29,7 +30,7 @@ final class ExtraPages implements AutoCloseable {
     private final Map<String, HttpFront> pages = new HashMap<>();
     /** The addresses or interfaces already logged as unavailable. Only the {@code http-places} thread uses this set. */
     private final Set<String> missing = new HashSet<>();
-    private volatile boolean isClosed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param main the address on which the dashboard already listens */
     ExtraPages(InetAddress main, Opener opener) {
@@ -42,7 +43,7 @@ final class ExtraPages implements AutoCloseable {
             Threads.start("http-places", () -> {
                 do {
                     targets.forEach(this::tryServe);
-                } while (Threads.sleep(POLL_INTERVAL_MS) && !isClosed);
+                } while (Threads.sleepUnless(closed, POLL_INTERVAL_MS));
             });
         }
     }
@@ -59,7 +60,7 @@ final class ExtraPages implements AutoCloseable {
     }
 
     private synchronized void serve(String target, InetAddress at) throws IOException {
-        if (isClosed || at.equals(main) || pages.values().stream().anyMatch(page -> page.host().equals(at))) {
+        if (closed.getCount() == 0 || at.equals(main) || pages.values().stream().anyMatch(page -> page.host().equals(at))) {
             return;
         }
         HttpFront page = opener.open(at);
@@ -72,7 +73,7 @@ final class ExtraPages implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        isClosed = true;
+        closed.countDown();
         pages.values().forEach(HttpFront::close);
         pages.clear();
     }

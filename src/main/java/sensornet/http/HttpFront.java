@@ -296,13 +296,14 @@ public final class HttpFront implements AutoCloseable {
     /** Ends all answers at once. */
     @Override
     public void close() {
+        if (stalled == null) {
+            start(); // The JDK's server frees its port only if it has been started.
+        }
         if (shared != null) {
             shared.close();
         }
         servers().forEach(each -> each.stop(0));
         threads.shutdownNow();
-        if (stalled != null) {
-            stalled.close();
-        }
+        stalled.close();
     }
 }

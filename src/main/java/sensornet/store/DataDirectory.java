@@ -32,6 +32,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Far after the pid in the file, because on Windows nobody else can read the locked part. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
     private final Path path;
+    private final LockClaim claim;
     /** Guards the two fields below: the store may take the lock again while another thread gives it up. */
     private final Object guard = new Object();
     private FileChannel channel;
@@ -40,7 +41,20 @@ public final class DataDirectory implements AutoCloseable {
 
     private DataDirectory(Path path) throws IOException {
         this.path = path;
-        take();
+        try {
+            claim = LockClaim.tryTake(Files.createDirectories(path), LOCK);
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+        if (claim == null) {
+            throw inUse(" (pid " + ProcessHandle.current().pid() + ")");
+        }
+        try {
+            take();
+        } catch (IOException e) {
+            claim.close();
+            throw e;
+        }
     }
 
     /**
@@ -68,14 +82,12 @@ public final class DataDirectory implements AutoCloseable {
             taken = FileChanges.PATIENT.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE);
         } catch (IOException e) {
-            throw new IOException("cannot write to data directory " + path + " (" + reason(e)
-                    + "); make it writable or choose another with --data-dir", e);
+            throw unwritable(e);
         }
         try {
             FileLock lock = tryLock(taken);
             if (lock == null) {
-                throw new IOException("data directory " + path + " is in use by another process" + pid(taken)
-                        + "; stop that process, or choose another --peer-id or --data-dir");
+                throw inUse(pid(taken));
             }
             writePid(taken);
             synchronized (guard) {
@@ -86,6 +98,16 @@ public final class DataDirectory implements AutoCloseable {
             taken.close();
             throw e;
         }
+    }
+
+    private IOException unwritable(IOException e) {
+        return new IOException("cannot write to data directory " + path + " (" + reason(e)
+                + "); make it writable or choose another with --data-dir", e);
+    }
+
+    private IOException inUse(String pid) {
+        return new IOException("data directory " + path + " is in use by another process" + pid
+                + "; stop that process, or choose another --peer-id or --data-dir");
     }
 
     private Object lockKey() throws IOException {
@@ -135,13 +157,11 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether another process has locked the directory. Do not call it for a directory that this process has locked: the
-     * lock would be lost.
-     */
+    /** Whether a process has locked the directory, or it cannot be locked. */
     static boolean isLocked(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE)) {
-            return tryLock(channel) == null;
+        try (LockClaim claim = LockClaim.tryTake(directory, LOCK);
+                FileChannel channel = claim == null ? null : FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE)) {
+            return claim == null || tryLock(channel) == null;
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
@@ -149,13 +169,11 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a process has locked the directory. Changes nothing, and can be asked for one that may only be read. Do not call it for a
-     * directory that this process has locked.
-     */
+    /** Whether a process has locked the directory. Changes nothing, and can be asked for one that may only be read. */
     public static boolean isInUse(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.READ)) {
-            return channel.tryLock(LOCK_POSITION, 1, true) == null;
+        try (LockClaim claim = LockClaim.tryTake(directory, LOCK);
+                FileChannel channel = claim == null ? null : FileChannel.open(directory.resolve(LOCK), StandardOpenOption.READ)) {
+            return claim == null || channel.tryLock(LOCK_POSITION, 1, true) == null;
         } catch (OverlappingFileLockException e) {
             return true;
         } catch (IOException e) {
@@ -197,7 +215,9 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         synchronized (guard) {
-            channel.close();
+            try (claim) {
+                channel.close();
+            }
         }
     }
 }

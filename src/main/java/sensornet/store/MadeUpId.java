@@ -31,9 +31,17 @@ public final class MadeUpId implements AutoCloseable {
     /** The part of the path to the data directory that this start had to make. */
     private final NewDirectories parents;
     /** Holds the lock; null if the data directory cannot be written. The start will notice and report that. */
-    private final FileChannel lock;
+    private final Lock lock;
 
-    private MadeUpId(Path directory, boolean isNew, NewDirectories parents, FileChannel lock) {
+    private record Lock(LockClaim claim, FileChannel channel) {
+        void close() throws IOException {
+            try (claim) {
+                channel.close();
+            }
+        }
+    }
+
+    private MadeUpId(Path directory, boolean isNew, NewDirectories parents, Lock lock) {
         this.directory = directory;
         this.isNew = isNew;
         this.parents = parents;
@@ -47,7 +55,7 @@ public final class MadeUpId implements AutoCloseable {
     public static MadeUpId take(Path dataDir, boolean keepData) {
         NewDirectories parents = new NewDirectories(dataDir);
         for (Path earlier : earlier(dataDir, keepData)) {
-            FileChannel lock = lock(earlier);
+            Lock lock = lock(earlier);
             // Looking at the directory's own lock takes it for a moment: only the start that has this one may do so.
             if (lock != null && !DataDirectory.isLocked(earlier)) {
                 return new MadeUpId(earlier, false, parents, lock);
@@ -73,7 +81,7 @@ public final class MadeUpId implements AutoCloseable {
         return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     }
 
-    private static void closeQuietly(FileChannel lock) {
+    private static void closeQuietly(Lock lock) {
         try {
             if (lock != null) {
                 lock.close();
@@ -87,22 +95,29 @@ public final class MadeUpId implements AutoCloseable {
         return Files.exists(directory.resolve(KeepMark.NAME));
     }
 
-    private static FileChannel lock(Path directory) {
+    private static Lock lock(Path directory) {
+        LockClaim claim = null;
         try {
-            Files.createDirectories(directory);
+            claim = LockClaim.tryTake(Files.createDirectories(directory), NAME);
+            if (claim == null) {
+                return null;
+            }
             FileChannel channel = FileChannel.open(directory.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             try {
                 if (channel.tryLock() != null) {
-                    return channel;
+                    return new Lock(claim, channel);
                 }
             } catch (OverlappingFileLockException e) {
-                // Another peer in this process has the lock; only tests do that.
+                // A peer from another class loader has the lock.
             }
             channel.close();
-            return null;
         } catch (IOException e) {
-            return null;
+            // The start will report what is wrong with the directory.
         }
+        if (claim != null) {
+            claim.close();
+        }
+        return null;
     }
 
     public String id() {

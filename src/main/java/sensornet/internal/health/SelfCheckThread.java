@@ -2,6 +2,7 @@ package sensornet.internal.health;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import sensornet.base.Threads;
 
 /** Runs the {@link SelfCheck} on the thread {@code self-check}, which waits for none of the parts that it checks. */
@@ -10,7 +11,7 @@ public final class SelfCheckThread implements AutoCloseable {
 
     private final SelfCheck check;
     private volatile long checkedAt = System.nanoTime();
-    private volatile boolean isClosed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     public SelfCheckThread(SelfCheck check) {
         this.check = check;
@@ -18,7 +19,7 @@ public final class SelfCheckThread implements AutoCloseable {
 
     public void start() {
         Threads.start("self-check", () -> {
-            while (Threads.sleep(SelfCheck.INTERVAL_MS) && !isClosed) {
+            while (Threads.sleepUnless(closed, SelfCheck.INTERVAL_MS)) {
                 check.run();
                 checkedAt = System.nanoTime();
             }
@@ -36,6 +37,6 @@ public final class SelfCheckThread implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
+        closed.countDown();
     }
 }
