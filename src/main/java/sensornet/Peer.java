@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +16,11 @@ import sensornet.base.PauseAwareClock;
 import sensornet.base.TimerThread;
 import sensornet.findings.DiskFindings;
 import sensornet.group.Effects;
+import sensornet.group.GroupView;
 import sensornet.group.Settings;
 import sensornet.http.PageServer;
 import sensornet.http.PeerPages;
+import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
 import sensornet.listen.Listeners;
@@ -109,14 +112,14 @@ public final class Peer {
      * Sockets, record, protocol; {@link #measure} then adds the sensors. Steps that can fail (data directory, port) come first, then those
      * that change files. Each step says how to stop what it starts.
      */
-    void start(Runnable onView) throws IOException {
+    void start(Consumer<GroupView> beforeJoining) throws IOException {
         LOG.info("Peer ID: {}", config.peerId());
         whereabouts = new Whereabouts(config, counters, this::moveTo);
         announceTls();
         claimDirectoryAndPorts();
         DiskFindings card = new DiskFindings(config.peerId(), disk::isSlow, System::nanoTime);
         Store store = openRecord(card);
-        protocol.group().addListener(onView::run);
+        beforeJoining.accept(protocol.group());
         startServices(store, card);
         joinGroup();
     }
@@ -273,6 +276,18 @@ public final class Peer {
 
     PeerAlarms alarms() {
         return services.alarms();
+    }
+
+    PeerProtocol protocol() {
+        return protocol;
+    }
+
+    PeerServices services() {
+        return services;
+    }
+
+    TemperatureOffsets offsets() {
+        return calibration.offsets();
     }
 
     /** Called on the thread of the address watch. */

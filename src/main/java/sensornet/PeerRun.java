@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,7 @@ import sensornet.base.file.FileHeld;
 import sensornet.base.host.ExitMarks;
 import sensornet.base.host.Programs;
 import sensornet.base.host.ServiceWatchdog;
+import sensornet.group.GroupView;
 import sensornet.protocol.Rehearsal;
 import sensornet.status.Timeline;
 
@@ -30,6 +32,7 @@ final class PeerRun {
     private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private boolean closed;
+    private long started;
     /** Whether the peer has started, and so has to leave its group at shutdown. */
     private volatile boolean hasStarted;
 
@@ -53,17 +56,39 @@ final class PeerRun {
 
     /** Runs the peer until {@link #leave} is called or the peer fails. Installs no signal handler. */
     int run() throws PeerFailure {
+        start(group -> group.addListener(() -> firstView.complete(true)));
+        watchdog.ready(peer::stalledPart);
+        rehearse();
+        return awaitExit();
+    }
+
+    /** @param beforeJoining may add listeners to the group's view, before the protocol's first event */
+    void start(Consumer<GroupView> beforeJoining) throws PeerFailure {
         try {
-            peer.start(() -> firstView.complete(true));
+            peer.start(beforeJoining);
         } catch (IOException e) {
             close();
             throw new PeerFailure(whyNotStarted(e), e);
         }
         hasStarted = true;
         startSensors();
-        watchdog.ready(peer::stalledPart);
-        long started = System.nanoTime();
-        rehearse();
+        started = System.nanoTime();
+    }
+
+    Peer peer() {
+        return peer;
+    }
+
+    void onExit(Runnable action) {
+        exit.thenRun(action);
+    }
+
+    boolean hasExited() {
+        return exit.isDone();
+    }
+
+    /** Waits until the protocol has ended, and closes the peer. */
+    int awaitExit() throws PeerFailure {
         Exit why = exit.join();
         close();
         if (why.code() != 0) {
@@ -118,7 +143,7 @@ final class PeerRun {
     }
 
     /** Closes the peer once. A concurrent caller waits until the first call has finished. */
-    private synchronized void close() {
+    synchronized void close() {
         if (closed) {
             return;
         }

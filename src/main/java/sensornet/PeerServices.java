@@ -178,6 +178,10 @@ final class PeerServices implements AutoCloseable {
         return catalog.ids(id).stream().anyMatch(currentValues::contains);
     }
 
+    RecordFeed feed() {
+        return feed;
+    }
+
     Logbook logbook() {
         return logbook;
     }

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import sensornet.base.Internal;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Standing;
@@ -80,6 +82,12 @@ public class JournalState {
     /** The origin's highest counter in the journal, 0 if none. */
     public long lastOf(Identity origin) {
         return lastOf.getOrDefault(origin, 0L);
+    }
+
+    /** Passes each origin with its {@link #lastOf} to the action. */
+    @Internal
+    public void forEachOrigin(BiConsumer<Identity, Long> action) {
+        lastOf.forEach(action);
     }
 
     public ViewId tag() {

@@ -1,18 +1,25 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody else's program with our jar on its class path. Java compiles each from its source. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs signals")
@@ -33,7 +40,7 @@ class JavaProgramIT {
         assertTrue(page.contains("<version>" + version + "</version>"), "the dependency is that of " + version);
         List<PeerProcess> two = peers.startAll("a", "b");
         Peers.awaitOneGroup(two);
-        start(page.split("```java\n")[1].split("```")[0].replace("9999", "" + peers.broadcastPort()));
+        start(page.split("## Streaming readings")[1].split("```java\n")[1].split("```")[0].replace("9999", "" + peers.broadcastPort()));
 
         two.get(1).feed(List.of("DATA|fridge||4.5||"));
         Await.until("it prints the first", () -> output().contains("1 fridge 4.5"));
@@ -41,6 +48,37 @@ class JavaProgramIT {
         two.get(1).feed(List.of("DATA|fridge||5.0||"));
         Await.until("it prints the second", () -> output().contains("2 fridge 5.0"));
         assertEquals(List.of("1 fridge 4.5", "2 fridge 5.0"), output().lines().filter(line -> line.contains("fridge")).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/reference/java-api.md"})
+    void embeddedExamplePrintsItsViewAndItsReadingAndEnds(String page) throws IOException {
+        String example = Files.readString(Path.of(page)).split("```java\n")[1].split("```")[0]
+                .replace("\"--group\"", "\"--broadcast-port\", \"" + peers.broadcastPort() + "\", \"--group\"");
+        start(example.contains("class ") ? example : """
+                import java.util.Map;
+                import sensornet.embed.EmbeddedPeer;
+                class Program {
+                    public static void main(String[] args) throws Exception {
+                """ + example + "}}");
+        Await.until("it has ended", () -> !program.isAlive());
+        assertEquals(0, program.exitValue(), this::output);
+        assertThat(output().lines()).contains("attic leads [attic]", "1 freezer");
+    }
+
+    @Test
+    void embeddedPeerNeedsNoLogbackAndLeavesTheJvmAsItFoundIt() throws IOException {
+        Path jar = Files.copy(PeerProcess.JAR, peers.dir().resolve("without-logback.jar"));
+        try (FileSystem zip = FileSystems.newFileSystem(jar); Stream<Path> files = Files.walk(zip.getPath("ch/qos/logback"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.delete(file);
+            }
+            Files.delete(zip.getPath("META-INF/services/org.slf4j.spi.SLF4JServiceProvider"));
+        }
+        start(jar, Files.readString(Path.of("src/test/resources/GuestProgram.txt")), "" + peers.broadcastPort(), "" + Peers.freeTcpPort());
+        Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
+        assertThat(output().lines()).contains("readings: 50", "new threads: []", "new descriptors: 0", "new properties: []",
+                "exception handler: null", "shutdown hooks: 0", "files: [data]");
     }
 
     @Test
@@ -99,12 +137,17 @@ class JavaProgramIT {
     }
 
     private void start(String source, String... arguments) throws IOException {
+        start(PeerProcess.JAR, source, arguments);
+    }
+
+    private void start(Path jar, String source, String... arguments) throws IOException {
         Files.writeString(peers.dir().resolve("Program.java"), source);
-        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1", "-cp",
-                PeerProcess.JAR.toAbsolutePath().toString(), "Program.java"));
+        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1",
+                "--add-opens=java.base/java.lang=ALL-UNNAMED", "-cp", jar.toAbsolutePath().toString(), "Program.java"));
         command.addAll(List.of(arguments));
-        program = new ProcessBuilder(command).directory(peers.dir().toFile()).redirectErrorStream(true)
-                .redirectOutput(peers.dir().resolve("out").toFile()).start();
+        ProcessBuilder builder = new ProcessBuilder(command).directory(peers.dir().toFile()).redirectErrorStream(true);
+        builder.environment().put("PEER_PORT", "invalid"); // No program here may read the daemon's variables.
+        program = builder.redirectOutput(peers.dir().resolve("out").toFile()).start();
     }
 
     private String output() {

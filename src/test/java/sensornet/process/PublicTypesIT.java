@@ -44,6 +44,12 @@ import sensornet.base.Internal;
 class PublicTypesIT {
     private static final OldRelease LAST = OldRelease.values()[OldRelease.values().length - 1];
     private static final Pattern OWN_TYPE = Pattern.compile("sensornet/[\\w/$]+");
+    /** The API that this release adds. */
+    private static final List<String> EMBEDDED_API = Stream.of(
+                    withMembers("EmbeddedPeer", "start id submit submit onReading onView stopped close"),
+                    withMembers("EmbeddedPeer$Subscription", "close"),
+                    withMembers("EmbeddedPeer$Membership", "EmbeddedPeer$Membership leader members recording equals hashCode toString"))
+            .flatMap(names -> names).sorted().toList();
     private static final Map<OldRelease, List<JApiClass>> COMPARED = new EnumMap<>(OldRelease.class);
 
     @TempDir
@@ -53,6 +59,10 @@ class PublicTypesIT {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
     void publicApiStaysSourceAndBinaryCompatibleWithAnOldRelease(OldRelease release) throws IOException {
         assertEquals(List.of(), broken(release).stream().map(type -> type.getFullyQualifiedName() + ' ' + breaks(type)).toList());
+    }
+
+    private static Stream<String> withMembers(String type, String members) {
+        return Stream.concat(Stream.of(type), Stream.of(members.split(" ")).map(member -> type + '#' + member));
     }
 
     private static List<String> breaks(JApiClass type) {
@@ -81,7 +91,8 @@ class PublicTypesIT {
         for (OldRelease release : OldRelease.values()) {
             added.removeAll(api(JApiClass::getOldClass, release).keySet());
         }
-        assertEquals(Set.of(), added, "make them package-private, or mark them @Internal");
+        assertEquals(EMBEDDED_API, added.stream().map(name -> name.replaceAll("^sensornet\\.embed\\.|\\(.*", "")).sorted().toList(),
+                "make them package-private, or mark them @Internal");
     }
 
     @ParameterizedTest

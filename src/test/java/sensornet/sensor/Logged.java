@@ -10,10 +10,15 @@ import org.slf4j.LoggerFactory;
 
 /** What the sensors say in the log while this is open. */
 public final class Logged extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-    private final Logger logger = (Logger) LoggerFactory.getLogger("sensornet.sensor");
+    private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     public Logged() {
+        this("sensornet.sensor");
+    }
+
+    public Logged(String loggerName) {
+        logger = (Logger) LoggerFactory.getLogger(loggerName);
         setContext(logger.getLoggerContext());
         start();
         logger.setLevel(Level.INFO);

@@ -1,0 +1,119 @@
+package sensornet;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import sensornet.base.Internal;
+import sensornet.feed.RecordFeed;
+import sensornet.group.GroupView;
+import sensornet.internal.calibration.TemperatureOffsets;
+import sensornet.journal.JournalState;
+import sensornet.sensor.limit.Refusal;
+import sensornet.sensor.limit.SensorLimit;
+import sensornet.sensor.source.PayloadBuffer;
+import sensornet.sensor.source.Reading;
+import sensornet.submit.ProtocolOutbox;
+
+/**
+ * Gives the package {@code embed} access to a {@link Peer}. The JVM belongs to another program, so this installs no shutdown hook and no
+ * watchdog. It also skips the election's warm-up, which needs Logback.
+ */
+@Internal
+public final class GuestRun {
+    /**
+     * The journal's highest counter of each origin, at one moment.
+     *
+     * @param cuts the number of the journal's truncations so far
+     * @param last the journal's last sequence number
+     */
+    public record OriginCounters(long cuts, long last, Map<String, Long> byOrigin) {
+    }
+
+    private final PeerRun run;
+    private final Peer peer;
+    private final GroupView group;
+    private final PayloadBuffer buffer = new PayloadBuffer();
+
+    private GuestRun(PeerRun run) {
+        this.run = run;
+        peer = run.peer();
+        group = peer.protocol().group();
+    }
+
+    /**
+     * Starts a peer. If that fails, nothing is left running.
+     *
+     * @param beforeJoining may add listeners to the group's view, before the protocol's first event
+     * @param onExit is called when the protocol has ended, perhaps with its monitor held
+     */
+    public static GuestRun start(PeerConfig config, String version, Consumer<GroupView> beforeJoining, Runnable onExit) throws PeerFailure {
+        PeerRun run = new PeerRun(config, version);
+        try {
+            run.start(beforeJoining);
+        } catch (RuntimeException | Error e) {
+            run.close();
+            throw e;
+        }
+        run.onExit(onExit);
+        return new GuestRun(run);
+    }
+
+    /**
+     * Calibrates the readings, and passes them to the outbox. Blocks while the outbox is full or the peer is leaving. Only one thread may
+     * call this.
+     */
+    public List<Refusal> submit(List<Reading> readings) throws InterruptedException {
+        TemperatureOffsets offsets = peer.offsets();
+        offsets.await();
+        List<Refusal> refusals = new ArrayList<>();
+        int[] passed = {0};
+        buffer.putAll(readings.stream().map(reading -> reading.calibrated(offsets).payload()).toList(), (payloads, count) -> {
+            for (Refusal refusal : peer.services().limit().submit(payloads, peer.protocol()::put, SensorLimit.PATIENCE)) {
+                refusals.add(new Refusal(passed[0] + refusal.index(), refusal.sensor(), refusal.reason()));
+            }
+            passed[0] += count;
+        });
+        return refusals;
+    }
+
+    /** Returns a condition that holds once all readings that the outbox has accepted so far are committed. */
+    public BooleanSupplier barrier() {
+        return new ProtocolOutbox(peer.protocol(), feed()::delivered).barrier();
+    }
+
+    public RecordFeed feed() {
+        return peer.services().feed();
+    }
+
+    /** Returns the last sequence number that may be read. Just after a truncation, the store still reports the end before it. */
+    public long committed() {
+        synchronized (group) {
+            return Math.min(feed().delivered(), group.journal().committed());
+        }
+    }
+
+    public OriginCounters originCounters() {
+        Map<String, Long> byOrigin = new HashMap<>();
+        synchronized (group) {
+            JournalState journal = group.journal();
+            journal.forEachOrigin((origin, counter) -> byOrigin.put(origin.toString(), counter));
+            return new OriginCounters(journal.resets(), journal.last(), byOrigin);
+        }
+    }
+
+    /** Returns whether the protocol has ended, which it does by itself only if it fails. */
+    public boolean hasExited() {
+        return run.hasExited();
+    }
+
+    /** Leaves the group, and closes the peer's sockets and files. */
+    public void stop() throws PeerFailure {
+        if (!run.hasExited()) {
+            peer.leave();
+        }
+        run.awaitExit();
+    }
+}

@@ -1,0 +1,88 @@
+package sensornet.cli;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+import sensornet.PeerConfig;
+import sensornet.base.Internal;
+import sensornet.store.KeepMark;
+import sensornet.store.MadeUpId;
+
+/** Reads the options of a peer inside another program. If they give no peer id, it reserves a generated one until it is closed. */
+@Internal
+public final class GuestOptions implements AutoCloseable {
+    /** These defaults take the place of the environment, so any option overrides them. */
+    private static final Map<String, String> WITH_DASHBOARD = Map.of(Opt.SENSOR.variable(), "none");
+    private static final Map<String, String> WITHOUT_DASHBOARD = Map.of(Opt.SENSOR.variable(), "none", Opt.HTTP_PORT.variable(), "off");
+
+    private final PeerConfig config;
+    /** Null if the peer has an id of its own. */
+    private final MadeUpId generatedId;
+    private boolean keepsDirectory;
+
+    private GuestOptions(PeerConfig config, MadeUpId generatedId) {
+        this.config = config;
+        this.generatedId = generatedId;
+    }
+
+    /** @throws IOException with one line, if a key file or the data directory cannot be used */
+    public static GuestOptions read(List<String> args) throws UsageException, IOException {
+        try {
+            GuestOptions options = of(RawOptions.read(args, asksForDashboard(args) ? WITH_DASHBOARD : WITHOUT_DASHBOARD));
+            options.config.warnings().forEach(LoggerFactory.getLogger(GuestOptions.class)::warn);
+            return options;
+        } catch (UsageException e) {
+            throw new UsageException(Secrets.hide(e.getMessage(), args, Map.of()));
+        }
+    }
+
+    /** These options are useless without a dashboard, so they ask for one too. */
+    private static boolean asksForDashboard(List<String> args) throws UsageException {
+        RawOptions raw = RawOptions.read(args, Map.of());
+        return raw.isGiven(Opt.HTTP_BIND) || raw.isGiven(Opt.HTTP_TOKEN_FILE) || ConfigReader.flag(raw, Opt.MDNS);
+    }
+
+    private static GuestOptions of(RawOptions raw) throws UsageException, IOException {
+        refuseIf(raw.help(), "--help");
+        refuseIf(raw.version(), "--version");
+        refuseIf(raw.printConfig(), "--print-config");
+        PeerConfig checked = ConfigReader.read(raw);
+        if (raw.isGiven(Opt.PEER_ID) || checked.isNamedByCertificate()) {
+            if (!checked.keepData()) {
+                KeepMark.refuse(checked.peerDir());
+            }
+            return new GuestOptions(checked, null);
+        }
+        MadeUpId id = MadeUpId.take(checked.dataDir(), checked.keepData());
+        return new GuestOptions(ConfigReader.read(raw, id.id()), id);
+    }
+
+    private static void refuseIf(boolean isGiven, String option) throws UsageException {
+        if (isGiven) {
+            throw new UsageException(option + " starts no peer: leave it out, or run java -jar peer.jar " + option);
+        }
+    }
+
+    public static String version() {
+        return PeerCommand.version();
+    }
+
+    public PeerConfig config() {
+        return config;
+    }
+
+    /** Call this once the peer has started. Otherwise {@link #close} removes the directory of a newly generated id. */
+    public void keepDirectory() {
+        keepsDirectory = true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (MadeUpId id = generatedId) {
+            if (id != null && !keepsDirectory) {
+                id.discard();
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package sensornet.embed;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Completes the program's futures in order. Completing a future runs its continuations, which may block. One worker usually suffices, and
+ * {@link #supervise} adds another whenever futures are kept waiting. Thread-safe.
+ */
+final class Completions {
+    private static final int MAX_WORKERS = 1_000;
+    /** While the workers make progress, more than this number would only take CPU time from the peer. */
+    private static final int MAX_BUSY_WORKERS = 16;
+    private static final int MAX_BACKLOG = 100_000;
+    private static final long PATIENCE_MS = 5;
+    private static final long SHUTDOWN_MS = 100;
+
+    /** @param failure null if the future succeeds */
+    record Outcome(CompletableFuture<Void> future, Exception failure) {
+        void complete() {
+            if (failure == null) {
+                future.complete(null);
+            } else {
+                future.completeExceptionally(failure);
+            }
+        }
+    }
+
+    private static final class Worker extends Thread {
+        Worker(ThreadGroup group, Runnable work) {
+            super(group, work, "continuations");
+            setDaemon(true);
+        }
+    }
+
+    private final ThreadPoolExecutor workers;
+    /** A future stays at the head until it is done, so that no worker can complete a later one first. */
+    private final Deque<Outcome> due = new ArrayDeque<>();
+    private volatile int backlog;
+    private boolean isClosed;
+
+    /** @param group the program's thread group, which the workers and their uncaught exceptions belong to */
+    Completions(ThreadGroup group) {
+        workers = new ThreadPoolExecutor(0, MAX_WORKERS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), work -> new Worker(group, work),
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    void add(List<Outcome> outcomes) {
+        if (!enqueue(outcomes)) {
+            outcomes.forEach(Outcome::complete); // A future that is created after the peer has stopped has no continuations yet.
+        }
+    }
+
+    private synchronized boolean enqueue(List<Outcome> outcomes) {
+        if (isClosed) {
+            return false;
+        }
+        if (due.isEmpty()) {
+            workers.execute(this::work);
+        }
+        due.addAll(outcomes);
+        backlog = due.size();
+        notifyAll();
+        return true;
+    }
+
+    /** Waits while slow continuations hold up very many futures. A worker does not wait, because only workers can make room. */
+    void awaitRoom() throws InterruptedException {
+        while (backlog > MAX_BACKLOG && !(Thread.currentThread() instanceof Worker)) {
+            Thread.sleep(PATIENCE_MS);
+        }
+    }
+
+    private void work() {
+        for (Outcome outcome = next(); outcome != null; outcome = next()) {
+            outcome.complete();
+            Thread.interrupted(); // One continuation's interrupt must not reach the next continuation.
+        }
+    }
+
+    private synchronized Outcome next() {
+        while (!due.isEmpty() && due.peek().future().isDone()) {
+            due.remove();
+        }
+        backlog = due.size();
+        return due.peek();
+    }
+
+    /** Runs on a thread of its own, until this is closed and all futures are done. */
+    void supervise() {
+        try {
+            while (awaitBacklog()) {
+                Outcome before = next();
+                Thread.sleep(PATIENCE_MS);
+                Outcome head = next();
+                boolean isBlocked = head == before;
+                if (head != null && (isBlocked || workers.getActiveCount() < MAX_BUSY_WORKERS)) {
+                    workers.execute(this::work);
+                }
+            }
+            workers.shutdown();
+            workers.awaitTermination(SHUTDOWN_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("futures are no longer supervised", e);
+        }
+    }
+
+    private synchronized boolean awaitBacklog() throws InterruptedException {
+        while (due.isEmpty() && !isClosed) {
+            wait();
+        }
+        return !due.isEmpty();
+    }
+
+    synchronized void close() {
+        isClosed = true;
+        notifyAll();
+    }
+}

@@ -1,0 +1,117 @@
+package sensornet.embed;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import sensornet.PeerFailure;
+import sensornet.feed.CommittedReading;
+
+/**
+ * A peer that runs inside your program. It is a full member of its group, like a daemon with the same options.
+ *
+ * <pre>{@code
+ * try (EmbeddedPeer peer = EmbeddedPeer.start("--peer-id", "attic", "--group", "example")) {
+ *     peer.onReading(1, reading -> System.out.println(reading.sequence() + " " + reading.sensor()));
+ *     peer.submit("freezer", Map.of("temperature_c", -20.5)).join();
+ * }
+ * }</pre>
+ *
+ * <p>All methods are thread-safe. Listeners and the continuations of futures may block, submit or close without delaying the group or each
+ * other. The peer's threads are daemon threads, so they do not keep the JVM alive.
+ */
+public final class EmbeddedPeer implements AutoCloseable {
+    /** A registered listener. */
+    public interface Subscription extends AutoCloseable {
+        /** Removes the listener. A call to it that has already begun may still be running afterwards. */
+        @Override
+        void close();
+    }
+
+    /**
+     * A view of the group. Between two views, the leader is empty and there are no members.
+     *
+     * @param members the peer ids in alphabetical order, including the leader's
+     * @param recording whether readings are being committed; false between views and below a quorum
+     */
+    public record Membership(String leader, List<String> members, boolean recording) {
+        public Membership {
+            members = List.copyOf(members);
+        }
+    }
+
+    private final Lifecycle lifecycle;
+
+    private EmbeddedPeer(Lifecycle lifecycle) {
+        this.lifecycle = lifecycle;
+    }
+
+    /**
+     * Starts a peer, and returns without waiting for a group.
+     *
+     * @param options the daemon's command-line options. Unlike the daemon, the peer has no mock sensor and no dashboard by default, and
+     *     ignores the environment
+     * @throws IllegalArgumentException if an option is wrong
+     * @throws PeerFailure if the peer cannot start, for example because its port or directory is in use
+     */
+    public static EmbeddedPeer start(String... options) throws PeerFailure {
+        return new EmbeddedPeer(Lifecycle.start(List.of(options)));
+    }
+
+    /** Returns the peer id, which is generated if neither an option nor a certificate gives one. */
+    public String id() {
+        return lifecycle.id();
+    }
+
+    /** Submits a reading with the current time. See {@link #submit(String, Instant, Map)}. */
+    public CompletableFuture<Void> submit(String sensor, Map<String, ? extends Number> values) throws InterruptedException {
+        return lifecycle.submissions().add(ReadingConversion.now(sensor, values));
+    }
+
+    /**
+     * Submits a reading. The readings of one thread keep their order. This method waits while too many readings are not committed yet.
+     *
+     * @param values the values by column name, such as {@code temperature_c}
+     * @return a future that completes when the reading is committed. It fails with an {@link IllegalStateException} if the reading is
+     *     refused, as beyond {@code --max-sensors}. It fails with a {@link PeerFailure} if the peer stops first, and the reading may then
+     *     still be recorded
+     * @throws IllegalArgumentException if the sensor id, the time, a column name or a value is invalid
+     */
+    public CompletableFuture<Void> submit(String sensor, Instant time, Map<String, ? extends Number> values) throws InterruptedException {
+        return lifecycle.submissions().add(ReadingConversion.of(sensor, time, values));
+    }
+
+    /**
+     * Replays the history from the sequence number {@code first}, and then follows it. The listener gets each reading once, on a thread of
+     * its own. After two groups have merged, sequence numbers can repeat, so identify a reading by its origin and counter.
+     *
+     * @throws IllegalArgumentException if {@code first} is less than 1
+     */
+    public Subscription onReading(long first, Consumer<? super CommittedReading> listener) {
+        if (first < 1) {
+            throw new IllegalArgumentException("the sequence number " + first + " is less than 1: give 1 for the whole history");
+        }
+        return lifecycle.subscribe(new ReadingSubscription(lifecycle.run(), first, Objects.requireNonNull(listener)));
+    }
+
+    /** Gives the listener the current view, if there is one, and then each change. A slow listener skips to the newest view. */
+    public Subscription onView(Consumer<? super Membership> listener) {
+        return lifecycle.subscribe(new ViewSubscription(lifecycle.views(), Objects.requireNonNull(listener)));
+    }
+
+    /** Returns a future that completes when the peer has stopped. It fails with a {@link PeerFailure} if the peer has failed. */
+    public CompletableFuture<Void> stopped() {
+        return lifecycle.stopped();
+    }
+
+    /**
+     * Leaves the group, and frees the peer's threads, ports and files. It first waits up to two seconds for submitted readings to be
+     * committed, and for the listeners to get them. A listener that is still running after that is interrupted.
+     */
+    @Override
+    public void close() {
+        lifecycle.close();
+    }
+}

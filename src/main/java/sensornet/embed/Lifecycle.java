@@ -1,0 +1,155 @@
+package sensornet.embed;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import sensornet.GuestRun;
+import sensornet.PeerFailure;
+import sensornet.base.Threads;
+import sensornet.cli.GuestOptions;
+import sensornet.cli.UsageException;
+import sensornet.embed.Completions.Outcome;
+
+/**
+ * Starts and stops an embedded peer. Both happen on the thread {@code embedded-peer}, so that an interrupt of the program's thread cannot
+ * close a file, and so that all of the peer's threads belong to its {@link PeerThreads}.
+ */
+final class Lifecycle {
+    private static final long GRACE_MS = 2_000;
+    /** The wait for threads that were asked to end. */
+    private static final long JOIN_MS = 500;
+    /** The longest wait in {@link #close}, which matters only if the peer hangs. */
+    private static final long CLOSE_MS = 15_000;
+
+    private final PeerThreads threads = new PeerThreads(this::fail);
+    private final Completions completions = new Completions(threads.getParent());
+    private final ViewChanges views = new ViewChanges();
+    private final Subscriptions subscriptions = new Subscriptions();
+    private final CountDownLatch stopWanted = new CountDownLatch(1);
+    /** Gets whether the peer has started. The three fields after it are set before it gets true. */
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+    private String id;
+    private GuestRun run;
+    private Submissions submissions;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    /** The first failure, which is a {@link PeerFailure} or a {@link UsageException}. */
+    private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private final Thread thread;
+
+    private Lifecycle(List<String> options) {
+        thread = new Thread(threads, () -> live(options), "embedded-peer");
+        thread.setDaemon(true);
+    }
+
+    static Lifecycle start(List<String> options) throws PeerFailure {
+        Lifecycle lifecycle = new Lifecycle(options);
+        lifecycle.thread.start();
+        if (lifecycle.started.join()) {
+            return lifecycle;
+        }
+        lifecycle.close();
+        // A new exception has the caller's stack trace.
+        Exception cause = lifecycle.failure.get();
+        if (cause instanceof UsageException) {
+            throw new IllegalArgumentException(cause.getMessage());
+        }
+        throw new PeerFailure(cause.getMessage(), cause.getCause());
+    }
+
+    private void live(List<String> options) {
+        try (GuestOptions guest = GuestOptions.read(options)) {
+            id = guest.config().peerId();
+            run = GuestRun.start(guest.config(), GuestOptions.version(), views::follow, stopWanted::countDown);
+            guest.keepDirectory();
+            serve();
+        } catch (UsageException | PeerFailure e) {
+            fail(e);
+        } catch (IOException e) {
+            fail(new PeerFailure(e.getMessage(), e));
+        } catch (InterruptedException | RuntimeException | Error e) {
+            threads.uncaughtException(Thread.currentThread(), e);
+        } finally {
+            ended.complete(null);
+            completions.close();
+            threads.finish(JOIN_MS);
+            started.complete(false);
+        }
+    }
+
+    private void serve() throws PeerFailure, InterruptedException {
+        submissions = new Submissions(run, completions);
+        try {
+            Threads.start("completions", completions::supervise);
+            submissions.start();
+            started.complete(true);
+            stopWanted.await();
+            if (failure.get() == null && !run.hasExited()) {
+                awaitPendingWork();
+            }
+        } finally {
+            stop();
+        }
+    }
+
+    /** Listeners may still submit while they catch up, so the readings are awaited before and after that. */
+    private void awaitPendingWork() throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MS);
+        submissions.awaitCommitted(deadline);
+        subscriptions.awaitCaughtUp(deadline);
+        submissions.refuseMore();
+        submissions.awaitCommitted(deadline);
+    }
+
+    private void stop() throws PeerFailure {
+        submissions.refuseMore();
+        subscriptions.cancelAll();
+        try {
+            run.stop();
+        } finally {
+            submissions.close(JOIN_MS);
+            subscriptions.awaitThreads(JOIN_MS);
+        }
+    }
+
+    private void fail(Exception cause) {
+        failure.compareAndSet(null, cause);
+        stopWanted.countDown();
+    }
+
+    void close() {
+        subscriptions.cancelCurrentThread();
+        stopWanted.countDown();
+        PeerThreads.joinUninterruptibly(thread, CLOSE_MS);
+    }
+
+    /** Returns a new future for each caller, so that one caller's timeout or blocking continuation affects no other. */
+    CompletableFuture<Void> stopped() {
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        ended.thenRun(() -> completions.add(List.of(new Outcome(stopped, failure.get()))));
+        return stopped;
+    }
+
+    EmbeddedPeer.Subscription subscribe(ListenerThread<?> subscription) {
+        subscriptions.add(subscription);
+        return subscription;
+    }
+
+    String id() {
+        return id;
+    }
+
+    GuestRun run() {
+        return run;
+    }
+
+    Submissions submissions() {
+        return submissions;
+    }
+
+    ViewChanges views() {
+        return views;
+    }
+}

@@ -1,0 +1,189 @@
+package sensornet.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static sensornet.embed.EmbeddedGroup.await;
+import static sensornet.embed.EmbeddedGroup.awaitMembers;
+import static sensornet.embed.EmbeddedGroup.awaitReadings;
+import static sensornet.embed.EmbeddedGroup.listen;
+import static sensornet.embed.EmbeddedGroup.submit;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.FreePorts;
+import sensornet.PeerFailure;
+import sensornet.feed.CommittedReading;
+import sensornet.process.Await;
+
+@Tag("long")
+class EmbeddedLifecycleTest {
+    @TempDir
+    Path dir;
+    private EmbeddedGroup group;
+
+    @BeforeEach
+    void createGroup() throws IOException {
+        group = new EmbeddedGroup(dir.resolve("data"));
+    }
+
+    @AfterEach
+    void closeGroup() {
+        group.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--help,--help starts no peer", "-V,--version starts no peer", "--print-config,--print-config starts no peer",
+        "--port=many,--port many must be a whole number", "--peer-idd,unknown option --peer-idd", "status,unexpected argument 'status'"})
+    void wrongOptionIsRefusedBeforeAnyFileIsCreated(String option, String message) {
+        assertThatIllegalArgumentException().isThrownBy(() -> group.start(null, option)).withMessageStartingWith(message);
+        assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void takenPortLeavesNoDirectoryThreadOrBoundPort() throws IOException, PeerFailure {
+        String httpPort = "" + FreePorts.next();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        try (ServerSocket taken = new ServerSocket(FreePorts.next(), 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(() -> group.start(null, "--http-port", httpPort, "--sensor", "listen:" + taken.getLocalPort()))
+                    .isInstanceOf(PeerFailure.class).hasMessageContaining("" + taken.getLocalPort());
+        }
+        assertThat(dir).isEmptyDirectory();
+        Await.until("no new thread is left", () -> before.containsAll(Thread.getAllStackTraces().keySet()));
+        awaitMembers(group.start("a", "--http-port", httpPort), "a");
+    }
+
+    @Test
+    void restartReplaysKeptDataAndRefusesToClearIt() throws PeerFailure {
+        try (EmbeddedPeer peer = group.start("a", "--keep-data")) {
+            submit(peer, "s", 1, 3); // Closing waits for these readings.
+        }
+        assertThatThrownBy(() -> group.start("a")).isInstanceOf(PeerFailure.class).hasMessageContaining("will not be cleared");
+        EmbeddedPeer peer = group.start("a", "--keep-data");
+        submit(peer, "s", 4, 4);
+        assertThat(awaitReadings(listen(peer, 2), 3)).containsExactly("s 2", "s 3", "s 4");
+    }
+
+    @Test
+    void generatedIdIsUniqueAmongRunningPeersAndIsReusedAfterClose() throws PeerFailure {
+        EmbeddedPeer first = group.start(null);
+        assertThat(group.start(null).id()).isNotEqualTo(first.id());
+        first.close();
+        assertThat(group.start(null).id()).isEqualTo(first.id());
+    }
+
+    @Test
+    void closeOnAnInterruptedThreadDeliversWhatIsCommittedAndCanBeRepeated() throws PeerFailure {
+        Thread.currentThread().interrupt();
+        EmbeddedPeer peer = group.start("a");
+        assertThat(Thread.interrupted()).isTrue();
+        AtomicInteger delivered = new AtomicInteger();
+        peer.onReading(1, reading -> {
+            LockSupport.parkNanos(10_000_000);
+            delivered.incrementAndGet();
+        });
+        await(submit(peer, "s", 1, 20));
+        CompletableFuture<Void> stopped = peer.stopped();
+        Thread.currentThread().interrupt();
+        peer.close();
+        peer.close();
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(delivered).hasValue(20);
+        assertThat(stopped).isCompleted();
+        assertThat(peer.stopped()).isCompleted();
+    }
+
+    @Test
+    void closeInterruptsABlockedListenerAndDoesNotCallItAgain() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a");
+        AtomicInteger calls = new AtomicInteger();
+        CompletableFuture<Thread> interrupted = new CompletableFuture<>();
+        peer.onReading(1, reading -> {
+            calls.incrementAndGet();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                interrupted.complete(Thread.currentThread());
+            }
+        });
+        await(submit(peer, "s", 1, 5));
+        peer.close();
+        Await.until("the listener's thread ends", () -> !await(interrupted).isAlive());
+        assertThat(calls).hasValue(1);
+    }
+
+    @Test
+    void listenerOrContinuationMayCloseThePeer() throws PeerFailure {
+        EmbeddedPeer a = group.start("a");
+        CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+        a.onReading(1, reading -> {
+            a.close();
+            wasInterrupted.complete(Thread.interrupted());
+        });
+        submit(a, "s", 1, 1);
+        assertThat(await(wasInterrupted)).isFalse();
+        assertThat(a.stopped()).isCompleted();
+
+        EmbeddedPeer b = group.start("b");
+        await(submit(b, "s", 1, 1).thenRun(b::close));
+        assertThat(b.stopped()).isCompleted();
+    }
+
+    @Test
+    void belowAQuorumSubmitWaitsForRoomAndFailsAtCloseWithAnUnknownOutcome() throws PeerFailure, InterruptedException {
+        EmbeddedPeer peer = group.start("a", "--quorum", "2");
+        assertThat(awaitMembers(peer, "a").recording()).isFalse();
+        Queue<CommittedReading> readings = listen(peer, 1);
+        CompletableFuture<Void> first = peer.submit("s", Map.of("n", 1));
+        CompletableFuture<CompletableFuture<Void>> last = new CompletableFuture<>();
+        Thread flood = new Thread(() -> last.complete(submit(peer, "s", 1, 40_000)));
+        flood.start();
+        Await.until("the queue is full", () -> flood.getState() == Thread.State.WAITING);
+        assertThat(first).isNotDone();
+        peer.close();
+        for (CompletableFuture<Void> future : List.of(first, await(last))) {
+            assertThatThrownBy(() -> future.getNow(null)).cause().isInstanceOf(PeerFailure.class).hasMessageContaining("unknown");
+        }
+        assertThat(readings).isEmpty();
+    }
+
+    @Test
+    void uncaughtExceptionStopsOnlyThePeerWhoseThreadFailed() throws PeerFailure {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        EmbeddedPeer a = group.start("a");
+        ThreadGroup ofA = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("store") && !before.contains(thread)).findAny().orElseThrow().getThreadGroup();
+        EmbeddedPeer b = group.start("b");
+        awaitMembers(b, "a", "b");
+        new Thread(ofA, () -> {
+            throw new IllegalStateException("planted");
+        }, "part").start();
+        assertThatThrownBy(() -> await(a.stopped())).cause().isInstanceOf(PeerFailure.class).hasMessageMatching("thread part.*planted");
+        awaitMembers(b, "b");
+        assertThat(b.stopped()).isNotDone();
+    }
+
+    @Test
+    void peerThatItsGroupRejectsFailsWithTheReason() throws PeerFailure {
+        awaitMembers(group.start("a"), "a");
+        EmbeddedPeer b = group.start("b", "--keep-for", "30d");
+        assertThatThrownBy(() -> await(b.stopped())).cause().isInstanceOf(PeerFailure.class).hasMessageContaining("--keep-for");
+    }
+}
