@@ -20,6 +20,17 @@ abstract class Contender {
 
     static final Contender OURS_INSTALLED = OURS.installed("ours-installed");
 
+    /** A program with an embedded peer, which both submits and follows the readings. */
+    static final Contender OURS_EMBEDDED = new Contender("ours-embedded", true) {
+        @Override
+        List<String> command(Group group, int index, List<String> flags) {
+            List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", System.getProperty("java.class.path"),
+                    EmbeddingProgram.class.getName());
+            options(group, index).forEach(option -> command.add(option.equals("stdin") ? "none" : option));
+            return command;
+        }
+    };
+
     /** Bare sockets. */
     static final Contender FLOOR = floor("floor", "plain");
     /** Bare sockets, and no row before everybody has said that it has the reading. */

@@ -31,7 +31,8 @@ final class Throughput {
         List<MadeReadings.Input> few = MixedReadings.files(Bench.dir, 3, scale.jgroupsLines());
         Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
         for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.JGROUPS_TCP_PACKED),
-                Contender.OURS_TLS, Contender.JGROUPS_NIO_PACKED, Contender.JGROUPS_TCP, Contender.JGROUPS_NIO)) {
+                Contender.OURS_EMBEDDED, Contender.OURS_TLS, Contender.JGROUPS_NIO_PACKED, Contender.JGROUPS_TCP,
+                Contender.JGROUPS_NIO)) {
             all.put(c, c == Contender.JGROUPS_TCP || c == Contender.JGROUPS_NIO ? few : many);
         }
         if (all.containsKey(Contender.OURS_TLS)) {
