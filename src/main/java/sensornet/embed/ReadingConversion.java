@@ -3,9 +3,9 @@ package sensornet.embed;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sensornet.feed.CommittedReading;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.Texts;
@@ -34,14 +34,17 @@ final class ReadingConversion {
         if (values.isEmpty()) {
             throw new IllegalArgumentException("the reading of " + Texts.shown(sensor) + " has no value: give one, such as temperature_c");
         }
-        SortedMap<String, String> columns = new TreeMap<>();
-        values.forEach((name, value) -> columns.put(name, digits(name, value)));
-        return new Reading(sensor, timestamp, take(columns, "temperature_c"), take(columns, "humidity_pct"),
-                take(columns, "pressure_hpa"), columns);
-    }
-
-    private static String take(Map<String, String> columns, String name) {
-        return Objects.requireNonNullElse(columns.remove(name), "");
+        String[] usual = {"", "", ""};
+        SortedMap<String, String> further = new TreeMap<>();
+        values.forEach((name, value) -> {
+            int column = CommittedReading.USUAL.indexOf(name);
+            if (column < 0) {
+                further.put(name, digits(name, value));
+            } else {
+                usual[column] = digits(name, value);
+            }
+        });
+        return new Reading(sensor, timestamp, usual[0], usual[1], usual[2], further);
     }
 
     private static String timestamp(Instant time) {

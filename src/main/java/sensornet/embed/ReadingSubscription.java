@@ -89,7 +89,6 @@ final class ReadingSubscription extends ListenerThread<CommittedReading> {
                 deliver(reading);
             }
             expected = reading.sequence() + 1;
-            handledUpTo = reading.sequence();
         }
     }
 

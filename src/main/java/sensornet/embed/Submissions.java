@@ -26,15 +26,16 @@ final class Submissions {
     private static final long RECHECK_MS = 100;
 
     private record Submission(Reading reading, CompletableFuture<Void> future) {
-        int size() {
-            return 1 + reading.further().size();
-        }
+    }
+
+    /** It omits the reading, which the garbage collector would otherwise have to copy until the commit. */
+    private record Pending(CompletableFuture<Void> future, int size) {
     }
 
     private final GuestRun run;
     private final Completions completions;
     /** All readings that are not committed yet, oldest first. The outbox has the first {@link #accepted} of them. */
-    private final Deque<Submission> open = new ArrayDeque<>();
+    private final Deque<Pending> open = new ArrayDeque<>();
     private List<Submission> unsent = new ArrayList<>();
     private int accepted;
     private int size;
@@ -67,9 +68,10 @@ final class Submissions {
         if (unsent.isEmpty()) {
             notifyAll();
         }
-        open.add(submission);
+        Pending pending = new Pending(submission.future(), 1 + submission.reading().further().size());
+        open.add(pending);
         unsent.add(submission);
-        size += submission.size();
+        size += pending.size();
         added++;
         return true;
     }
@@ -129,7 +131,7 @@ final class Submissions {
     private synchronized void settle(int count, PeerFailure failure) {
         List<Outcome> outcomes = new ArrayList<>(count);
         while (outcomes.size() < count && !open.isEmpty()) {
-            Submission oldest = open.remove();
+            Pending oldest = open.remove();
             size -= oldest.size();
             outcomes.add(new Outcome(oldest.future(), failure));
         }

@@ -138,6 +138,7 @@ class ProbeSlipsIT {
             Peers.awaitOneGroup(List.of(lab.start("a", "hwmon:" + OLD), b));
             open(phone, b);
             phone.awaitText(".tile.never", "no value since startup");
+            phone.await("the dashboard is shown", "!document.body.matches('.loading')");
             screenshot(phone, "without-value");
         }
     }
