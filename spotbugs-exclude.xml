@@ -136,4 +136,9 @@
     <Method name="terminal"/>
     <Bug pattern="OBL_UNSATISFIED_OBLIGATION_EXCEPTION_EDGE"/>
   </Match>
+  <Match>
+    <!-- The changed state is the subscription's flag that it is closed, which the waiting thread checks under this monitor. -->
+    <Class name="sensornet.embed.ViewChanges"/>
+    <Bug pattern="NN_NAKED_NOTIFY"/>
+  </Match>
 </FindBugsFilter>

@@ -32,7 +32,7 @@ final class PeerRun {
     private final CompletableFuture<Boolean> firstView = new CompletableFuture<>();
     private final ServiceWatchdog watchdog = new ServiceWatchdog();
     private boolean closed;
-    private long started;
+    private volatile long started;
     /** Whether the peer has started, and so has to leave its group at shutdown. */
     private volatile boolean hasStarted;
 

@@ -25,7 +25,7 @@ abstract class Contender {
         @Override
         List<String> command(Group group, int index, List<String> flags) {
             List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", System.getProperty("java.class.path"),
-                    EmbeddingProgram.class.getName());
+                    SubmittingProgram.class.getName());
             options(group, index).forEach(option -> command.add(option.equals("stdin") ? "none" : option));
             return command;
         }

@@ -27,7 +27,7 @@ final class ReadingSubscription extends ListenerThread<CommittedReading> {
     private final long first;
     private final ReadingProgress progress = new ReadingProgress();
     /** The sequence number that should be read next. If a higher one comes, readings have expired. */
-    private long expected;
+    private volatile long expected;
     private volatile long handledUpTo;
     /** The journal's counters that {@link #noteEarlierReadings} is about to use, or null. */
     private GuestRun.OriginCounters counters;
@@ -80,15 +80,18 @@ final class ReadingSubscription extends ListenerThread<CommittedReading> {
     }
 
     private void deliverNew(List<CommittedReading> batch) {
-        if (!batch.isEmpty() && batch.get(0).sequence() > expected) {
+        if (batch.isEmpty()) {
+            return;
+        }
+        if (batch.get(0).sequence() > expected) {
             log.warn("expired", "A listener skips the readings before number " + batch.get(0).sequence() + ", because they have expired");
         }
+        expected = batch.get(batch.size() - 1).sequence() + 1;
         for (CommittedReading reading : batch) {
             if (progress.isNew(reading.origin(), reading.counter())) {
                 progress.note(reading.origin(), reading.counter());
                 deliver(reading);
             }
-            expected = reading.sequence() + 1;
         }
     }
 

@@ -32,29 +32,15 @@ public final class DataDirectory implements AutoCloseable {
     /** Far after the pid in the file, because on Windows nobody else can read the locked part. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
     private final Path path;
-    private final LockClaim claim;
     /** Guards the two fields below: the store may take the lock again while another thread gives it up. */
     private final Object guard = new Object();
-    private FileChannel channel;
+    private LockFile locked;
     /** Identifies the locked file, even if its name leads to another file by now; null where the system does not tell. */
     private Object key;
 
     private DataDirectory(Path path) throws IOException {
         this.path = path;
-        try {
-            claim = LockClaim.tryTake(Files.createDirectories(path), LOCK);
-        } catch (IOException e) {
-            throw unwritable(e);
-        }
-        if (claim == null) {
-            throw inUse(" (pid " + ProcessHandle.current().pid() + ")");
-        }
-        try {
-            take();
-        } catch (IOException e) {
-            claim.close();
-            throw e;
-        }
+        take();
     }
 
     /**
@@ -76,33 +62,31 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void take() throws IOException {
-        FileChannel taken;
+        LockFile taken;
         try {
             Files.createDirectories(path);
-            taken = FileChanges.PATIENT.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
-                    StandardOpenOption.WRITE);
+            taken = LockFile.tryOpen(path.resolve(LOCK),
+                    file -> FileChanges.PATIENT.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         } catch (IOException e) {
-            throw unwritable(e);
+            throw new IOException("cannot write to data directory " + path + " (" + reason(e)
+                    + "); make it writable or choose another with --data-dir", e);
+        }
+        if (taken == null) {
+            throw inUse(" (pid " + ProcessHandle.current().pid() + ")");
         }
         try {
-            FileLock lock = tryLock(taken);
-            if (lock == null) {
-                throw inUse(pid(taken));
+            if (tryLock(taken.channel()) == null) {
+                throw inUse(pid(taken.channel()));
             }
-            writePid(taken);
+            writePid(taken.channel());
             synchronized (guard) {
-                channel = taken;
+                locked = taken;
                 key = lockKey();
             }
         } catch (IOException e) {
             taken.close();
             throw e;
         }
-    }
-
-    private IOException unwritable(IOException e) {
-        return new IOException("cannot write to data directory " + path + " (" + reason(e)
-                + "); make it writable or choose another with --data-dir", e);
     }
 
     private IOException inUse(String pid) {
@@ -121,7 +105,7 @@ public final class DataDirectory implements AutoCloseable {
     private void takeAgain() throws IOException {
         synchronized (guard) {
             if (!isInPlace()) {
-                FileChannel before = channel;
+                LockFile before = locked;
                 take();
                 before.close();
             }
@@ -159,9 +143,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Whether a process has locked the directory, or it cannot be locked. */
     static boolean isLocked(Path directory) {
-        try (LockClaim claim = LockClaim.tryTake(directory, LOCK);
-                FileChannel channel = claim == null ? null : FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE)) {
-            return claim == null || tryLock(channel) == null;
+        try (LockFile lock = LockFile.tryOpen(directory.resolve(LOCK), file -> FileChannel.open(file, StandardOpenOption.WRITE))) {
+            return lock == null || tryLock(lock.channel()) == null;
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
@@ -171,9 +154,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Whether a process has locked the directory. Changes nothing, and can be asked for one that may only be read. */
     public static boolean isInUse(Path directory) {
-        try (LockClaim claim = LockClaim.tryTake(directory, LOCK);
-                FileChannel channel = claim == null ? null : FileChannel.open(directory.resolve(LOCK), StandardOpenOption.READ)) {
-            return claim == null || channel.tryLock(LOCK_POSITION, 1, true) == null;
+        try (LockFile lock = LockFile.tryOpen(directory.resolve(LOCK), file -> FileChannel.open(file, StandardOpenOption.READ))) {
+            return lock == null || lock.channel().tryLock(LOCK_POSITION, 1, true) == null;
         } catch (OverlappingFileLockException e) {
             return true;
         } catch (IOException e) {
@@ -215,9 +197,7 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         synchronized (guard) {
-            try (claim) {
-                channel.close();
-            }
+            locked.close();
         }
     }
 }

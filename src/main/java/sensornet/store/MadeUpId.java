@@ -31,17 +31,9 @@ public final class MadeUpId implements AutoCloseable {
     /** The part of the path to the data directory that this start had to make. */
     private final NewDirectories parents;
     /** Holds the lock; null if the data directory cannot be written. The start will notice and report that. */
-    private final Lock lock;
+    private final LockFile lock;
 
-    private record Lock(LockClaim claim, FileChannel channel) {
-        void close() throws IOException {
-            try (claim) {
-                channel.close();
-            }
-        }
-    }
-
-    private MadeUpId(Path directory, boolean isNew, NewDirectories parents, Lock lock) {
+    private MadeUpId(Path directory, boolean isNew, NewDirectories parents, LockFile lock) {
         this.directory = directory;
         this.isNew = isNew;
         this.parents = parents;
@@ -55,7 +47,7 @@ public final class MadeUpId implements AutoCloseable {
     public static MadeUpId take(Path dataDir, boolean keepData) {
         NewDirectories parents = new NewDirectories(dataDir);
         for (Path earlier : earlier(dataDir, keepData)) {
-            Lock lock = lock(earlier);
+            LockFile lock = lock(earlier);
             // Looking at the directory's own lock takes it for a moment: only the start that has this one may do so.
             if (lock != null && !DataDirectory.isLocked(earlier)) {
                 return new MadeUpId(earlier, false, parents, lock);
@@ -81,7 +73,7 @@ public final class MadeUpId implements AutoCloseable {
         return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     }
 
-    private static void closeQuietly(Lock lock) {
+    private static void closeQuietly(LockFile lock) {
         try {
             if (lock != null) {
                 lock.close();
@@ -95,29 +87,23 @@ public final class MadeUpId implements AutoCloseable {
         return Files.exists(directory.resolve(KeepMark.NAME));
     }
 
-    private static Lock lock(Path directory) {
-        LockClaim claim = null;
+    private static LockFile lock(Path directory) {
         try {
-            claim = LockClaim.tryTake(Files.createDirectories(directory), NAME);
-            if (claim == null) {
-                return null;
-            }
-            FileChannel channel = FileChannel.open(directory.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Files.createDirectories(directory);
+            LockFile opened = LockFile.tryOpen(directory.resolve(NAME),
+                    file -> FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
             try {
-                if (channel.tryLock() != null) {
-                    return new Lock(claim, channel);
+                if (opened == null || opened.channel().tryLock() != null) {
+                    return opened;
                 }
             } catch (OverlappingFileLockException e) {
                 // A peer from another class loader has the lock.
             }
-            channel.close();
+            opened.close();
+            return null;
         } catch (IOException e) {
-            // The start will report what is wrong with the directory.
+            return null;
         }
-        if (claim != null) {
-            claim.close();
-        }
-        return null;
     }
 
     public String id() {

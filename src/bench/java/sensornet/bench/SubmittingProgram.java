@@ -13,10 +13,10 @@ import sensornet.feed.CommittedReading;
 import sensornet.payload.Times;
 
 /** Passes each line of standard input to {@link EmbeddedPeer#submit}, and follows the whole group's readings. Takes a peer's options. */
-final class EmbeddingProgram {
+final class SubmittingProgram {
     private static final int FIRST_VALUE = 3;
 
-    private EmbeddingProgram() {
+    private SubmittingProgram() {
     }
 
     public static void main(String[] args) throws Exception {
