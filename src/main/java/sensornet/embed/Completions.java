@@ -3,20 +3,22 @@ package sensornet.embed;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Completes the program's futures in order. Completing a future runs its continuations, which may block. One worker usually suffices, and
- * {@link #supervise} adds another whenever futures are kept waiting. Thread-safe.
+ * {@link #supervise} adds more whenever futures are kept waiting. Thread-safe.
  */
 final class Completions {
     private static final int MAX_WORKERS = 1_000;
-    /** While the workers make progress, more than this number would only take CPU time from the peer. */
-    private static final int MAX_BUSY_WORKERS = 16;
-    private static final int MAX_BACKLOG = 100_000;
+    /** While this many workers are using the CPU, more would only take it from the peer. */
+    private static final int MAX_AWAKE_WORKERS = 8;
+    private static final int MAX_BACKLOG = 32_768;
     private static final long PATIENCE_MS = 5;
     private static final long SHUTDOWN_MS = 100;
 
@@ -41,6 +43,7 @@ final class Completions {
     private final ThreadPoolExecutor workers;
     /** A future stays at the head until it is done, so that no worker can complete a later one first. */
     private final Deque<Outcome> due = new ArrayDeque<>();
+    private final Set<Thread> working = ConcurrentHashMap.newKeySet();
     private volatile int backlog;
     private boolean isClosed;
 
@@ -50,23 +53,13 @@ final class Completions {
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    void add(List<Outcome> outcomes) {
-        if (!enqueue(outcomes)) {
-            outcomes.forEach(Outcome::complete); // A future that is created after the peer has stopped has no continuations yet.
-        }
-    }
-
-    private synchronized boolean enqueue(List<Outcome> outcomes) {
-        if (isClosed) {
-            return false;
-        }
+    synchronized void add(List<Outcome> outcomes) {
         if (due.isEmpty()) {
             workers.execute(this::work);
         }
         due.addAll(outcomes);
         backlog = due.size();
         notifyAll();
-        return true;
     }
 
     /** Waits while slow continuations hold up very many futures. A worker does not wait, because only workers can make room. */
@@ -77,9 +70,14 @@ final class Completions {
     }
 
     private void work() {
-        for (Outcome outcome = next(); outcome != null; outcome = next()) {
-            outcome.complete();
-            Thread.interrupted(); // One continuation's interrupt must not reach the next continuation.
+        working.add(Thread.currentThread());
+        try {
+            for (Outcome outcome = next(); outcome != null; outcome = next()) {
+                outcome.complete();
+                Thread.interrupted(); // One continuation's interrupt must not reach the next continuation.
+            }
+        } finally {
+            working.remove(Thread.currentThread());
         }
     }
 
@@ -98,15 +96,23 @@ final class Completions {
                 Outcome before = next();
                 Thread.sleep(PATIENCE_MS);
                 Outcome head = next();
-                boolean isBlocked = head == before;
-                if (head != null && (isBlocked || workers.getActiveCount() < MAX_BUSY_WORKERS)) {
-                    workers.execute(this::work);
+                if (head != null) {
+                    addWorkers(head == before);
                 }
             }
             workers.shutdown();
             workers.awaitTermination(SHUTDOWN_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw new IllegalStateException("futures are no longer supervised", e);
+        }
+    }
+
+    /** A worker that waits for a socket counts as awake, so one is added in any case if the queue has not moved. */
+    private void addWorkers(boolean isStuck) {
+        long awake = working.stream().map(Thread::getState).filter(state -> state == Thread.State.RUNNABLE).count();
+        long wanted = Math.max(MAX_AWAKE_WORKERS - awake, isStuck ? 1 : 0);
+        for (int i = 0; i < wanted; i++) {
+            workers.execute(this::work);
         }
     }
 
@@ -117,6 +123,7 @@ final class Completions {
         return !due.isEmpty();
     }
 
+    /** Call this after the last {@link #add}. */
     synchronized void close() {
         isClosed = true;
         notifyAll();

@@ -11,7 +11,6 @@ import sensornet.PeerFailure;
 import sensornet.base.Threads;
 import sensornet.cli.GuestOptions;
 import sensornet.cli.UsageException;
-import sensornet.embed.Completions.Outcome;
 
 /**
  * Starts and stops an embedded peer. Both happen on the thread {@code embedded-peer}, so that an interrupt of the program's thread cannot
@@ -34,7 +33,7 @@ final class Lifecycle {
     private String id;
     private GuestRun run;
     private Submissions submissions;
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final StopFutures stopFutures = new StopFutures();
     /** The first failure, which is a {@link PeerFailure} or a {@link UsageException}. */
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private final Thread thread;
@@ -60,6 +59,7 @@ final class Lifecycle {
     }
 
     private void live(List<String> options) {
+        Thread supervisor = Threads.start("completions", completions::supervise);
         try (GuestOptions guest = GuestOptions.read(options)) {
             id = guest.config().peerId();
             run = GuestRun.start(guest.config(), GuestOptions.version(), views::follow, stopWanted::countDown);
@@ -72,8 +72,9 @@ final class Lifecycle {
         } catch (InterruptedException | RuntimeException | Error e) {
             threads.uncaughtException(Thread.currentThread(), e);
         } finally {
-            ended.complete(null);
+            completions.add(stopFutures.stop(failure.get()));
             completions.close();
+            Threads.join(GRACE_MS, supervisor);
             threads.finish(JOIN_MS);
             started.complete(false);
         }
@@ -82,7 +83,6 @@ final class Lifecycle {
     private void serve() throws PeerFailure, InterruptedException {
         submissions = new Submissions(run, completions);
         try {
-            Threads.start("completions", completions::supervise);
             submissions.start();
             started.complete(true);
             stopWanted.await();
@@ -125,11 +125,8 @@ final class Lifecycle {
         PeerThreads.joinUninterruptibly(thread, CLOSE_MS);
     }
 
-    /** Returns a new future for each caller, so that one caller's timeout or blocking continuation affects no other. */
     CompletableFuture<Void> stopped() {
-        CompletableFuture<Void> stopped = new CompletableFuture<>();
-        ended.thenRun(() -> completions.add(List.of(new Outcome(stopped, failure.get()))));
-        return stopped;
+        return stopFutures.create();
     }
 
     EmbeddedPeer.Subscription subscribe(ListenerThread<?> subscription) {

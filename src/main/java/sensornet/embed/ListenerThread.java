@@ -38,7 +38,7 @@ abstract sealed class ListenerThread<T> implements EmbeddedPeer.Subscription per
                 listener.accept(event);
             }
         } catch (Exception | Error e) {
-            log.warn("listener", "A listener has failed, and continues with the next event: " + e, e);
+            log.warn("listener", "The listener on the thread " + thread.getName() + " has failed, and gets the next event: " + e, e);
         } finally {
             isInListener = false;
             Thread.interrupted(); // A pending interrupt would close the journal's file at the next read.

@@ -35,16 +35,16 @@ final class ReadingConversion {
             throw new IllegalArgumentException("the reading of " + Texts.shown(sensor) + " has no value: give one, such as temperature_c");
         }
         String[] usual = {"", "", ""};
-        SortedMap<String, String> further = new TreeMap<>();
+        SortedMap<String, String> extraFields = new TreeMap<>();
         values.forEach((name, value) -> {
             int column = CommittedReading.USUAL.indexOf(name);
             if (column < 0) {
-                further.put(name, digits(name, value));
+                extraFields.put(name, digits(name, value));
             } else {
                 usual[column] = digits(name, value);
             }
         });
-        return new Reading(sensor, timestamp, usual[0], usual[1], usual[2], further);
+        return new Reading(sensor, timestamp, usual[0], usual[1], usual[2], extraFields);
     }
 
     private static String timestamp(Instant time) {

@@ -28,8 +28,20 @@ final class Submissions {
     private record Submission(Reading reading, CompletableFuture<Void> future) {
     }
 
-    /** It omits the reading, which the garbage collector would otherwise have to copy until the commit. */
+    /** A queue entry omits its reading, which the garbage collector would otherwise have to copy until the commit. */
     private record Pending(CompletableFuture<Void> future, int size) {
+    }
+
+    /** A refusal has no stack trace, because thousands of them can be waiting, and it would show only the peer's thread. */
+    private static final class Refused extends IllegalStateException {
+        Refused(Refusal refusal) {
+            super(refusal.message());
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
+        }
     }
 
     private final GuestRun run;
@@ -99,7 +111,7 @@ final class Submissions {
     /** A refused reading stays in the queue like the others. Its future has failed first, so the later success has no effect. */
     private synchronized void onAccepted(List<Submission> batch, List<Refusal> refusals) {
         for (Refusal refusal : refusals) {
-            completions.add(List.of(new Outcome(batch.get(refusal.index()).future(), new IllegalStateException(refusal.message()))));
+            completions.add(List.of(new Outcome(batch.get(refusal.index()).future(), new Refused(refusal))));
         }
         accepted += batch.size();
         notifyAll();

@@ -58,6 +58,20 @@ class EmbeddedLifecycleTest {
     }
 
     @Test
+    void messageAboutAWrongOptionHidesAPassword() {
+        assertThatIllegalArgumentException().isThrownBy(() -> group.start("a", "--notify", "mailto://user:correct", "horse@example.org"))
+                .withMessageNotContaining("horse");
+    }
+
+    @Test
+    void dashboardRunsOnlyIfAnOptionAsksForIt() throws PeerFailure {
+        group.start("a");
+        group.start("b", "--http-bind", "127.0.0.1");
+        assertThat(dir.resolve("data/a/change-token")).doesNotExist();
+        assertThat(dir.resolve("data/b/change-token")).exists();
+    }
+
+    @Test
     void takenPortLeavesNoDirectoryThreadOrBoundPort() throws IOException, PeerFailure {
         String httpPort = "" + FreePorts.next();
         Set<Thread> before = Thread.getAllStackTraces().keySet();
@@ -73,6 +87,7 @@ class EmbeddedLifecycleTest {
     @Test
     void restartReplaysKeptDataAndRefusesToClearIt() throws PeerFailure {
         try (EmbeddedPeer peer = group.start("a", "--keep-data")) {
+            awaitMembers(peer, "a");
             submit(peer, "s", 1, 3); // Closing waits for these readings.
         }
         assertThatThrownBy(() -> group.start("a")).isInstanceOf(PeerFailure.class).hasMessageContaining("will not be cleared");

@@ -99,7 +99,7 @@ class EmbeddedPeerIT {
         assertEquals(0, peers.ask(daemon, "calibrate", "freezer", "--offset", "0.5").code());
         assertEquals(0, peers.ask(daemon, "alarm", "add", "freezer above -15").code());
         assertThat(peers.execute(List.of("status", "--broadcast-port", "" + peers.broadcastPort())).out()).contains("freezer");
-        submit(a, "freezer", 5_000, 5_000);
+        submit(embedded.start("b"), "freezer", 5_000, 5_000); // This peer does not have the group's logbook yet.
         assertThat(awaitReadings(listen(a, 1), 2)).containsExactly("freezer -20", "freezer 5000.5");
         WiredLab.await(daemon, "/alarms", "freezer is at 5");
     }
