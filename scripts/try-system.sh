@@ -128,6 +128,7 @@ step_restart() {
     check 'doctor examines it' guest 'peer doctor || test $? = 3'
 }
 
+# This step leaves its readings in the history, so run setup before you repeat it.
 step_probe() {
     local old=28-0000075d1a01 new=28-0000075d1a02 token
     local file=$work/neighbour/neighbour/guest-$old.csv spare=$work/neighbour/neighbour/guest-$new.csv
