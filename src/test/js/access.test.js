@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {recall, unlock} from '../../main/resources/page/access.js';
+import {recall, unlock} from '../../main/resources/page/common/access.js';
 
 test('a pasted link may have punctuation around it', () => {
   const link = 'http://localhost/?token=12ab#change=34cd';

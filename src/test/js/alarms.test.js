@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board, calmSentence, headline, placed, quietOnes, quietSentence} from '../../main/resources/page/alarms.js';
-import {learn} from '../../main/resources/page/sensors.js';
+import {board, calmSentence, headline, placed, quietOnes, quietSentence} from '../../main/resources/page/alarms/alarms.js';
+import {learn} from '../../main/resources/page/model/sensors.js';
 
 function calm(within, unwatched) {
   Object.assign(board, {within_limits: within, unwatched, silence_limits: {a: 60, b: 60, c: 60, d: 60}, names: {a: 'Twins', b: 'Twins'}});

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {relevantBetween} from '../../main/resources/page/calibration.js';
+import {relevantBetween} from '../../main/resources/page/sensors/calibration.js';
 
 test('a chart has the calibrations of its time, and the one that held when it began', () => {
   const all = [['a', '2020'], ['b', '2020'], ['a', '2021'], ['b', '2022', true], ['a', '2024', true], ['a', '2026']]

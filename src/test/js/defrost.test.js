@@ -1,10 +1,10 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms.js';
-import {endWarning, maintenanceLines, snoozeFindings} from '../../main/resources/page/defrost.js';
-import {setKnownLimits} from '../../main/resources/page/probes.js';
-import {snoozeOf, untilText} from '../../main/resources/page/snoozes.js';
+import {board} from '../../main/resources/page/alarms/alarms.js';
+import {endWarning, maintenanceLines, snoozeFindings} from '../../main/resources/page/alarms/defrost.js';
+import {setKnownLimits} from '../../main/resources/page/model/probes.js';
+import {snoozeOf, untilText} from '../../main/resources/page/model/snoozes.js';
 
 const NOW = Date.parse('2026-03-01T03:40Z');
 const FREEZER = {name: 'Freezer 1', ids: ['p1', 'p2']};

@@ -1,9 +1,9 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {alternativesOf, learnDoubts, onlyCandidateOf, withValues} from '../../main/resources/page/fields.js';
-import {settle} from '../../main/resources/page/state.js';
-import {learnQuantities} from '../../main/resources/page/units.js';
+import {alternativesOf, learnDoubts, onlyCandidateOf, withValues} from '../../main/resources/page/alarms/fields.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
 
 const CELSIUS = {unit: '°C', fahrenheit_offset: 32};
 learnQuantities({temperature_c: {...CELSIUS, temperature: true}, probe_c: {...CELSIUS, temperature: true}, dew_point_c: CELSIUS,

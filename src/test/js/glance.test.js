@@ -1,9 +1,9 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {byPlace, glance, stateText, problemsFirst} from '../../main/resources/page/glance.js';
-import {settle} from '../../main/resources/page/state.js';
-import {converted, learnQuantities} from '../../main/resources/page/units.js';
+import {byPlace, glance, stateText, problemsFirst} from '../../main/resources/page/model/glance.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {converted, learnQuantities} from '../../main/resources/page/common/units.js';
 
 learnQuantities({
   temperature_c: {label: 'Temperature', unit: '°C', fahrenheit_offset: 32},

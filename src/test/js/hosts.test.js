@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms.js';
-import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts.js';
+import {board} from '../../main/resources/page/alarms/alarms.js';
+import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts/hosts.js';
 
 const sensor = (name, state, ...hosts) => ({name, state, ids: [name], probes: hosts.map(host => ({id: name, host}))});
 const all = [sensor('Pair', 'ok', 'a', 'b'), sensor('Wired', 'ok', 'a'), sensor('Radio', 'ok', 'b'), sensor('Porch', 'no_rule', 'a')];

@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {growth, isCounter, observe} from '../../main/resources/page/kinds.js';
-import {learnQuantities} from '../../main/resources/page/units.js';
+import {growth, isCounter, observe} from '../../main/resources/page/model/kinds.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
 
 for (const [what, mean, max, amounts] of [
   ['steady growth', [5, 7, 10], [6, 8, 11], [1, 2, 3]],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {layoutFor} from '../../main/resources/page/layout.js';
+import {layoutFor} from '../../main/resources/page/sensors/layout.js';
 
 test('four tiles fill a laptop in two rows of two', () => {
   assert.deepEqual(layoutFor([4], 1360, 575), {columns: 2, height: 270, shape: 'tall'});

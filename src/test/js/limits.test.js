@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {cautionFor} from '../../main/resources/page/limits.js';
+import {cautionFor} from '../../main/resources/page/alarms/limits.js';
 
 const quantity = 'temperature_c';
 const shared = {rule: 'Fridge* outside 2..8', name: 'Fridge*', limit_text: 'below 2 °C or above 8 °C'};

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {keepTargets, moveIfStalled} from '../../main/resources/page/move.js';
+import {keepTargets, moveIfStalled} from '../../main/resources/page/common/move.js';
 
 test('a tab leaves only a stalled host, and only for a host that is not stalled', async ({mock}) => {
   mock.method(globalThis, 'fetch', async () => new Response(''));

@@ -1,9 +1,9 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {textsOf} from '../../main/resources/page/past.js';
-import {settle} from '../../main/resources/page/state.js';
-import {learnQuantities} from '../../main/resources/page/units.js';
+import {textsOf} from '../../main/resources/page/alarms/past.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
 
 learnQuantities({
   temperature_c: {unit: '°C', fahrenheit_offset: 32},

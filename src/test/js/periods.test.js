@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {periodParameters, periods} from '../../main/resources/page/periods.js';
+import {periodParameters, periods} from '../../main/resources/page/charts/periods.js';
 
 const asked = (month, first = '', last = '') => periodParameters({month, first, last});
 

@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {polled} from '../../main/resources/page/poll.js';
-import {tell} from '../../main/resources/page/server.js';
+import {polled} from '../../main/resources/page/common/poll.js';
+import {tell} from '../../main/resources/page/common/server.js';
 
 test('an answer holds until its time, another key or a change, and outlasts a refusal', async ({mock}) => {
   let time = 0, version = 1, status = 200;

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {setKnownLimits, lostProbe, probesText, takeWorseValues, withoutGone} from '../../main/resources/page/probes.js';
+import {setKnownLimits, lostProbe, probesText, takeWorseValues, withoutGone} from '../../main/resources/page/model/probes.js';
 
 const probe = (id, temperature, more = {}) =>
   ({id, temperature_c: temperature, humidity_pct: null, pressure_hpa: null, further: {}, derived: {}, role: 'living', ...more});

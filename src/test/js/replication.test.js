@@ -1,11 +1,11 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {excerptOf} from '../../main/resources/page/election.js';
-import {heartbeatText} from '../../main/resources/page/heartbeats.js';
-import {cellsOf, factsOf, tagsOf} from '../../main/resources/page/replication.js';
-import {settle} from '../../main/resources/page/state.js';
-import {learnQuantities} from '../../main/resources/page/units.js';
+import {excerptOf} from '../../main/resources/page/hosts/election.js';
+import {heartbeatText} from '../../main/resources/page/hosts/heartbeats.js';
+import {cellsOf, factsOf, tagsOf} from '../../main/resources/page/hosts/replication.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
 
 test('an event is tagged by its fields, whatever its sentence says', () => {
   const tags = event => tagsOf({text: 'b leads now.', ...event}).map(([text]) => text).join();

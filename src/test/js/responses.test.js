@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {splitResponse, withSummary} from '../../main/resources/page/responses.js';
-import {testResponse} from '../../main/resources/page/rules.js';
+import {splitResponse, withSummary} from '../../main/resources/page/common/responses.js';
+import {testResponse} from '../../main/resources/page/alarms/rules.js';
 
 test('warnings are taken from any line, and the first other line is the summary', () => {
   assert.deepEqual(splitResponse('Added.\nWarning: a.\nOne.\nWarning: b. Check it.\nTwo.\n'),

@@ -1,9 +1,9 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {choicesOf, conditionsFor, textOf} from '../../main/resources/page/ruleform.js';
-import {settle} from '../../main/resources/page/state.js';
-import {learnQuantities} from '../../main/resources/page/units.js';
+import {choicesOf, conditionsFor, textOf} from '../../main/resources/page/alarms/ruleform.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
 
 learnQuantities({temperature_c: {label: 'Temperature', unit: '°C', fahrenheit_offset: 32}, delta_c: {unit: '°C', fahrenheit_offset: 0},
   current_temperature: {unit: '', temperature: true}, probe_f: {unit: '°F', temperature: true}});

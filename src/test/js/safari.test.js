@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import {once} from 'node:events';
 import {readdirSync, readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {stepFor} from '../../main/resources/page/homescreen.js';
-import {timeout} from '../../main/resources/page/server.js';
+import {stepFor} from '../../main/resources/page/common/homescreen.js';
+import {timeout} from '../../main/resources/page/common/server.js';
 
 test('an iPhone copies the link in Safari, and pastes it in the icon', () => {
   const steps = device => [stepFor(device, true), stepFor(device, false)];
@@ -22,6 +22,6 @@ test('a request ends in time without AbortSignal.timeout', async () => {
 test('the page uses none of these, which Safari 15 lacks', () => {
   const later = /signal: AbortSignal|\(\?<[=!]|\.(toSorted|toReversed|groupBy|checkVisibility|withResolvers)\(|\dcq[wh]|color-mix/;
   const folder = new URL('../../main/resources/page/', import.meta.url);
-  const files = readdirSync(folder).filter(name => /\.(js|css)$/.test(name));
+  const files = readdirSync(folder, {recursive: true}).filter(name => /\.(js|css)$/.test(name));
   assert.deepEqual(files.filter(name => later.test(readFileSync(new URL(name, folder), 'utf8'))), []);
 });

@@ -1,9 +1,9 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms.js';
-import {refreshCalibrations} from '../../main/resources/page/calibration.js';
-import {factsOf} from '../../main/resources/page/sensor.js';
+import {board} from '../../main/resources/page/alarms/alarms.js';
+import {refreshCalibrations} from '../../main/resources/page/sensors/calibration.js';
+import {factsOf} from '../../main/resources/page/sensors/sensor.js';
 
 const facts = (sensor, receivers = '') => Object.fromEntries(factsOf({sensor: {further: {}, ...sensor}, allLimits: []}, receivers));
 

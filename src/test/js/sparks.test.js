@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {gaugeSpark, SPARK_WIDTH} from '../../main/resources/page/sparks.js';
+import {gaugeSpark, SPARK_WIDTH} from '../../main/resources/page/sensors/sparks.js';
 
 const lineOf = values => {
   const known = values.filter(Number.isFinite);

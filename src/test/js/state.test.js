@@ -14,7 +14,7 @@ async function open(hash) {
   Object.assign(globalThis, {history: {pushState, replaceState}, addEventListener: (kind, listener) => { onBack = listener; },
     scrollTo() {}, document: {querySelector: () => ({focus() {}})}});
   location.hash = hash;
-  const page = await import(`../../main/resources/page/state.js?${loads++}`);
+  const page = await import(`../../main/resources/page/common/state.js?${loads++}`);
   return {page, steps, back() {
     steps.pop();
     location.hash = steps.at(-1);

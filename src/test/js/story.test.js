@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {filtered, merged} from '../../main/resources/page/story.js';
+import {filtered, merged} from '../../main/resources/page/logbook/story.js';
 
 test('hosts and changes are one story, in which a change of several events stands once', () => {
   const news = ['09:00', '09:00', '11:00'].map(time => ({time: `2026-03-01T${time}Z`, fields: {summary: 'placed'}}));

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {scheduleText} from '../../main/resources/page/schedule.js';
+import {scheduleText} from '../../main/resources/page/alarms/schedule.js';
 
 test('a schedule is told in words', () => {
   assert.equal(scheduleText('weekly Mon 07:30 Europe/Berlin to anna'), 'Every Monday at 07:30 (Europe/Berlin) to anna');

@@ -1,8 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {limitText} from '../../main/resources/page/ruleform.js';
-import {isNew, label} from '../../main/resources/page/thermometer.js';
+import {limitText} from '../../main/resources/page/alarms/ruleform.js';
+import {isNew, label} from '../../main/resources/page/sensors/thermometer.js';
 
 const heard = {id: 'ble-a4c13800ab01', name: 'ble-a4c13800ab01', model: 'Govee H5075'};
 

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {toldText} from '../../main/resources/page/told.js';
+import {toldText} from '../../main/resources/page/alarms/told.js';
 
 const NOW = Date.parse('2026-03-01T03:40Z');
 const told = (channel, state, time) => ({channel, state, at: time ? `2026-03-01T${time}Z` : null});

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {columnsFor} from '../../main/resources/page/wall.js';
+import {columnsFor} from '../../main/resources/page/sensors/wall.js';
 
 test('the grid follows the shape of the screen', () => {
   assert.equal(columnsFor(60, 1900, 950), 8);

@@ -1,35 +1,35 @@
 // Asks the peer every two seconds, and at once when somebody has changed what is shown. Everything is drawn from here, one round at a time.
 
-import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './move.js';
-import {isWall} from './access.js';
-import * as addsensor from './addsensor.js';
-import * as alarms from './alarms.js';
-import * as care from './care.js';
-import * as channels from './channels.js';
-import * as charts from './charts.js';
-import * as dialog from './dialog.js';
-import * as download from './download.js';
-import {hostsOf, showGroup, showOffline, steady} from './group.js';
-import {refreshFindings} from './health.js';
-import * as homescreen from './homescreen.js';
-import * as hosts from './hosts.js';
-import * as imports from './imports.js';
-import * as menus from './menus.js';
-import * as notes from './notes.js';
-import {showOffers} from './offers.js';
-import * as overview from './overview.js';
-import * as past from './past.js';
-import {showReplication} from './replication.js';
-import * as rules from './rules.js';
-import {ask, attempt, Refusal} from './server.js';
-import * as sensor from './sensor.js';
-import * as settings from './settings.js';
-import {onChange} from './state.js';
-import * as story from './story.js';
-import * as summary from './summary.js';
-import * as tiles from './tiles.js';
-import * as views from './views.js';
-import {refreshWired} from './wired.js';
+import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './common/move.js';
+import {isWall} from './common/access.js';
+import * as addsensor from './sensors/addsensor.js';
+import * as alarms from './alarms/alarms.js';
+import * as care from './sensors/care.js';
+import * as channels from './alarms/channels.js';
+import * as charts from './charts/charts.js';
+import * as dialog from './common/dialog.js';
+import * as download from './charts/download.js';
+import {hostsOf, showGroup, showOffline, steady} from './alarms/group.js';
+import {refreshFindings} from './alarms/health.js';
+import * as homescreen from './common/homescreen.js';
+import * as hosts from './hosts/hosts.js';
+import * as imports from './logbook/imports.js';
+import * as menus from './common/menus.js';
+import * as notes from './charts/notes.js';
+import {showOffers} from './sensors/offers.js';
+import * as overview from './sensors/overview.js';
+import * as past from './alarms/past.js';
+import {showReplication} from './hosts/replication.js';
+import * as rules from './alarms/rules.js';
+import {ask, attempt, Refusal} from './common/server.js';
+import * as sensor from './sensors/sensor.js';
+import * as settings from './common/settings.js';
+import {onChange} from './common/state.js';
+import * as story from './logbook/story.js';
+import * as summary from './alarms/summary.js';
+import * as tiles from './sensors/tiles.js';
+import * as views from './common/views.js';
+import {refreshWired} from './model/wired.js';
 
 const EVERY_MS = 2000;
 /** A tab in the background shows an alarm in its title, and has to know where the other hosts are. */
@@ -100,7 +100,7 @@ function soon() {
 }
 
 onChange(soon);
-(isWall ? [await import('./wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
+(isWall ? [await import('./sensors/wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

@@ -161,7 +161,7 @@ class ManualTest {
 
     @Test
     void dashboardModulesNamedInTheArchitectureDocExist() throws IOException {
-        List<String> named = Pattern.compile("`(\\w+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
+        List<String> named = Pattern.compile("`([\\w/]+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
                 .map(name -> name.group(1)).toList();
         assertTrue(named.contains("app.js"), named::toString);
         assertEquals(List.of(), named.stream().filter(name -> !Files.exists(Path.of("src/main/resources/page", name))).toList());

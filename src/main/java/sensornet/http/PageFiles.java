@@ -17,8 +17,8 @@ import java.util.zip.GZIPOutputStream;
 final class PageFiles {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8", "svg", "image/svg+xml", "png", "image/png");
-    /** Matches valid file paths. It allows no second slash and no "..", which prevents path traversal. */
-    private static final Pattern NAMES = Pattern.compile("/(\\w{1,32}\\.){1,3}(html|js|css|svg|png)");
+    /** Matches valid file paths. It allows one folder and no "..", which prevents path traversal. */
+    private static final Pattern NAMES = Pattern.compile("(/[a-z]{1,16})?/(\\w{1,32}\\.){1,3}(html|js|css|svg|png)");
     /** Matches an Accept-Encoding entry that allows gzip, which {@code gzip;q=0} does not. */
     private static final Pattern GZIP = Pattern.compile("gzip(\\s*;\\s*q=(1|0\\.0*[1-9]).*)?", Pattern.CASE_INSENSITIVE);
     /** The index page is never cached, because its URL and its cookie may contain a token. */

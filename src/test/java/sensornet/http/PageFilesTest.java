@@ -54,16 +54,23 @@ class PageFilesTest {
         assertEquals("private, no-cache", first.getHeaderField("Cache-Control"));
         String tag = first.getHeaderField("ETag");
         assertEquals(304, get("/app.js", "If-None-Match", "\"other\", " + tag).getResponseCode());
-        assertEquals(200, get("/dom.js", "If-None-Match", tag).getResponseCode());
+        assertEquals(200, get("/common/dom.js", "If-None-Match", tag).getResponseCode());
     }
 
     @ParameterizedTest
-    @CsvSource({"/?token=secret, 200", "/index.html, 200", "/address, 200", "/missing.js, 404", "/uPlot.LICENSE, 404"})
+    @CsvSource({"/?token=secret, 200", "/index.html, 200", "/address, 200", "/missing.js, 404", "/charts/uPlot.LICENSE, 404"})
     void cachingIsDisabledForTheIndexPageTheAddressEndpointAnd404Responses(String path, int status) throws IOException {
         HttpURLConnection answer = get(path, "Accept-Encoding", "gzip");
         assertEquals(status, answer.getResponseCode());
         assertEquals("no-store", answer.getHeaderField("Cache-Control"));
         assertNull(answer.getHeaderField("ETag"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/common/dom.js, 200", "/charts/uPlot.min.css, 200", "/dom.js, 404", "/../report/report.css, 404",
+        "/report/report.css, 404", "/common/../app.js, 404", "/common/%2e%2e/%2e%2e/report/report.css, 404", "/common/, 404"})
+    void onlyTheDashboardsOwnFilesAreServed(String path, int status) throws IOException {
+        assertEquals(status, get(path, "Accept-Encoding", "gzip").getResponseCode());
     }
 
     private HttpURLConnection get(String path, String header, String value) throws IOException {

@@ -55,7 +55,7 @@ class DashboardResponsesIT {
     private void assertUndoRemovesOnlyItsOwnWarning() {
         for (String warning : List.of("first", "second", "first")) {
             boolean isUndone = !browser.evaluate("document.getElementById('done').textContent").equals("");
-            browser.evaluate("import('./responses.js').then(module => module.showResponse('Done.\\nWarning: " + warning + "', () => {}))");
+            browser.evaluate("import('./common/responses.js').then(m => m.showResponse('Done.\\nWarning: " + warning + "', () => {}))");
             browser.press("#done .confirmation", isUndone ? "Undo" : "×");
             assertEquals("Warning: first",
                     browser.evaluate("[...document.querySelectorAll('#done .warning')].map(one => one.dataset.text).join()"));
@@ -66,7 +66,7 @@ class DashboardResponsesIT {
     /** A warning that several changes share stays on top, and the earlier changes are folded. */
     private void assertRepeatedWarningIsMerged() {
         for (String sensor : List.of("f1", "f2", "f3")) {
-            browser.evaluate("import('./responses.js').then(module => module.showResponse('Added " + sensor + ".\\nWarning: same'))");
+            browser.evaluate("import('./common/responses.js').then(m => m.showResponse('Added " + sensor + ".\\nWarning: same'))");
         }
         assertEquals("Warning: same", browser.evaluate("document.querySelector('#done .warning p').textContent"));
         browser.awaitText("#done .warning details:not([open])", "^Also from an earlier change.*Added f1.*Added f2");
@@ -75,7 +75,7 @@ class DashboardResponsesIT {
 
     private void assertRepeatedErrorIsShownOnce() {
         for (int i = 0; i < 2; i++) {
-            browser.evaluate("import('./dialog.js').then(dialog => dialog.act('Add', 'alarms/add', {rule: 'f1 above'}))");
+            browser.evaluate("import('./common/dialog.js').then(dialog => dialog.act('Add', 'alarms/add', {rule: 'f1 above'}))");
             assertEquals(1L, browser.evaluate("document.querySelectorAll('#done .warning').length"));
         }
     }

@@ -156,7 +156,7 @@ class DialogsIT {
         assertThat(visibleText()).doesNotContain("Instant delivery");
         assertSoftlyThatDialogFits("iPhone");
         for (String job : List.of("Change the delay", "New code", "Remove")) {
-            browser.evaluate("import('./people.js').then(people => people.edit('Anna', 0))");
+            browser.evaluate("import('./alarms/people.js').then(people => people.edit('Anna', 0))");
             browser.press("dialog", job);
             assertSoftlyThatDialogFits(job);
         }

@@ -167,7 +167,7 @@ class JarContentsIT {
             assertTrue(text(jar, "META-INF/licenses/BSD-2-Clause-stax2.txt").contains("FasterXML"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Jakarta Mail"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Apache Commons Lang"));
-            assertTrue(text(jar, "page/uPlot.LICENSE").contains("MIT"));
+            assertTrue(text(jar, "page/charts/uPlot.LICENSE").contains("MIT"));
         }
     }
 

@@ -22,8 +22,8 @@ class PageCacheIT {
     @Test
     void afterAnUpgradeOnlyChangedModulesAreFetchedAndTheBackButtonLoadsTheNewVersion() throws IOException {
         // It stands before the jar, so a change of this file is as good as an upgrade.
-        Path module = Files.createDirectories(peers.dir().resolve("release/page")).resolve("dom.js");
-        String source = Files.readString(Path.of("src/main/resources/page/dom.js"));
+        Path module = Files.createDirectories(peers.dir().resolve("release/page/common")).resolve("dom.js");
+        String source = Files.readString(Path.of("src/main/resources/page/common/dom.js"));
         String classPath = peers.dir().resolve("release") + File.pathSeparator + Path.of("target/peer.jar").toAbsolutePath();
         try (Browser browser = new Browser(800, 600)) {
             PeerProcess.Launch launch = PeerProcess.Launch.of("-cp", classPath, "sensornet.cli.PeerCommand");
@@ -38,7 +38,7 @@ class PageCacheIT {
                 }
                 browser.await("release " + release + " runs", "window.release === " + release);
                 if (release == 2) { // after Back, the browser also fetches a file that the reload has interrupted
-                    assertEquals("/dom.js", browser.evaluate(FETCHED_MODULES));
+                    assertEquals("/common/dom.js", browser.evaluate(FETCHED_MODULES));
                 }
                 // Otherwise the browser may keep the running page, which reloads itself at an upgrade like any open one.
                 browser.evaluate("document.cookie = 'visit=' + window.release");

@@ -194,7 +194,7 @@ class PageIT {
         browser.press("#done", "×");
         for (String rule : List.of("freezer-3 above -15", "fridge outside 2..8", "incubator outside 36..38", "office above 28",
                 "greenhouse below 8", "door open above 0 for 10m")) {
-            browser.evaluate("import('/server.js').then(m => m.tell('alarms/add', {rule: '" + rule + "'}))");
+            browser.evaluate("import('/common/server.js').then(m => m.tell('alarms/add', {rule: '" + rule + "'}))");
         }
         browser.awaitText("#coverage", "^6 within limits, 5 without a rule");
         browser.awaitText("[data-sensor=door] .limits", "^Should be closed$");
@@ -218,7 +218,7 @@ class PageIT {
         browser.awaitText("[data-sensor=door] .big", "^Closed $");
         browser.dark(true);
         browser.view("Charts");
-        browser.evaluate("import('/state.js').then(m => m.change({range: '30d', quantities: null,"
+        browser.evaluate("import('/common/state.js').then(m => m.change({range: '30d', quantities: null,"
                 + " sensors: ['freezer-1', 'freezer-2', 'incubator', 'door', 'rain']}))");
         browser.await("a chart for each kind", "[...document.querySelectorAll('figure')].map(f => f.dataset.kind + ' '"
                 + " + [...f.querySelectorAll('.legend span')].map(s => s.textContent)).join('; ')"
@@ -291,7 +291,7 @@ class PageIT {
 
     private static void notesDerivedValuesAndFiles(Browser browser) {
         browser.view("Charts");
-        browser.evaluate("import('/state.js').then(m => m.change({range: '6h', sensors: ['freezer-1', 'greenhouse']}))");
+        browser.evaluate("import('/common/state.js').then(m => m.change({range: '6h', sensors: ['freezer-1', 'greenhouse']}))");
         browser.press("#quantities", "Dew point");
         browser.awaitText("[data-quantity=dew_point_c]", "^Dew point, °C.*greenhouse1\\d.\\d to ");
         browser.awaitText("[data-sensor=greenhouse] .more", "Dew point 1\\d.\\d °C");
@@ -320,7 +320,7 @@ class PageIT {
         browser.press("#done", "Undo");
         browser.awaitText("#chart-notes", "excluded");
 
-        browser.evaluate("import('/state.js').then(m => m.change({range: '30d', sensors: ['rain'], quantities: null}))");
+        browser.evaluate("import('/common/state.js').then(m => m.change({range: '30d', sensors: ['rain'], quantities: null}))");
         browser.awaitText("[data-kind=counter]", LabMonth.RAIN_MM + " in total");
         browser.press("#history", "Add a note");
         browser.fill("text", "tried with a hose");
@@ -329,7 +329,7 @@ class PageIT {
         browser.evaluate("document.querySelector('dialog [name=exclude]').click()");
         browser.press("dialog", "Add");
         browser.awaitText("[data-kind=counter]", "rain(\\d|[1-3]\\d)(\\.5)? in total");
-        browser.evaluate("import('/state.js').then(m => m.change({range: '1h'}))");
+        browser.evaluate("import('/common/state.js').then(m => m.change({range: '1h'}))");
         browser.view("Sensors");
         browser.press("[data-sensor=freezer-2]", "freezer-2");
         browser.awaitText("#history:not(.stale) #chart-notes", "^$");
@@ -413,16 +413,16 @@ class PageIT {
             browser.await("all times", "document.querySelector('[data-range=all]').getAttribute('aria-pressed') === 'true'");
             assertEquals(false, browser.evaluate("document.getElementById('times').textContent.includes('1970')"), "its times do not count");
             browser.screenshot(PICTURES.resolve("page-troubles.png"));
-            browser.evaluate("import('/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
+            browser.evaluate("import('/charts/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
                     + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
-            assertEquals("Retire", browser.evaluate("Promise.all([import('/alarms.js'), import('/group.js'), fetch('status').then(r => r.json())])"
+            assertEquals("Retire", browser.evaluate("Promise.all([import('/alarms/alarms.js'), import('/alarms/group.js'), fetch('status').then(r => r.json())])"
                     + ".then(([a, g, s]) => { a.board.alarms.push({host: 'off', kind: 'host', text: 'gone', since: s.peer.time});"
                     + " g.showGroup(s, g.hostsOf(s, [])); a.board.alarms.pop();"
                     + " return document.querySelector('[data-host=off] button')?.textContent ?? 'no row'; })"), "a host that only an alarm misses");
             browser.await("room for labels such as 1013.5 beside a level line", "window.axis >= 6.5 * '1013.5'.length + 14");
-            browser.evaluate("import('/group.js').then(m => { m.steady([{id: 'x', mock_sensors: ['made'], last: 5}]); setTimeout(() =>"
+            browser.evaluate("import('/alarms/group.js').then(m => { m.steady([{id: 'x', mock_sensors: ['made'], last: 5}]); setTimeout(() =>"
                     + " window.late = JSON.stringify([m.steady([{id: 'x', error: 'no answer'}]), m.steady([])].map(l => l.filter(h => h.id === 'x'))), 20); })");
-            browser.evaluate("import('/state.js').then(m => m.focusOn('tank'))");
+            browser.evaluate("import('/common/state.js').then(m => m.focusOn('tank'))");
             browser.awaitText("#sensor-facts", "Hostpolled by b");
             browser.await("what a host said holds when it is late", "window.late === '[[{\"id\":\"x\",\"mock_sensors\":[\"made\"]}],"
                     + "[{\"id\":\"x\",\"mock_sensors\":[\"made\"]}]]'");

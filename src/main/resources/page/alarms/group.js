@@ -1,0 +1,98 @@
+// The header, and the sentence on top.
+
+import {isWall} from '../common/access.js';
+import {board} from './alarms.js';
+import {$, button, make, refill, say} from '../common/dom.js';
+import {coverageText, health} from './health.js';
+import {link, showHosts} from '../hosts/hosts.js';
+import {keepTargets, others} from '../common/move.js';
+import {chooseField} from './ruleform.js';
+import {now} from '../common/server.js';
+import {titleOf} from '../common/settings.js';
+import {state as view} from '../common/state.js';
+import {capital, clock, moment, zone} from '../common/units.js';
+
+const STEADY_MS = 30_000;
+const heard = new Map(); // id -> what that host said last, and when
+let shownAt = 0, shownRefusal = '';
+
+/** A busy host answers late now and then. What it said before holds for a while, so that its sensors do not come and go. */
+export function steady(found) {
+  const at = performance.now();
+  found.filter(host => !host.error).forEach(host => heard.set(host.id, {host, at}));
+  heard.forEach((last, id) => at - last.at > STEADY_MS && heard.delete(id));
+  const before = [...heard.values()].filter(last => last.at < at).map(({host}) => ({...host, last: undefined})); // its progress is old
+  return [...found.filter(host => !before.some(({id}) => id === host.id)), ...before];
+}
+
+/** This peer and the others in one form. The others come from /neighbours, and some of them say nothing. */
+export function hostsOf(s, neighbours) {
+  const self = {id: s.peer.id, isSelf: true, version: s.peer.version, delivered: s.log.delivered, last: s.log.last, address: s.peer.address,
+    disk_days_left: s.disk?.days_left ?? null, disk_free_bytes: s.disk?.free_bytes, silent_sensors: s.silent_sensors, mock_sensors: s.mock_sensors};
+  const members = s.view ? s.view.members.filter(m => !m.self) : [];
+  return [self, ...members.map(m => ({...neighbours.find(o => o.id === m.id), id: m.id, address: m.address, lag: m.lag}))];
+}
+
+export function showGroup(s, hosts) {
+  document.body.classList.remove('offline');
+  document.title = (board.alarms.length ? 'Alarm – ' : '') + titleOf(s.peer.group);
+  say($('group'), titleOf(s.peer.group));
+  say($('peer'), s.peer.id);
+  say($('clock'), `${clock(now())} ${zone}`);
+  say($('zone'), zone);
+  say($('version'), s.peer.version.replace('peer', 'Sensornet') + '.');
+  document.querySelectorAll('[data-degrees]').forEach(b => b.setAttribute('aria-pressed', String((b.dataset.degrees === 'f') === view.fahrenheit)));
+  const isBlind = !s.peer.ready || board.problem !== ''; // no new reading comes, or none is judged
+  document.body.classList.toggle('blind', isBlind);
+  const sentence = health(s, hosts);
+  say($('coverage'), isBlind || sentence.tellsCoverage ? '' : coverageText());
+  $('coverage').classList.toggle('partial', board.unwatched.length > 0);
+  shownAt = now();
+  keepTargets(s, hosts);
+  showHealth(sentence);
+  showHosts(s, hosts);
+  $('leader').hidden = isWall || !s.view;
+  say($('leader'), s.view ? `Leader: ${s.view.leader}` : '');
+  document.body.dataset.leader = s.view?.leader ?? '';
+}
+
+const settleButtons = id => id && !isWall ? [button('Choose the value to monitor', () => chooseField(id), {class: 'settle'})] : [];
+
+/** Lines with their remedies folded under them. One that is unfolded stays so while its numbers change. */
+function showCauses(list, causes) {
+  refill(list, JSON.stringify(causes.map(({kinds, text, sensorInDoubt}) => [kinds, Boolean(text), sensorInDoubt])), () => causes.map(({text, sensorInDoubt}) =>
+    make('li', {}, text ? make('details', {}, make('summary'), make('p')) : make('p'), ...settleButtons(sensorInDoubt))));
+  causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, [head, text][n])));
+}
+
+function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, notes, maintenance = [], more = [], advice = []}) {
+  $('health').className = level;
+  say($('head'), head);
+  refill($('settle'), sensorInDoubt, () => settleButtons(sensorInDoubt));
+  say($('remedy'), remedy);
+  say($('text'), text);
+  showCauses($('notes'), notes);
+  refill($('maintenance'), JSON.stringify(maintenance), () => maintenance.map(line => make('li', {'data-icon': 'defrost'}, line)));
+  const problems = more.length && `${more.length} more ${more.length === 1 ? 'problem' : 'problems'}`;
+  const folded = [!isWall && remedy && 'what to do', problems, !isWall && advice.length && 'recommendations'].filter(part => part);
+  $('further').hidden = !folded.length;
+  say($('further').firstChild, folded.map(capital).join(' · '));
+  showCauses($('hints'), [...more, ...advice]);
+  say($('heard'), [key, ...notes.map(note => note.key ?? note.head)].join(' ')); // for screen readers: it changes only when something happens
+}
+
+/** The peer does not answer: what is shown stays, marked as old. @param refusal its words, if it has refused */
+export function showOffline(refusal) {
+  if (document.body.classList.contains('offline') && (!refusal || refusal === shownRefusal)) return;
+  shownRefusal = refusal;
+  document.body.classList.add('offline');
+  document.title = 'No answer – ' + $('group').textContent;
+  say($('coverage'), '');
+  const id = $('peer').textContent;
+  showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
+    head: id ? `No current values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
+    text: (isWall || !id ? '' : 'The values shown are out of date. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'The dashboard switches to another host as soon as one answers.'
+      : 'Is the host switched on? The dashboard reconnects automatically.'), notes: []});
+  refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',
+    ...others().flatMap((name, i) => [i ? ', ' : '', link(name)]))] : []);
+}

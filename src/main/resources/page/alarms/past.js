@@ -1,0 +1,117 @@
+// The card "Past alarms": a table of the alarms that have ended, newest first.
+
+import {acknowledge, board} from './alarms.js';
+import {$, button, make, refill, say} from '../common/dom.js';
+import {restoreFocus} from '../common/focus.js';
+import {stateText} from '../model/glance.js';
+import {wordsOf} from '../model/kinds.js';
+import {canonical, sensorOf} from '../model/sensors.js';
+import {ask, attempt, changesSent, now} from '../common/server.js';
+import {go} from '../common/state.js';
+import {amount, capital, converted, described, length, moment} from '../common/units.js';
+
+const MAX_ALARMS = 200, REFRESH_MS = 300_000;
+const FIRST_ROWS = 10, MORE_ROWS = 30;
+const MIN_CHART_MARGIN_MS = 600_000;
+let fetchedFor = '', fetchedAt = 0, maxRows = FIRST_ROWS;
+/** @type {Map<string, string>} The sensors' names by id, including sensors that no tile has loaded. */
+let sensorNames = new Map();
+
+/** @type {PastAlarm[]} The newest alarms, including the open ones. */
+export let past = [];
+
+/** Fetches the history when alarms have changed, and otherwise seldom, because the peer has to read a file. */
+export async function refreshPast() {
+  const key = board.alarms.map(alarm => alarm.alarm + alarm.state).join() + changesSent();
+  if (key === fetchedFor && now() - fetchedAt < REFRESH_MS) return;
+  await attempt(async () => {
+    /** @type {{alarms: PastAlarm[], names: Record<string, string>}} */
+    const {alarms, names} = await ask('alarms/history', {limit: MAX_ALARMS});
+    past = alarms.sort((a, b) => Date.parse(b.since) - Date.parse(a.since));
+    sensorNames = new Map(Object.entries(names));
+    [fetchedFor, fetchedAt] = [key, now()];
+  });
+}
+
+/** @type {(alarm: PastAlarm) => boolean} A network outage needs no acknowledgement. */
+const needsAcknowledgement = alarm => !alarm.acknowledgements.length && !alarm.cut_off;
+
+/** @param {string} time */
+const timeText = time => moment(Date.parse(time), now());
+
+/** @param {PastAlarm} alarm */
+function subjectOf({outage, sensor, host}) {
+  if (outage) return 'Network outage';
+  if (sensor) return sensorOf(sensor)?.name ?? sensorNames.get(sensor) ?? sensor;
+  return host ? 'Host ' + host : 'The group';
+}
+
+/** @param {PastAlarm} alarm */
+function worstText({kind, sensor, quantity, worst}) {
+  if (kind !== 'limit' || worst === null) return '';
+  const words = wordsOf(sensor, quantity, worst);
+  if (words) return capital(stateText(quantity, words, worst));
+  const text = amount(converted(quantity, worst), quantity);
+  return quantity === 'temperature_c' ? text : `${described(quantity).label} ${text}`;
+}
+
+/** @param {PastAlarm} alarm */
+export function textsOf(alarm) {
+  // If an alarm was acknowledged but never raised, the logbook lacks its end, and `until` is its last acknowledgement.
+  const isEndUnknown = !alarm.raised && alarm.acknowledgements.length > 0;
+  return {
+    subject: subjectOf(alarm),
+    place: alarm.outage ? '' : sensorOf(alarm.sensor)?.place ?? '',
+    // Only the peer's sentence distinguishes a recovery from an end without an all-clear, such as the removal of the rule.
+    ending: alarm.outage ?? alarm.ending,
+    start: timeText(alarm.since),
+    duration: (isEndUnknown ? 'at least ' : '') + length((Date.parse(alarm.until) - Date.parse(alarm.since)) / 1000),
+    worst: worstText(alarm),
+    acknowledgements: alarm.acknowledgements.map(({by, at, comment}) => `${by}, ${timeText(at)}${comment ? `: “${comment}”` : ''}`),
+  };
+}
+
+/** @param {PastAlarm} alarm */
+function openChart({sensor, quantity, since, until}) {
+  const from = Date.parse(since), to = Date.parse(until);
+  const margin = Math.max(MIN_CHART_MARGIN_MS, (to - from) / 2);
+  const quantities = quantity ? [quantity] : null;
+  go('sensor', {sensor: canonical(sensor), quantities, from: from - margin, to: Math.min(now(), to + margin)});
+}
+
+/** @param {PastAlarm} alarm */
+function row(alarm) {
+  const {subject, place, ending, start, duration, worst, acknowledgements} = textsOf(alarm);
+  const hasChart = alarm.sensor && !alarm.outage;
+  const name = hasChart ? button(subject, () => openChart(alarm), {class: 'link', 'aria-label': 'Chart of ' + subject}) : subject;
+  const handling = needsAcknowledgement(alarm) ? [button('Acknowledge', () => acknowledge(alarm))]
+    : acknowledgements.map(text => make('p', {'data-label': 'Acknowledged by'}, text));
+  const element = make('tr', {'data-alarm': alarm.alarm, tabindex: -1},
+    make('th', {scope: 'row'}, name, ' ', make('small', {}, place), make('small', {class: 'ending'}, ending)), make('td', {}, start),
+    make('td', {'data-label': 'for'}, duration), make('td', {'data-label': worst ? 'worst' : null}, worst), make('td', {}, ...handling));
+  element.addEventListener('click', (/** @type {{target: Element}} */ {target}) => {
+    if (hasChart && !target.closest('button')) openChart(alarm);
+  });
+  return element;
+}
+
+export function showPast() {
+  // Of the alarms that one network outage caused, only one has its description.
+  const ended = past.filter(alarm => alarm.until && (alarm.outage || !alarm.cut_off));
+  const shown = ended.slice(0, maxRows), unacknowledged = ended.filter(needsAcknowledgement).length;
+  refill($('past'), JSON.stringify(shown.map(alarm => [alarm.alarm, textsOf(alarm)])), () => shown.map(row));
+  say($('past-count'), unacknowledged ? `${unacknowledged} not acknowledged` : '');
+  $('past').parentElement.hidden = !ended.length;
+  $('no-past').hidden = ended.length > 0 || !fetchedAt;
+  $('past-more').hidden = ended.length <= maxRows;
+  restoreFocus();
+}
+
+export function listen() {
+  $('past-more').addEventListener('click', () => {
+    const firstAdded = maxRows;
+    maxRows += MORE_ROWS;
+    showPast();
+    $('past').querySelectorAll('tr')[firstAdded]?.focus();
+  });
+}

@@ -1,0 +1,49 @@
+// Notes on the charts, and stretches that are left out of them.
+
+import {act, check, commit, field, form, select} from '../common/dialog.js';
+import {$, button, make, refill} from '../common/dom.js';
+import {polled} from '../common/poll.js';
+import {everySensor, nameOf} from '../model/sensors.js';
+import {now, Refusal} from '../common/server.js';
+import {charted, state} from '../common/state.js';
+import {moment, plain, zoneId} from '../common/units.js';
+
+const MOST_LISTED = 50;
+
+let ofAllTimes = {id: '', ask: null};
+
+/** The notes of one sensor, whatever times its chart shows. */
+export async function allNotes(id) {
+  if (ofAllTimes.id !== id) ofAllTimes = {id, ask: polled(`history?sensor=${id}&quantity=temperature_c&points=1`, 60_000, {sensors: []})};
+  return (await ofAllTimes.ask()).sensors[0]?.notes ?? [];
+}
+
+/** @param notes those of the charted sensors */
+export function showNotes(notes) {
+  const distinct = [...new Map(notes.map(note => [JSON.stringify([note.sensor, note.from, note.to, note.text]), note])).values()] // one with a * comes for each sensor
+    .sort((a, b) => Date.parse(b.from) - Date.parse(a.from)).slice(0, MOST_LISTED);
+  refill($('chart-notes'), JSON.stringify([distinct, distinct.map(note => nameOf(note.sensor))]), () => distinct.map(({sensor, from, to, text, exclude, by}) => {
+    const [start, end] = [from, to].map(Date.parse), note = {sensor, text, from, to, answer_zone: zoneId};
+    return make('li', {}, make('p', {}, text, make('small', {}, `${sensor === '*' ? 'All sensors' : nameOf(sensor)}, ${moment(start, now())}${end > start ? ' to ' + moment(end, start) : ''}`
+      + `${exclude ? ', excluded from charts and averages' : ''}. By ${by}.`)),
+    button('Remove', () => act('Remove the note', 'note', {...note, undo: true}, ['note', {...note, exclude}]), {'aria-label': 'Remove the note ' + text}));
+  }));
+}
+
+/** A zoomed chart gives the times, so a stretch can be chosen by dragging over it. */
+export async function addNote(id = charted()[0]) {
+  const time = (name, at) => make('input', {name, type: 'datetime-local', required: name === 'from', value: at ? plain(at).slice(0, 16).replace(' ', 'T') : null});
+  const iso = local => new Date(local).toISOString();
+  form({title: 'Add a note', action: 'Add',
+    fields: [field('Note', make('input', {name: 'text', required: true, maxlength: 1000, autocomplete: 'off', placeholder: 'Door open for defrost'})),
+      field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name]), id)),
+      field('From', time('from', state.from || now())), field('To (optional)', time('to', state.to)),
+      check('exclude', 'Exclude these readings from charts and averages. They stay in the history.')],
+    send({sensor, text, from, to, exclude}) {
+      if (to ? to < from || exclude && to === from : exclude) throw new Refusal('Enter a “To” time that is later than the “From” time.');
+      const note = {sensor, text, from: iso(from), to: iso(to || from), answer_zone: zoneId};
+      return commit('note', {...note, exclude: Boolean(exclude)}, ['note', {...note, undo: true}]);
+    }});
+}
+
+export const listen = () => $('add-note').addEventListener('click', () => addNote());

@@ -1,0 +1,143 @@
+// The lines of charts: which times are asked for, and in which parts.
+
+import {growth, observe} from './kinds.js';
+import {ask, now, Refusal} from '../common/server.js';
+import {RANGES} from '../common/state.js';
+import {converted} from '../common/units.js';
+
+const LEAST_PART_MS = 1000, HOUR_MS = 3_600_000, MOST_HOURS = 9600, MOST_LEFT_OUT = 20, LINES_AT_ONCE = 12;
+
+/** The times that are shown: they end now, unless somebody has chosen others. from is null if all times are shown. */
+export function shownTimes(state) {
+  const to = state.to || now();
+  return {to, from: state.to ? state.from : state.range === 'all' ? null : to - 1000 * RANGES[state.range ?? '24h']};
+}
+
+/**
+ * Asks for lines, in about so many points.
+ *
+ * @param isByProbe whether an id gives only its own readings, and not those of its whole sensor
+ * @return {from, to, times, lines, notes, wait}: lines[sensor][quantity] has the lists mean, min and max, which have a value, null or nothing for
+ *   each of the times; wait says why some lines are missing
+ */
+export async function lines(sensors, quantities, {from, to}, points, isByProbe = () => false) {
+  const question = {quantity: quantities, to: new Date(to).toISOString(), points, about: 1};
+  if (points === 1) {
+    question.from = new Date(from).toISOString();
+  } else if (from !== null) {
+    // Parts begin at multiples of their length: otherwise a reading would change its part, and a line its form, with each poll.
+    const part = Math.max(LEAST_PART_MS, Math.ceil((to - from) / points));
+    const first = Math.floor(from / part);
+    const end = Math.floor(to / part) + 1;
+    Object.assign(question, {from: new Date(first * part).toISOString(), to: new Date(end * part).toISOString(), points: end - first});
+  }
+  const answer = await askLines(question, sensors.filter(id => !isByProbe(id)), sensors.filter(isByProbe));
+  const part = (answer.to - answer.from) / answer.points;
+  answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line)));
+  return {
+    from: from ?? answer.from, to, wait: answer.sensors.find(sensor => sensor.wait)?.wait,
+    notes: answer.sensors.flatMap(({id, notes = []}) => notes.map(note => ({...note, id}))),
+    times: Array.from({length: answer.points}, (_, i) => Math.min(answer.from + (i + 0.5) * part, Math.max(to, answer.from + i * part))),
+    lines: Object.fromEntries(answer.sensors.map(sensor => [sensor.id, Object.fromEntries(Object.entries(sensor.lines)
+      .filter(([, line]) => line.at.length).map(([quantity, line]) => [quantity, spread(line, answer.points, quantity)]))])),
+  };
+}
+
+/** Whole sensors and single probes take a question each, and both answers must have the same parts. */
+async function askLines(question, whole, probes) {
+  if (!probes.length) return ask('history', {...question, sensor: whole});
+  if (!whole.length) return ask('history', {...question, sensor: probes, alone: 1});
+  const from = question.from ?? new Date((await ask('history', {...question, sensor: [...whole, ...probes], points: 1})).from).toISOString();
+  const first = await askLines({...question, from}, whole, []), second = await askLines({...question, from}, [], probes);
+  return {...first, sensors: [...first.sensors, ...second.sensors]};
+}
+
+/** The line of one quantity for each of many sensors, by sensor. @param wanted pairs of sensor and quantity */
+export async function mainLines(wanted, span, points) {
+  const found = new Map(), all = wanted.filter(([, quantity]) => quantity);
+  for (let i = 0; i < all.length; i += LINES_AT_ONCE) {
+    const some = all.slice(i, i + LINES_AT_ONCE);
+    const answer = await lines(some.map(([id]) => id), [...new Set(some.map(([, quantity]) => quantity))], span, points);
+    if (answer.wait) throw new Refusal(answer.wait, 503);
+    some.forEach(([id, quantity]) => found.set(id, answer.lines[id]?.[quantity]));
+  }
+  return found;
+}
+
+/** Spreads the values over all parts. Charts connect values with nothing between them, and leave a gap at null. */
+function spread({at, gaps, mean, min = mean, max = mean}, points, quantity) {
+  const all = [mean, min, max].map(values => {
+    const parts = new Array(points);
+    at.forEach((part, i) => { parts[part] = converted(quantity, values[i]); });
+    return parts;
+  });
+  gaps.forEach(([first, end]) => all.forEach(parts => parts.fill(null, first, end)));
+  return {mean: all[0], min: all[1], max: all[2], least: converted(quantity, Math.min(...min)), greatest: converted(quantity, Math.max(...max))};
+}
+
+/** The local midnight at which the day of this time begins, or that so many days later. */
+export function midnight(time, days = 0) {
+  const day = new Date(time);
+  return new Date(day.getFullYear(), day.getMonth(), day.getDate() + days).getTime();
+}
+
+/**
+ * How much a counter grew in each local day, or hour, that touches these times: a list of {from, to, amount}. What it gained while it was
+ * silent counts where it speaks again, unless that stretch is left out.
+ */
+export async function amounts(id, quantity, {from, to}, isDaily) {
+  const start = midnight(from, -1), end = midnight(to, 1); // the day before tells where the counter stood
+  const part = HOUR_MS * Math.ceil((end - start) / HOUR_MS / MOST_HOURS), points = Math.ceil((end - start) / part);
+  const answer = await ask('history', {sensor: id, quantity, from: new Date(start).toISOString(), to: new Date(start + points * part).toISOString(), points});
+  const line = answer.sensors[0]?.lines[quantity], bars = new Map();
+  const gains = new Map(line ? growth(line) : []);
+  for (const stretch of line ? leftOut(answer.sensors[0].notes).slice(-MOST_LEFT_OUT) : []) {
+    const [before, after] = [await nearest(id, quantity, stretch.from, start), await nearest(id, quantity, stretch.to, start + points * part)];
+    if (before === null || after === null) continue;
+    const {at, mean, min = mean, max = mean} = line, gained = growth({at: [0, 1], mean: [before, after]})[1][1];
+    const place = at.find((one, i) => start + (one + 1) * part > stretch.to && min[i] <= after && after <= max[i]); // where it speaks again
+    if (gains.has(place)) gains.set(place, Math.max(0, Number((gains.get(place) - gained).toFixed(6))));
+  }
+  for (const [place, grown] of gains) {
+    const time = start + place * part, first = isDaily ? midnight(time) : time;
+    if (!bars.has(first)) bars.set(first, {from: first, to: isDaily ? midnight(time, 1) : time + part, amount: 0});
+    bars.get(first).amount += grown;
+  }
+  return [...bars.values()].filter(bar => bar.to > from && bar.from < to).map(bar => ({...bar, amount: Number(bar.amount.toPrecision(9))}));
+}
+
+/** The stretches that notes leave out, in the order of time. Those that overlap are one. */
+function leftOut(notes = []) {
+  const stretches = [];
+  for (const note of notes.filter(one => one.exclude)) {
+    const [from, to] = [note.from, note.to].map(Date.parse), last = stretches.at(-1);
+    if (last && from <= last.to) last.to = Math.max(last.to, to);
+    else stretches.push({from, to});
+  }
+  return stretches;
+}
+
+/** Where a counter stood at its reading that is nearest to `edge` on the way to `limit`; null if there is none. */
+async function nearest(id, quantity, edge, limit) {
+  const isBefore = limit < edge, [from, to] = isBefore ? [limit, edge] : [edge, limit];
+  if (to - from < 1000) return null;
+  const answer = await ask('history', {sensor: id, quantity, from: new Date(from).toISOString(), to: new Date(to).toISOString(), points: 500});
+  const {at = [], mean, min = mean, max = mean} = answer.sensors[0]?.lines[quantity] ?? {};
+  return !at.length ? null : isBefore ? max.at(-1) : min[0];
+}
+
+/** When the record of these sensors begins. */
+export async function beginning(sensors) {
+  return (await ask('history', {sensor: sensors.slice(0, 12), quantity: 'temperature_c', points: 1})).from;
+}
+
+/** The value at a place of a line, or the nearest one that is connected with it; null in a gap. */
+export function valueAt(line, place) {
+  for (let d = 0; d < line.length; d++) {
+    for (const i of [place - d, place + d]) {
+      if (line[i] === null) return null;
+      if (line[i] !== undefined) return line[i];
+    }
+  }
+  return null;
+}

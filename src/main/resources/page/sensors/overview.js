@@ -1,0 +1,159 @@
+// Selects the sensors to show, and renders them as tiles, as a list or on the wall display.
+
+import {isWall} from '../common/access.js';
+import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from '../alarms/alarms.js';
+import {refreshCalibrations} from './calibration.js';
+import {$, say} from '../common/dom.js';
+import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from '../model/glance.js';
+import {beginning} from '../model/history.js';
+import {refreshExtremes, showList} from './list.js';
+import {polled} from '../common/poll.js';
+import {setKnownLimits, livingProbes} from '../model/probes.js';
+import {showSensor} from './sensor.js';
+import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from '../model/sensors.js';
+import {attempt, now} from '../common/server.js';
+import {snoozeOf} from '../model/snoozes.js';
+import {change, charted, hasTiles, MOST_CHARTED, onChange, RANGES, settle, state} from '../common/state.js';
+import {setValueless} from './thermometer.js';
+import {receiversOf, refreshSparks, showTiles} from './tiles.js';
+import {count} from '../common/units.js';
+
+const PAGE_SIZE = 120, FEW = 24, FIRST_CHARTED = 3, DAY_S = 86_400;
+const askLimits = polled('alarms/limits', 30_000, {limits: /** @type {Limit[]} */ ([])});
+/** The start of the history in epoch milliseconds, or 0 until the initial charts are chosen. */
+let historyStart = 0;
+export const recordBegin = () => historyStart;
+/** @type {Glance[]} */
+let shown = [];
+/** Renders the open sensor from the last poll's data, so that a tap takes effect immediately. */
+let showOpenSensor = () => {};
+
+/**
+ * @param {Host[]} hosts the hosts, which list their mock sensors and their sensors without a value
+ * @param {object[]} shared the sensors that several hosts can receive
+ * @param {boolean} isCopying whether this host is still copying the history
+ */
+export async function refresh(hosts, shared = [], isCopying = false) {
+  const first = [...new Set([...alarmed(), ...state.favourites])].slice(0, IDS_AT_ONCE), isByName = state.sort === 'name';
+  const {limits} = await askLimits(JSON.stringify([board.rules, board.unwatched])), quiet = board.quiet.map(one => one.sensor);
+  setKnownLimits(limits);
+  /** @type {{sensors: Sensor[], matching: number}} */
+  const {sensors, matching} = await askSensors({match: state.match, sort: isByName ? 'place' : state.sort, from: state.page * PAGE_SIZE,
+    limit: PAGE_SIZE, first});
+  if (!sensors.length && state.page && matching) return change({page: 0});
+  const asked = charted();
+  // Load a few silent sensors too, because the banner names their places.
+  const named = isWall ? [...alarmed(), ...quiet] : [...asked, ...alarmed(), ...quiet.slice(0, FEW)];
+  await learn(sensors, [...named, ...maintenanceWindows().map(snooze => snooze.sensor)].slice(0, PAGE_SIZE));
+  if (!isWall) {
+    updateSelection();
+    if (!historyStart && sensors.length) await attempt(() => chooseInitialCharts(sensors));
+  }
+  await countToday([...new Set([...sensors.map(sensor => sensor.id), ...charted()])]);
+  const glanceOf = glanceFactory(limits, new Set(quiet), isCopying);
+  shown = (isWall && !state.match ? allSensors() : sensors).map(glanceOf);
+  const allValueless = hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})));
+  setValueless(allValueless);
+  const valueless = state.page ? [] : allValueless.filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
+  const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
+  // The module is imported on demand, so that phones do not download it.
+  if (isWall) return (await import('./wall.js')).showWall(shown, valueless, mock, matching);
+
+  if (state.sensor) await refreshCalibrations();
+  showOpenSensor = () => {
+    /** @type {Sensor | undefined} */
+    const open = sensorOf(state.sensor);
+    const notFoundNote = asked.includes(state.sensor) ? 'There is no such sensor. Choose one under Sensors.' : '';
+    if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'mock readings' : '', receiversOf(open, shared).text);
+    else showSensor(undefined, notFoundNote, '');
+  };
+  showOpenSensor();
+  shown.sort((a, b) => Number(isInAlarm(b)) - Number(isInAlarm(a)));
+  const groups = isByName ? byPlace(shown, state.favourites) : [{title: '', members: shown}];
+  showFinder(matching, valueless.length);
+  showTiles(state.isList ? [] : groups, valueless, mock, shared);
+  showList(state.isList && shown.length ? groups : [], mock);
+}
+
+/** Refreshes the sparklines or today's extremes. History queries can be slow, so current values and alarms do not wait for this. */
+export async function refreshHistory() {
+  if (hasTiles(state)) await attempt(() => state.isList ? refreshExtremes(shown) : refreshSparks(historyStart));
+}
+
+/** @type {(limits: Limit[], quiet: Set<string>, isCopying: boolean) => (sensor: Sensor) => Glance} */
+function glanceFactory(limits, quiet, isCopying) {
+  const unmonitored = new Set(isCopying ? [] : board.unwatched), loadedLimits = limits.filter(limit => sensorOf(limit.sensor));
+  return sensor => glance(sensor, {
+    alarms: alarmsOf(sensor.id), limits: loadedLimits.filter(limit => sensor.ids.includes(limit.sensor)), isSending: isSending(sensor),
+    isSnoozed: snoozeOf(sensor, board.snoozes) !== undefined, isInMaintenance: isInMaintenance(sensor.name),
+    isUnwatched: sensor.ids.some(id => unmonitored.has(id)), isQuiet: sensor.ids.some(id => quiet.has(id)) && !livingProbes(sensor).length,
+    isCopying,
+  }, now());
+}
+
+/** Updates the open, charted and favourite sensors after sensors are joined or hidden. */
+function updateSelection() {
+  if (canonical(state.sensor) !== state.sensor) settle({sensor: canonical(state.sensor)});
+  const [sensors, favourites] = [state.sensors ?? [], state.favourites]
+    .map(ids => [...new Set(ids.map(canonical))].filter(id => !sensorOf(id)?.hidden || alarmsOf(id).length));
+  if (String(favourites) !== String(state.favourites)) settle({favourites});
+  if (String(sensors) === String(state.sensors ?? [])) return;
+  settle({sensors: sensors.length ? sensors : null});
+  if (!sensors.length) historyStart = 0; // This makes `refresh` choose the initial charts again.
+}
+
+/**
+ * Chooses the charted sensors and the range, unless they are already set. The candidates are the reporting sensors in alarm, or else all
+ * reporting sensors, or else the most recent ones. Charts up to MOST_CHARTED sensors from the first candidate's place, or the first few
+ * candidates if it has no place.
+ *
+ * The range is one day. It is shorter if the history is shorter, and longer if all readings are old.
+ *
+ * @param {Sensor[]} sensors
+ */
+async function chooseInitialCharts(sensors) {
+  historyStart = await beginning(sensors.map(s => s.id));
+  const reporting = sensors.filter(s => !s.quiet_since && s.age_seconds > -WRONG_CLOCK_S && s.age_seconds < DAY_S);
+  const inAlarm = alarmed().map(sensorOf).filter(s => reporting.includes(s));
+  const newestFirst = [...sensors].sort((a, b) => a.age_seconds - b.age_seconds);
+  const first = [inAlarm, reporting, newestFirst].find(some => some.length), {place} = first[0];
+  const chosen = place ? [...new Set([...first, ...sensors])].filter(s => s.place === place).slice(0, MOST_CHARTED)
+    : [...new Set(first)].slice(0, FIRST_CHARTED);
+  const seconds = Math.min((now() - historyStart) / 1000, Math.max(DAY_S, reporting.length ? 0 : 2 * chosen[0].age_seconds));
+  const range = state.range ?? Object.entries(RANGES).find(([, length]) => length >= seconds)?.[0] ?? 'all';
+  settle({sensors: state.sensors ?? chosen.map(s => s.id), range});
+}
+
+/** @type {(matching: number, valueless: number) => void} */
+function showFinder(matching, valueless) {
+  const pages = Math.ceil(matching / PAGE_SIZE), isMany = matching > FEW || state.match !== '';
+  document.body.classList.toggle('many', isMany);
+  $('finder').hidden = !isMany && state.sort === 'name';
+  say($('sensor-count'), matching === 1 ? '1 sensor' : count(matching) + ' sensors');
+  $('previous').toggleAttribute('disabled', state.page === 0);
+  $('next').toggleAttribute('disabled', state.page + 1 >= pages);
+  $('pages').hidden = pages < 2;
+  say($('page'), `${state.page + 1} of ${count(pages)}`);
+  $('as-tiles').setAttribute('aria-pressed', String(!state.isList));
+  $('as-list').setAttribute('aria-pressed', String(state.isList));
+  $('empty').hidden = matching + valueless > 0;
+  say($('empty'), state.match ? 'No sensor name or place matches your search.'
+    : 'No readings yet. The tile of a sensor appears here with its first reading.');
+}
+
+export function listen() {
+  const match = /** @type {HTMLInputElement} */ ($('match')), sort = /** @type {HTMLSelectElement} */ ($('sort'));
+  const showState = () => { // The browser's Back button also changes the state, so the inputs must follow it.
+    if (match.value.trim() !== state.match) match.value = state.match;
+    sort.value = state.sort;
+    showOpenSensor();
+  };
+  onChange(showState);
+  showState();
+  match.addEventListener('input', () => change({match: match.value.trim(), page: 0}));
+  sort.addEventListener('change', () => change({sort: sort.value, page: 0}));
+  $('previous').addEventListener('click', () => change({page: state.page - 1}));
+  $('next').addEventListener('click', () => change({page: state.page + 1}));
+  $('as-tiles').addEventListener('click', () => change({isList: false}));
+  $('as-list').addEventListener('click', () => change({isList: true}));
+}

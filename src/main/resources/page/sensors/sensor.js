@@ -1,0 +1,74 @@
+// The sensor view: the current value, state and details shown around one sensor's chart.
+
+import {silenceLimitOf} from '../alarms/alarms.js';
+import {calibrationOf} from './calibration.js';
+import {showMenu} from './care.js';
+import {showSnooze} from '../alarms/defrost.js';
+import {$, button, make, refill, say} from '../common/dom.js';
+import {monitoringFacts} from '../alarms/fields.js';
+import {isPair} from '../model/probes.js';
+import {changeLimit} from '../alarms/ruleform.js';
+import {suggestRule} from '../alarms/rules.js';
+import {nameOf, newest, sensorOf} from '../model/sensors.js';
+import {state} from '../common/state.js';
+import {described, length} from '../common/units.js';
+
+/**
+ * Returns the label and text of a probe's row. The row omits the probe's value, which the chart's legend shows.
+ *
+ * @type {(probe: Probe, isShared: boolean) => [string, string]}
+ */
+function probeFact(probe, isShared) {
+  const calibration = calibrationOf(probe.id);
+  const absence = `${probe.role === 'lost' ? 'missing' : 'silent'} for ${length(probe.age_seconds)}`;
+  const facts = [probe.role === 'living' ? 'reporting' : absence,
+    !isShared && probe.host && 'host ' + probe.host, !['', 'none'].includes(calibration) && 'calibrated ' + calibration];
+  return ['Probe ' + probe.id, facts.filter(fact => fact).join(' · ')];
+}
+
+/** @type {(glance: Glance, receivers: string) => [string, string][]} */
+export function factsOf({sensor, allLimits}, receivers) {
+  const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
+  const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
+  const ifSilent = silence ? 'alarm after ' + length(silence) : 'no alarm';
+  /** @type {[string, string][]} */
+  const rules = [['Limits', allLimits.join('; ') || 'none'], ...monitoringFacts(sensor), ['If it falls silent', ifSilent]];
+  if (isPair(sensor)) {
+    const probes = sensor.probes.map(probe => probeFact(probe, receivers !== ''));
+    return receivers ? [...rules, ['Host', receivers], ...probes] : [...rules, ...probes];
+  }
+  return [...rules,
+    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'shown once the sensor has a limit')],
+    ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
+    ['Calibration', calibrationOf(sensor.newestId)]];
+}
+
+/** @param {Glance} glance */
+function limitButton({sensor, allLimits}) {
+  if (allLimits.length) return button('Change the limit', () => changeLimit(sensorOf(sensor.id)), {class: 'link'});
+  return button('Set a limit', () => suggestRule(sensor.id), {class: 'link'});
+}
+
+/**
+ * @param {Glance | undefined} glance the sensor that is open, if it is known
+ * @param {string} note a remark to show after the reading's age, or the reason why there are no readings
+ * @param {string} receivers the hosts of a shared sensor, in words
+ */
+export function showSensor(glance, note, receivers) {
+  const shown = glance && newest(glance.sensor.id, glance.quantity), facts = glance ? factsOf(glance, receivers) : [];
+  $('sensor').className = `${glance?.level ?? ''}${glance?.isOld ? ' old' : ''}`;
+  $('sensor-menu').hidden = !glance;
+  say($('h-sensor'), nameOf(state.sensor));
+  say($('sensor-place'), glance?.sensor.place ?? '');
+  say($('sensor-value'),
+    shown ? `${shown.text}\u00a0${described(glance.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
+  say($('sensor-state'), [glance?.status, glance?.age, glance?.sensor.hidden && 'hidden', note].filter(text => text).join(' · '));
+  showSnooze($('sensor-snooze'), glance?.sensor);
+  refill($('sensor-facts'), JSON.stringify([facts.map(([title]) => title), facts[0], state.sensor]),
+    () => facts.map(([title, text], i) => make('div', {}, make('dt', {}, title),
+      make('dd', {}, text, ...i ? [] : [' ', limitButton(glance)]))));
+  // Update the texts in place, because rebuilding the rows for each reading would take the focus from the button.
+  facts.forEach(([, text], i) => say($('sensor-facts').children[i].lastChild.firstChild, text));
+}
+
+export const listen = () => $('sensor-menu').addEventListener('click', () => showMenu(state.sensor));
