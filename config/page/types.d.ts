@@ -35,11 +35,48 @@ interface Sensor extends Probe {
 
 /** An open alarm of /alarms. */
 interface Alarm {
+  alarm: string;
+  rule: string;
+  kind: string;
+  sensor?: string;
+  host?: string;
+  maintenance: boolean;
   state: 'raised' | 'acknowledged';
   snoozed: boolean;
   instruction: string | null;
   quantity: string | null;
   since: string;
+}
+
+/** A notification channel of /alarms. */
+interface Channel {
+  name: string;
+  kind: string;
+  hosts: string[];
+  problem: string | null;
+  broken: boolean;
+  waiting: number;
+  after_seconds: number;
+  dark_seconds: number;
+  buttons: boolean;
+  person: string | null;
+}
+
+/** The answer of /alarms. */
+interface Board {
+  rules: Rule[];
+  alarms: Alarm[];
+  snoozes: Snooze[];
+  quiet: {sensor: string, name: string, since: string}[];
+  quiet_count: number;
+  retired: string[];
+  channels: Channel[];
+  unwatched: string[];
+  coverage: string;
+  problem: string;
+  within_limits: number;
+  silence_limits: Record<string, number>;
+  names: Record<string, string>;
 }
 
 /** An entry of /alarms/history. */

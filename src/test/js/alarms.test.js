@@ -1,7 +1,8 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board, calmSentence, headline, placed, quietOnes, quietSentence} from '../../main/resources/page/alarms/alarms.js';
+import {calmSentence, headline, placed, quietOnes, quietSentence} from '../../main/resources/page/alarms/alarms.js';
+import {board} from '../../main/resources/page/model/board.js';
 import {learn} from '../../main/resources/page/model/sensors.js';
 
 function calm(within, unwatched) {

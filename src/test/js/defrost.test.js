@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms/alarms.js';
+import {board} from '../../main/resources/page/model/board.js';
 import {endWarning, maintenanceLines, snoozeFindings} from '../../main/resources/page/alarms/defrost.js';
 import {setKnownLimits} from '../../main/resources/page/model/probes.js';
 import {snoozeOf, untilText} from '../../main/resources/page/model/snoozes.js';

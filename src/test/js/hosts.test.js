@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms/alarms.js';
+import {board} from '../../main/resources/page/model/board.js';
 import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts/hosts.js';
 
 const sensor = (name, state, ...hosts) => ({name, state, ids: [name], probes: hosts.map(host => ({id: name, host}))});

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {board} from '../../main/resources/page/alarms/alarms.js';
+import {board} from '../../main/resources/page/model/board.js';
 import {refreshCalibrations} from '../../main/resources/page/sensors/calibration.js';
 import {factsOf} from '../../main/resources/page/sensors/sensor.js';
 

@@ -4,6 +4,7 @@ import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './
 import {isWall} from './common/access.js';
 import * as addsensor from './sensors/addsensor.js';
 import * as alarms from './alarms/alarms.js';
+import {board, refreshBoard} from './model/board.js';
 import * as care from './sensors/care.js';
 import * as channels from './alarms/channels.js';
 import * as charts from './charts/charts.js';
@@ -66,7 +67,7 @@ async function round(isFirst) {
 /** A stalled host refuses to list the alarms, but it still knows the other hosts, and which of them are stalled too. */
 async function refreshAlarms(status) {
   try {
-    await alarms.refresh();
+    await refreshBoard();
   } catch (error) {
     if (error instanceof Refusal) {
       keepTargets(status, hostsOf(status, steady(await ask('neighbours'))));
@@ -90,8 +91,8 @@ async function details(status) {
   document.body.classList.remove('loading'); // the rest moves nothing
   await overview.refreshHistory();
   await imports.refresh();
-  await story.showStory(status.timeline, JSON.stringify([alarms.board.rules, alarms.board.snoozes.map(snooze => snooze.sensor),
-    alarms.board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
+  await story.showStory(status.timeline, JSON.stringify([board.rules, board.snoozes.map(snooze => snooze.sensor),
+    board.alarms.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed])]));
 }
 
 function soon() {

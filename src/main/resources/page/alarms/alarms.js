@@ -1,6 +1,7 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
 import {mayChange} from '../common/access.js';
+import {alarmsOf, board, isInMaintenance} from '../model/board.js';
 import {endButton} from './defrost.js';
 import {commit, done, field, form, menu, select} from '../common/dialog.js';
 import {$, button, make, names, refill, say} from '../common/dom.js';
@@ -10,18 +11,13 @@ import {instructionText} from './instruction.js';
 import {wordsOf} from '../model/kinds.js';
 import {isPair, livingProbes, lostProbe} from '../model/probes.js';
 import {canonical, nameOf, sensorOf} from '../model/sensors.js';
-import {ask, now, Refusal, tell} from '../common/server.js';
+import {now, tell} from '../common/server.js';
 import {snoozeOf} from '../model/snoozes.js';
 import {focusOn, onChange, state as view} from '../common/state.js';
 import {toldText} from './told.js';
-import {amount, converted, degrees, described, moment, rawValuesOf} from '../common/units.js';
+import {amount, converted, described, moment, rawValuesOf} from '../common/units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
-
-/** The last answer of /alarms, without the alarms that maintenance explains. The worst alarm is first. `problem` says why there is no newer answer. */
-export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '', problem: '',
-  within_limits: 0, silence_limits: {}, names: {}};
-const MOST_SILENT = 10_000;
 
 const at = time => moment(Date.parse(time), now());
 const placeOf = id => sensorOf(id)?.place ? ` (${sensorOf(id).place})` : '';
@@ -39,35 +35,11 @@ const isSilent = id => !livingProbes(sensorOf(id)).length && board.quiet.some(on
 /** @param since when it fell silent */
 export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. Monitoring continues with the other probe.`;
 
-/** In seconds; undefined if no rule watches it. */
-export const silenceLimitOf = ({newestId, ids}) => [newestId, ...ids].map(id => board.silence_limits[id]).find(Number.isFinite);
-
-/** @type {() => Snooze[]} */
-export const maintenanceWindows = () => board.snoozes.filter(snooze => snooze.until_recovered);
-
-/** @type {(name: string) => boolean} */
-export const isInMaintenance = name => maintenanceWindows().some(snooze => snooze.name === name);
-
 /** @type {(sensor: Sensor | undefined) => string} who has snoozed the sensor, and why */
 function whyText(sensor) {
   const snooze = sensor && snoozeOf(sensor, board.snoozes);
   return snooze?.comment ? ` by ${snooze.by}: “${snooze.comment}”` : '';
 }
-
-/** Throws the refusal if the host's alarm engine does not respond, because the host's current values then stop updating too. */
-export async function refresh() {
-  try {
-    board = await ask('alarms', {unit: degrees(), quiet: MOST_SILENT});
-    board.alarms = board.alarms.filter(alarm => !alarm.maintenance);
-    board.problem = '';
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.status === 503) throw error;
-    board.problem = error.message;
-  }
-}
-
-export const alarmsOf = id => board.alarms.filter(alarm => canonical(alarm.sensor) === canonical(id));
-export const alarmed = () => [...new Set(board.alarms.map(alarm => alarm.sensor).filter(id => id))];
 
 /** The value in the sentence of an alarm. If its probe has died, the good value of the other one does not say that it is back. */
 function shownValue(alarm) {

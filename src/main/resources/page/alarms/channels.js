@@ -1,6 +1,6 @@
 // The "Notifications" card: the status of each channel, and the drill that tests whether people hear their phones.
 
-import {board} from './alarms.js';
+import {board} from '../model/board.js';
 import {act, commit, entry, form, menu} from '../common/dialog.js';
 import {$, button, make, names, refill} from '../common/dom.js';
 import {midnight} from '../model/history.js';

@@ -1,6 +1,6 @@
 // The "Start maintenance" dialog, and the snooze texts for tiles and the banner. A maintenance window is a snooze that can end early.
 
-import {board, maintenanceWindows} from './alarms.js';
+import {board, maintenanceWindows} from '../model/board.js';
 import {act, cautions, commit, field, form, learnMore, select} from '../common/dialog.js';
 import {button, make, names, refill} from '../common/dom.js';
 import {sideOf} from '../model/glance.js';

@@ -1,7 +1,7 @@
 // The header, and the sentence on top.
 
 import {isWall} from '../common/access.js';
-import {board} from './alarms.js';
+import {board} from '../model/board.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from '../hosts/hosts.js';

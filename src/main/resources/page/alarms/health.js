@@ -1,7 +1,8 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
 import {isWall} from '../common/access.js';
-import {board, calmSentence, headline, isLostProbe, lostProbeSentence, maintenanceWindows, placed, quietOnes, quietSentence} from './alarms.js';
+import {calmSentence, headline, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
+import {board, maintenanceWindows} from '../model/board.js';
 import {maintenanceLines, snoozeFindings} from './defrost.js';
 import {names} from '../common/dom.js';
 import {learnDoubts} from './fields.js';

@@ -1,6 +1,7 @@
 // The card "Past alarms": a table of the alarms that have ended, newest first.
 
-import {acknowledge, board} from './alarms.js';
+import {acknowledge} from './alarms.js';
+import {board} from '../model/board.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {restoreFocus} from '../common/focus.js';
 import {stateText} from '../model/glance.js';

@@ -1,6 +1,6 @@
 // The dialog that adds or edits a rule. Its fields generate the rule's text, which the user can edit for options that have no field.
 
-import {board} from './alarms.js';
+import {board} from '../model/board.js';
 import {commit, field, form, learnMore, menu, select} from '../common/dialog.js';
 import {button, make, names, say} from '../common/dom.js';
 import {alternativesOf, fieldOption, isTemperatureInDoubt, onlyCandidateOf, scaleOf, TEMPERATURE, withValues} from './fields.js';

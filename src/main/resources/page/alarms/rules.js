@@ -1,6 +1,6 @@
 // The card "Alarm rules": rules and snoozes.
 
-import {board} from './alarms.js';
+import {board} from '../model/board.js';
 import {endButton} from './defrost.js';
 import {act, done, entry, form, inform} from '../common/dialog.js';
 import {$, button, make, names, refill} from '../common/dom.js';

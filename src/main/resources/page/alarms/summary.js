@@ -1,6 +1,6 @@
 // The daily check, the list of scheduled summaries, and the summary of the last 24 hours.
 
-import {board} from './alarms.js';
+import {board} from '../model/board.js';
 import {act, commit, entry, field, form, inform, select} from '../common/dialog.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {midnight} from '../model/history.js';

@@ -1,6 +1,6 @@
 // The history: a panel for each quantity, or several if its sensors are far apart, all on one time axis.
 
-import {board} from '../alarms/alarms.js';
+import {board} from '../model/board.js';
 import {calibrationMarks, showCalibrations} from '../sensors/calibration.js';
 import {field, form, select} from '../common/dialog.js';
 import {$, button, isPhone, make, names, refill, say} from '../common/dom.js';

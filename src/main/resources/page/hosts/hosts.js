@@ -1,6 +1,6 @@
 // The cards of the Hosts view: each host's role and log, and the sensors and channels that depend on it.
 
-import {board} from '../alarms/alarms.js';
+import {board} from '../model/board.js';
 import {act, commit, form} from '../common/dialog.js';
 import {$, button, make, names, refill, say} from '../common/dom.js';
 import {linkTo, plainLinkTo} from '../common/move.js';

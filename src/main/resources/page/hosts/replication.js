@@ -1,7 +1,7 @@
 // The Hosts view below its cards: the group's settings and events, the end of the replicated log, and the last election.
 
 import {recall, remember} from '../common/access.js';
-import {board} from '../alarms/alarms.js';
+import {board} from '../model/board.js';
 import {shortened} from './diagram.js';
 import {$, make, refill} from '../common/dom.js';
 import {showElection} from './election.js';

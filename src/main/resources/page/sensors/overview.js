@@ -1,7 +1,7 @@
 // Selects the sensors to show, and renders them as tiles, as a list or on the wall display.
 
 import {isWall} from '../common/access.js';
-import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from '../alarms/alarms.js';
+import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from '../model/board.js';
 import {refreshCalibrations} from './calibration.js';
 import {$, say} from '../common/dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from '../model/glance.js';

@@ -1,6 +1,6 @@
 // The sensor view: the current value, state and details shown around one sensor's chart.
 
-import {silenceLimitOf} from '../alarms/alarms.js';
+import {silenceLimitOf} from '../model/board.js';
 import {calibrationOf} from './calibration.js';
 import {showMenu} from './care.js';
 import {showSnooze} from '../alarms/defrost.js';

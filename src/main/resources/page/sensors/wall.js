@@ -1,6 +1,6 @@
 // The wall display (/?wall): all sensors on one screen, problems first, readable from across a room.
 
-import {board} from '../alarms/alarms.js';
+import {board} from '../model/board.js';
 import {$, make, refill, say} from '../common/dom.js';
 import {isRinging, problemsFirst} from '../model/glance.js';
 import {newest} from '../model/sensors.js';

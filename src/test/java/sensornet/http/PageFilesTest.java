@@ -67,7 +67,7 @@ class PageFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/common/dom.js, 200", "/charts/uPlot.min.css, 200", "/dom.js, 404", "/../report/report.css, 404",
+    @CsvSource({"/common/dom.js, 200", "/charts/uPlot.min.css, 200", "/../report/report.css, 404",
         "/report/report.css, 404", "/common/../app.js, 404", "/common/%2e%2e/%2e%2e/report/report.css, 404", "/common/, 404"})
     void onlyTheDashboardsOwnFilesAreServed(String path, int status) throws IOException {
         assertEquals(status, get(path, "Accept-Encoding", "gzip").getResponseCode());

@@ -415,7 +415,7 @@ class PageIT {
             browser.screenshot(PICTURES.resolve("page-troubles.png"));
             browser.evaluate("import('/charts/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
                     + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
-            assertEquals("Retire", browser.evaluate("Promise.all([import('/alarms/alarms.js'), import('/alarms/group.js'), fetch('status').then(r => r.json())])"
+            assertEquals("Retire", browser.evaluate("Promise.all([import('/model/board.js'), import('/alarms/group.js'), fetch('status').then(r => r.json())])"
                     + ".then(([a, g, s]) => { a.board.alarms.push({host: 'off', kind: 'host', text: 'gone', since: s.peer.time});"
                     + " g.showGroup(s, g.hostsOf(s, [])); a.board.alarms.pop();"
                     + " return document.querySelector('[data-host=off] button')?.textContent ?? 'no row'; })"), "a host that only an alarm misses");
