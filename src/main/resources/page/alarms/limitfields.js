@@ -2,6 +2,7 @@
 
 import {caution, field, select} from '../common/dialog.js';
 import {make, say} from '../common/dom.js';
+import {numberInput} from '../common/numberfield.js';
 
 /** Delays are in seconds. These two match what setup suggests. */
 export const DEFAULT_DELAY = 1200;
@@ -40,8 +41,7 @@ function presetValue(celsius, unit) {
  */
 export function limitFields(initialUnit, initial = {low: '', high: '', delay: ''}) {
   const appliance = select('appliance', [['', 'Choose …'], ...Object.entries(APPLIANCES).map(([key, {label}]) => [key, label])], '');
-  const [low, high] = [['low', initial.low], ['high', initial.high]]
-    .map(([name, value]) => make('input', {name, value, type: 'number', step: 'any'}));
+  const [low, high] = [numberInput('low', initial.low), numberInput('high', initial.high)];
   const initialDelay = Number(initial.delay || DEFAULT_DELAY);
   const delays = [...new Set([...DELAYS, initialDelay])].sort((a, b) => a - b);
   const delay = select('delay', delays.map(seconds => [seconds, seconds ? delayText(seconds) : 'none']), initialDelay);

@@ -3,6 +3,7 @@
 import {board} from '../model/board.js';
 import {commit, field, form, learnMore, menu, select} from '../common/dialog.js';
 import {button, make, names, say} from '../common/dom.js';
+import {numbersIn, parseNumber} from '../common/numberfield.js';
 import {alternativesOf, fieldOption, isTemperatureInDoubt, onlyCandidateOf, scaleOf, TEMPERATURE, withValues} from './fields.js';
 import {wordsOf} from '../model/kinds.js';
 import {DEFAULT_DELAY, delayText, durationOf, limitFields} from './limitfields.js';
@@ -143,7 +144,7 @@ function choiceFields(all, initial, sensor, onChoice) {
     say(conversion, isConvertedOnlyHere ? 'This field has no unit, so it counts as °C. The tile and alarms show °C, not °F.' : '');
     question.hidden = question.disabled = quantity.value !== SEVERAL || condition.value === 'silent';
     onChoice({sensor: sensor.value, quantity: column(), isNamed: initial.isNamed || isAnswered, condition: condition.value,
-      low: low.value, high: high.value, delay: delay.value});
+      low: parseNumber(low.value).number, high: parseNumber(high.value).number, delay: delay.value});
   }
   function fillConditions() {
     fill(condition, ...conditionsFor(quantity.value, wordsOf(chosen()?.id, quantity.value, values().get(quantity.value)), initial));
@@ -237,7 +238,12 @@ function ruleFields(all, initial, edited, scope) {
   });
   const asText = field('Rule', text, `Example: freezer* above -15 for 20m. A temperature without a unit is in °${degrees()}.`);
   const missing = () => answers().some(answer => answer.matches(':invalid')) ? NO_FIELD : NO_LIMIT;
-  const runTest = () => text.value ? tryRule(text.value, testResult) : say(testResult, missing());
+  function runTest() {
+    const refused = numbersIn(text.form).find(one => one.problem);
+    if (refused) say(testResult, refused.problem);
+    else if (text.value) tryRule(text.value, testResult);
+    else say(testResult, missing());
+  }
   const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
   if (initial) folded.append(asText);
   return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, initial ? folded : asText,

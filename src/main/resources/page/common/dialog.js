@@ -2,6 +2,7 @@
 
 import {mayChange, recall, remember, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
+import {numbersIn} from './numberfield.js';
 import {showResponse, showWarning, withSummary} from './responses.js';
 import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
@@ -87,6 +88,13 @@ export function form({title, about, fields = [], action, send, isChange = true, 
   box.addEventListener('submit', async event => {
     event.preventDefault();
     const values = Object.fromEntries(new FormData(box));
+    for (const {input, number, problem: reason} of numbersIn(box)) {
+      if (reason) {
+        input.focus();
+        return showProblem(reason);
+      }
+      values[input.name] = number;
+    }
     if (isLocked() && !unlock(values.token)) return showProblem('That is not the link that allows changes. The right one has “change=” in it.');
     remember('author', author.value.trim());
     submit.disabled = true;

@@ -2,6 +2,7 @@
 
 import {act, commit, entry, field, form} from '../common/dialog.js';
 import {$, button, make, refill} from '../common/dom.js';
+import {numberInput} from '../common/numberfield.js';
 import {withValues} from '../alarms/fields.js';
 import {polled} from '../common/poll.js';
 import {probeOf} from '../model/probes.js';
@@ -79,7 +80,7 @@ export async function calibrate(sensor) {
     .catch(error => { showWarning('The calibration could not be loaded: ' + error.message); });
   if (!answer) return;
   const old = answer.calibrations.find(one => one.id === sensor), unit = degrees();
-  const offset = make('input', {name: 'offset', type: 'number', step: 'any', value: old?.offset ? displayOffset(old.offset) : ''});
+  const offset = numberInput('offset', old?.offset ? displayOffset(old.offset) : '');
   const due = make('input', {name: 'due', type: 'date', value: old?.due ?? ''});
   const certificate = make('input', {name: 'certificate', autocomplete: 'off', value: old?.certificate ?? ''});
   const remove = button('Remove the calibration', () => act('Remove the calibration', 'calibrate', {sensor, undo: true}), {class: 'link'});
@@ -92,7 +93,11 @@ export async function calibrate(sensor) {
     fields: [make('p', {class: 'caution'}, warning),
       field('Offset, °' + unit, offset, 'If the uncorrected probe reads 0.4 too high, enter -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],
-    // Send only the changed fields, so that the rounded offset in the form does not overwrite the exact value.
-    send: () => commit('calibrate', {sensor, ...Object.fromEntries([offset, due, certificate].filter(one => one.value !== one.defaultValue)
-      .map(one => [one.name, one === offset && one.value ? one.value + unit : one.value]))})});
+    send(/** @type {Record<string, string>} */ values) {
+      /** @type {Record<string, string>} */
+      const typed = {...values, offset: values.offset && values.offset + unit};
+      // Send only the changed fields, so that the rounded offset in the form does not overwrite the exact value.
+      const changed = [offset, due, certificate].filter(one => one.value !== one.defaultValue);
+      return commit('calibrate', {sensor, ...Object.fromEntries(changed.map(({name}) => [name, typed[name]]))});
+    }});
 }
