@@ -119,6 +119,10 @@ record RuleAdvice(AlarmWatcher watcher, Lookback lookback, SensorNames names, No
         }
         String warning = "\nWarning: this rule is unlikely to raise an alarm, because its limit is far from the current value of ";
         TemperatureScale scale = watcher.scale();
+        if (limits.lackMinus(values.getMin()) && limits.isBad(values.getMin())) {
+            return "\nWarning: the current value of " + meaning.amount(values.getMin(), scale)
+                    + " is already below this limit. Check the sign and the unit.";
+        }
         if (limits.lackMinus(values.getMin())) {
             return warning + meaning.amount(values.getMin(), scale) + ". Did you mean " + meaning.amount(-limits.high(), scale) + "?";
         }

@@ -147,6 +147,8 @@ class AlarmDeskTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         free* above 15 | unlikely to raise an alarm, because its limit is far from the current value of -20 °C. Did you mean -15 °C?
+        freezer outside 2..8 | Warning: the current value of -20 °C is already below this limit. Check the sign and the unit.
+        freezer outside -30..15 | Did you mean -15 °C?
         freezer below -60 | Check the sign and the unit
         freezer above -15 for 3h during 08:00-10:00 UTC | never raise an alarm
         freezer above -15 during Mon-Fri UTC | nobody is notified about freezer from Sat 00:00 to Mon 00:00.
