@@ -23,6 +23,8 @@ interface Sensor extends Probe {
   /** The id that spoke last. */
   newestId: string;
   hidden: boolean;
+  /** The newest reading was so old on arrival that the sensor stayed silent. */
+  cameLate?: boolean;
   /** Its serial number. */
   probe?: string;
   /** Of a Bluetooth thermometer. */

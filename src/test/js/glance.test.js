@@ -2,6 +2,7 @@ import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {byPlace, glance, stateText, problemsFirst} from '../../main/resources/page/model/glance.js';
+import {isSending, learn} from '../../main/resources/page/model/sensors.js';
 import {settle} from '../../main/resources/page/common/state.js';
 import {converted, learnQuantities} from '../../main/resources/page/common/units.js';
 
@@ -39,6 +40,19 @@ test('the page has no test for silence of its own', () => {
   assert.equal(seen({}, {isQuiet: true}).isOld, false, 'one of two probes still reports');
   assert.equal(seen({state: 'silent'}, {isSending: true}).age, 'no new value');
   assert.equal(seen({age_seconds: -7200}).age, 'clock 2 h ahead');
+});
+
+test('timestamps count as behind only if a reading was already old when it came', async () => {
+  async function ageAfterPoll(sequence, isQuiet) {
+    const sensor = {...FRIDGE, ids: ['f'], sequence, age_seconds: 39, ...isQuiet && {state: 'silent', quiet_since: '2026-03-01T09:59Z'}};
+    await learn([sensor], []);
+    return seen(sensor, {isSending: isSending(sensor)}).age;
+  }
+  await ageAfterPoll(1, false);
+  await ageAfterPoll(2, false);
+  assert.equal(await ageAfterPoll(2, true), 'silent for 39 s', 'the probe has just broken');
+  assert.equal(await ageAfterPoll(3, true), 'timestamps 39 s behind');
+  assert.equal(await ageAfterPoll(3, true), 'timestamps 39 s behind');
 });
 
 test('an alarm has its own time, and one that rings goes before one that is acknowledged', () => {

@@ -62,11 +62,11 @@ function mainQuantity(sensor, values, {alarms, limits}) {
 }
 
 /** @type {(sensor: Sensor, watch: Watch, isOld: boolean) => string} */
-function ageOf({age_seconds: age, quiet_since: quiet}, {isSending, isCopying}, isOld) {
+function ageOf({age_seconds: age, quiet_since: quiet, cameLate}, {isSending, isCopying}, isOld) {
   if (isCopying && isOld) return 'old value, copying history';
   if (age > UNSET_CLOCK_S) return 'clock was not set';
   if (age < -WRONG_CLOCK_S) return `clock ${length(-age)} ahead`;
-  if (quiet && isSending) return `timestamps ${length(age)} behind`;
+  if (quiet && isSending && cameLate) return `timestamps ${length(age)} behind`;
   if (!isOld) return length(age) + ' ago';
   // A sensor may keep sending readings that lack the monitored quantity.
   return !quiet && isSending ? 'no new value' : `silent for ${length(age)}`;

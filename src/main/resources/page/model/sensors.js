@@ -36,6 +36,13 @@ export const everySensor = () => askSensors({limit: MOST_SENSORS}).then(answer =
 /** Whether a reading has just come, whatever time it bears. */
 export const isSending = sensor => now() - sensor.grewAt < RECENTLY_MS;
 
+/** Notes when the last new reading came, and whether it was so old that the sensor stayed silent. */
+function compare(sensor, before) {
+  const hasGrown = sensor.sequence > before?.sequence;
+  sensor.grewAt = hasGrown ? now() : before?.grewAt;
+  sensor.cameLate = hasGrown ? Boolean(before.quiet_since && sensor.quiet_since) : before?.cameLate;
+}
+
 /** Begins a round with the sensors of the tiles, and asks for those of `others` that are not among them. */
 export async function learn(sensors, others) {
   const absent = [...new Set(others)].filter(id => !sensors.some(sensor => sensor.ids.includes(id)));
@@ -44,7 +51,7 @@ export async function learn(sensors, others) {
     const first = absent.slice(i, i + IDS_AT_ONCE);
     more.push(...(await askSensors({limit: first.length, first, hidden: ''})).sensors);
   }
-  sensors.forEach(sensor => { sensor.grewAt = sensor.sequence > sensorOf(sensor.id)?.sequence ? now() : sensorOf(sensor.id)?.grewAt; });
+  sensors.forEach(sensor => compare(sensor, sensorOf(sensor.id)));
   known.clear();
   [...sensors, ...more.filter(({ids}) => ids.some(id => absent.includes(id)))].forEach(sensor => sensor.ids.forEach(id => known.set(id, sensor)));
 }
