@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {keepTargets, moveIfStalled} from '../../main/resources/page/common/move.js';
+import {keepTargets, moveIfDead, moveIfStalled} from '../../main/resources/page/common/move.js';
 
 test('a tab leaves only a stalled host, and only for a host that is not stalled', async ({mock}) => {
   mock.method(globalThis, 'fetch', async () => new Response(''));
@@ -16,4 +16,16 @@ test('a tab leaves only a stalled host, and only for a host that is not stalled'
   assert.equal(await hostAfterStallOf('a'), 'b');
   assert.equal(await hostAfterStallOf('a', 'b'), 'c');
   assert.equal(await hostAfterStallOf('a', 'b', 'c'), 'a');
+});
+
+test('a tab behind a proxy leaves its host after a 502 or 504, but not after a 503', async ({mock}) => {
+  keepTargets({peer: {id: 'a', http: 'a:80'}}, [{id: 'b', http: 'b:80'}]);
+  const hostAfter = async status => {
+    let host = 'a';
+    mock.method(globalThis, 'fetch', async url => new Response('', {status: url === 'healthz' ? status : 200}));
+    globalThis.location.replace = url => { host = new URL(url).hostname; };
+    await moveIfDead(60_000);
+    return host;
+  };
+  assert.deepEqual([await hostAfter(502), await hostAfter(504), await hostAfter(503), await hostAfter(200)], ['b', 'b', 'a', 'a']);
 });

@@ -25,6 +25,8 @@ import sensornet.tls.Tls;
 final class HttpGate {
     /** Open to all, for load balancers: it only tells that something listens, which the client knows already. */
     private static final String OPEN = "/healthz";
+    /** The dashboard sends the change token in this header, because a reverse proxy may need {@code Authorization} for its password. */
+    private static final String TOKEN_HEADER = "Sensornet-Token";
 
     private final Tls tls;
     /** Those that allow viewing. */
@@ -62,12 +64,14 @@ final class HttpGate {
     }
 
     /**
-     * Whether to continue with a change; otherwise the request was answered here. Only {@code Bearer} counts: a browser adds a
-     * remembered password, or its certificate, to a form of another site too.
+     * Whether to continue with a change; otherwise the request was answered here. Only {@code Bearer} and {@link #TOKEN_HEADER}
+     * count: a browser adds a remembered password, or its certificate, to a form of another site too.
      */
     boolean admitsChange(HttpExchange exchange) throws IOException {
         String header = exchange.getRequestHeaders().getFirst("Authorization");
-        String given = header != null && header.strip().regionMatches(true, 0, "Bearer ", 0, 7) ? secret(header) : null;
+        String bearer = header != null && header.strip().regionMatches(true, 0, "Bearer ", 0, 7) ? secret(header) : null;
+        String own = exchange.getRequestHeaders().getFirst(TOKEN_HEADER);
+        String given = own != null ? own : bearer;
         if (given != null && !awaitTurn(exchange)) {
             return false;
         }
@@ -79,7 +83,8 @@ final class HttpGate {
             onWrongToken(exchange);
             limitedLog.warn("unauthorized", "HTTP: refused a change from " + client.apply(exchange) + ", which has a wrong token");
         }
-        exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+        // The challenge tells the dashboard that this host knows the header, so that it does not send the token again as Bearer.
+        exchange.getResponseHeaders().set("WWW-Authenticate", own != null ? TOKEN_HEADER : "Bearer");
         Answers.text(exchange, 401, "a change needs the change token, sent as a Bearer token"
                 + (given == null ? "" : "; the token sent is wrong") + "\n");
         return false;

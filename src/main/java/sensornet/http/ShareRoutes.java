@@ -30,7 +30,7 @@ final class ShareRoutes {
         Query query = new Query(exchange, "page");
         String page = query.text("page", "");
         String link = page + "/" + tokenQuery(exchange);
-        if (!page.matches("https?://[\\w.:\\[\\]-]+") || link.length() > MAX_LINK) {
+        if (!page.matches("https?://[\\w.:\\[\\]-]+(/[^\\s?#]*)?") || link.length() > MAX_LINK) {
             throw query.refuse("page", "a short address such as http://sensors.local:8080");
         }
         Answers.json(exchange, withQrCode(new JsonWriter().beginObject(), link).endObject().toString());

@@ -1,7 +1,7 @@
 // Moves this tab to another host when its own has stopped answering, or is stalled.
 
 import {isWall, recall} from './access.js';
-import {timeout} from './server.js';
+import {isGatewayError, timeout} from './server.js';
 
 const PROBE_MS = 2000;
 /** A name of the group (--mdns) passes to a living host by itself, and is the better address to stay on. */
@@ -42,20 +42,21 @@ export function linkTo(id, more = '') {
 /** The address of a link that may be copied, and so has no token. */
 export const plainLinkTo = id => targets.find(one => one.id === id)?.origin.concat('/') ?? '';
 
-const lives = base => fetch(base + '/healthz', {mode: 'no-cors', signal: timeout(PROBE_MS)}).then(() => true, () => false);
+/** The browser hides the status of another origin's response, so any response from there counts. */
+const lives = url => fetch(url, {mode: 'no-cors', signal: timeout(PROBE_MS)}).then(answer => !isGatewayError(answer), () => false);
 const moveTo = target => location.replace(linkTo(target.id, '&left=' + own));
 
 /** Stays if this host is only slow, or if nobody answers: then it is this device that has lost the network. */
 export async function moveIfDead(silentMs) {
   if (!targets.length || silentMs < (isGroupName ? NAME_WAIT_MS : WAIT_MS)) return;
-  const alive = await Promise.all(targets.map(target => lives(target.origin)));
-  if (alive.includes(true) && !await lives(location.origin)) moveTo(targets[alive.indexOf(true)]);
+  const alive = await Promise.all(targets.map(target => lives(target.origin + '/healthz')));
+  if (alive.includes(true) && !await lives('healthz')) moveTo(targets[alive.indexOf(true)]);
 }
 
 /** Never moves to another stalled host, which would send the tab back. */
 export async function moveIfStalled(findings) {
   const stalled = findings.filter(one => one.kind === 'host_stalled').map(one => one.subject);
   if (!stalled.includes(own)) return;
-  const working = await Promise.all(targets.map(target => !stalled.includes(target.id) && lives(target.origin)));
+  const working = await Promise.all(targets.map(target => !stalled.includes(target.id) && lives(target.origin + '/healthz')));
   if (working.includes(true)) moveTo(targets[working.indexOf(true)]);
 }

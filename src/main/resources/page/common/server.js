@@ -3,6 +3,7 @@
 import {recall, remember} from './access.js';
 
 const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 4000;
+const TOKEN_HEADER = 'Sensornet-Token';
 let ahead = 0; // of the peer's clock, compared with that of this device
 let sent = 0;
 
@@ -15,6 +16,16 @@ export class Refusal extends Error {
     super(message);
     this.status = status;
   }
+}
+
+/** Returns whether a reverse proxy reports that the host does not answer. A peer never sends these statuses. */
+export const isGatewayError = answer => answer.status === 502 || answer.status === 504;
+
+/** Like `fetch`, but also fails if only a proxy answers. */
+async function request(url, options) {
+  const answer = await fetch(url, options);
+  if (isGatewayError(answer)) throw new Error('This host did not answer.');
+  return answer;
 }
 
 /** Does some work, and returns nothing, or why the peer has refused a question. */
@@ -50,20 +61,29 @@ export function address(path, parameters = {}) {
 }
 
 export async function ask(path, parameters) {
-  const answer = await fetch(address(path, parameters), {signal: timeout(PATIENCE_MS)});
+  const answer = await request(address(path, parameters), {signal: timeout(PATIENCE_MS)});
   const differs = Date.parse(answer.headers.get('Date')) - Date.now();
   ahead = Math.abs(differs) > CLOCKS_MAY_DIFFER_MS ? differs : 0;
   return read(answer);
 }
 
+/** Returns the kind of credentials that a 401 asks for, or null for any other response. A proxy with a password asks for Basic. */
+const challengeOf = answer => answer.status === 401 ? answer.headers.get('WWW-Authenticate') : null;
+
+function post(path, body, credentials) {
+  const headers = {...credentials, 'Content-Type': 'application/json'};
+  if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
+  return request(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(CHANGE_PATIENCE_MS)})
+    .catch(() => { throw new Refusal('This host did not answer. The change may have been made, so check before you try again.', 0); });
+}
+
 /** Sends a change, and returns when the group has it. Every failure is a Refusal with a line for people. */
 export async function tell(path, body) {
-  const headers = {'Authorization': 'Bearer ' + recall('change'), 'Content-Type': 'application/json'};
-  if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
-  const answer = await fetch(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(CHANGE_PATIENCE_MS)})
-    .catch(() => { throw new Refusal('This host did not answer. The change may have been made, so check before you try again.', 0); });
+  // The Authorization header may be needed for a proxy's password. But hosts before 0.13.0 take the token only there.
+  let answer = await post(path, body, {[TOKEN_HEADER]: recall('change')});
+  if (challengeOf(answer) === 'Bearer') answer = await post(path, body, {Authorization: 'Bearer ' + recall('change')});
   sent++;
-  if (answer.status === 401) {
+  if (['Bearer', TOKEN_HEADER].includes(challengeOf(answer))) {
     remember('change', '');
     throw new Refusal('Nothing was changed: this host does not accept that link. Run peer link --change on this host to get a new one. In a group without a key, each host has its own link.', 401);
   }
@@ -72,7 +92,7 @@ export async function tell(path, body) {
 
 /** Throws the Refusal that a download would get, which a browser would not show. */
 export async function preflight(url) {
-  const send = method => fetch(url, {method, signal: timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
+  const send = method => request(url, {method, signal: timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
   if ((await send('HEAD')).ok) return;
   const answer = await send('GET'); // only this has the reason
   if (answer.ok) await answer.body.cancel();
@@ -80,6 +100,8 @@ export async function preflight(url) {
 }
 
 async function read(answer) {
-  if (!answer.ok) throw new Refusal((await answer.text()).trim().slice(0, MOST_REASON), answer.status);
-  return answer.json();
+  if (answer.ok) return answer.json();
+  const isHtml = answer.headers.get('Content-Type')?.startsWith('text/html');
+  const reason = isHtml ? '' : (await answer.text()).trim().slice(0, MOST_REASON);
+  throw new Refusal(reason || `HTTP status ${answer.status}, probably from a proxy. Reload the dashboard.`, answer.status);
 }

@@ -1,0 +1,43 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {recall, remember} from '../../main/resources/page/common/access.js';
+import {ask, Refusal, tell} from '../../main/resources/page/common/server.js';
+
+const challenge = (kind, type = 'text/plain') =>
+  new Response('<html>no', {status: 401, headers: {'WWW-Authenticate': kind, 'Content-Type': type}});
+
+/** Sends a change, which gets these responses in turn. Returns the credentials of each request, the outcome, and the token afterwards. */
+async function change(...responses) {
+  const sent = [];
+  remember('change', 'secret');
+  globalThis.fetch = async (_, {headers}) => {
+    sent.push(headers.Authorization ?? headers['Sensornet-Token']);
+    return responses.shift();
+  };
+  const outcome = await tell('set', {}).then(({text}) => text, error => error.message.split(/[.:,]/)[0]);
+  return [sent, outcome, recall('change')];
+}
+
+test('only the challenge of an older host makes the dashboard send its token as Bearer', async () => {
+  assert.deepEqual(await change(Response.json({text: 'Done'})), [['secret'], 'Done', 'secret']);
+  assert.deepEqual(await change(challenge('Bearer'), Response.json({text: 'Done'})), [['secret', 'Bearer secret'], 'Done', 'secret']);
+});
+
+test('a token that a host refuses is forgotten', async () => {
+  assert.deepEqual(await change(challenge('Sensornet-Token')), [['secret'], 'Nothing was changed', '']);
+  assert.deepEqual(await change(challenge('Bearer'), challenge('Bearer')), [['secret', 'Bearer secret'], 'Nothing was changed', '']);
+});
+
+test('the error of a proxy keeps the token, and its HTML is not shown', async () => {
+  assert.deepEqual(await change(challenge('Basic realm="x"', 'text/html')), [['secret'], 'HTTP status 401', 'secret']);
+  assert.deepEqual(await change(new Response('Bad Gateway', {status: 502})), [['secret'], 'This host did not answer', 'secret']);
+});
+
+test('a 503 is the host’s own refusal, but a 502 or 504 is no answer', async () => {
+  const isRefusal = status => {
+    globalThis.fetch = async () => new Response('busy', {status});
+    return ask('status').catch(error => error instanceof Refusal);
+  };
+  assert.deepEqual([await isRefusal(503), await isRefusal(502), await isRefusal(504)], [true, false, false]);
+});
