@@ -4,8 +4,8 @@ import {test} from 'node:test';
 import {recall, remember} from '../../main/resources/page/common/access.js';
 import {ask, Refusal, tell} from '../../main/resources/page/common/server.js';
 
-const challenge = (kind, type = 'text/plain') =>
-  new Response('<html>no', {status: 401, headers: {'WWW-Authenticate': kind, 'Content-Type': type}});
+const challenge = (kind, type = 'text/plain') => new Response('<html>no',
+  {status: kind === 'Sensornet-Token' ? 403 : 401, headers: {'WWW-Authenticate': kind, 'Content-Type': type}});
 
 /** Sends a change, which gets these responses in turn. Returns the credentials of each request, the outcome, and the token afterwards. */
 async function change(...responses) {

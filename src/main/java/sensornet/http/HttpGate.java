@@ -83,8 +83,12 @@ final class HttpGate {
             onWrongToken(exchange);
             limitedLog.warn("unauthorized", "HTTP: refused a change from " + client.apply(exchange) + ", which has a wrong token");
         }
-        // The challenge tells the dashboard that this host knows the header, so that it does not send the token again as Bearer.
-        exchange.getResponseHeaders().set("WWW-Authenticate", own != null ? TOKEN_HEADER : "Bearer");
+        if (own != null) { // A 401 would make the browser forget the proxy's password.
+            exchange.getResponseHeaders().set("WWW-Authenticate", TOKEN_HEADER);
+            Answers.text(exchange, 403, "a change needs the change token; the token sent is wrong\n");
+            return false;
+        }
+        exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
         Answers.text(exchange, 401, "a change needs the change token, sent as a Bearer token"
                 + (given == null ? "" : "; the token sent is wrong") + "\n");
         return false;

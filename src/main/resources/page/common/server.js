@@ -67,8 +67,8 @@ export async function ask(path, parameters) {
   return read(answer);
 }
 
-/** Returns the kind of credentials that a 401 asks for, or null for any other response. A proxy with a password asks for Basic. */
-const challengeOf = answer => answer.status === 401 ? answer.headers.get('WWW-Authenticate') : null;
+/** Returns the kind of credentials that a refusal asks for, or null. A proxy with a password asks for Basic. */
+const challengeOf = answer => answer.ok ? null : answer.headers.get('WWW-Authenticate');
 
 function post(path, body, credentials) {
   const headers = {...credentials, 'Content-Type': 'application/json'};

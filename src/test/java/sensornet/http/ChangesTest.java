@@ -79,7 +79,7 @@ class ChangesTest {
     void tokenInTheDashboardsHeaderCountsBesideAProxysPasswordAndAWrongOneIsCounted() throws IOException {
         String password = "Authorization: Basic " + Base64.getEncoder().encodeToString("lab:proxy".getBytes(StandardCharsets.US_ASCII));
         assertEquals(200, status("POST", password + "\r\nSensornet-Token: " + TOKEN + "\r\n"));
-        assertEquals(401, status("POST", password + "\r\nSensornet-Token: wrong\r\n"));
+        assertEquals(403, status("POST", password + "\r\nSensornet-Token: wrong\r\n"));
         assertEquals(401, status("POST", "Cookie: sensornet=" + TOKEN + "; Sensornet-Token=" + TOKEN + "\r\n"));
         assertEquals(1, changed.size());
         assertEquals(1, counters.get("http_wrong_token"));
