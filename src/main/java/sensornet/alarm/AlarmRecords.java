@@ -28,11 +28,17 @@ public final class AlarmRecords {
      * @param ending the alarm as it cleared, with its worst value and its total duration in {@code lastedMs}; null if it has not cleared
      * @param outage a description of the network outage that caused the alarm; empty if there was none, or if {@link AlarmRecords#outlines}
      *     did not read the alarm in full
+     * @param hasRecovered whether the alarm is known to have ended with an ordinary all-clear
      */
     public record PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending,
-            @Internal String outage) {
+            @Internal String outage, @Internal boolean hasRecovered) {
         @Internal
         public PastAlarm {
+        }
+
+        @Internal
+        public PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending, String outage) {
+            this(alarm, raised, acknowledgements, ending, outage, false);
         }
 
         public PastAlarm(Alarm alarm, long raised, List<AlarmBoard.Acknowledgement> acknowledgements, Alarm ending) {
@@ -162,12 +168,17 @@ public final class AlarmRecords {
     private static PastAlarm readInFull(List<Entry<AlarmOutline>> events) {
         PastAlarm known = null;
         String outage = "";
+        boolean hasRecovered = false;
         for (Entry<AlarmOutline> entry : events) {
             LogbookEvent event = entry.event();
             outage = outage.isEmpty() ? event.field(NoticeDetails.OUTAGE) : outage;
+            boolean hasEnded = known != null && known.ending() != null;
+            if (event.kind().equals(AlarmBook.CLEARED) && !hasEnded) {
+                hasRecovered = event.field("recovered").equals("true");
+            }
             known = apply(known, alarmIn(event), entry.outline(), event.author(), event.field("comment"));
         }
-        return new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), known.ending(), outage);
+        return new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), known.ending(), outage, hasRecovered);
     }
 
     /** An acknowledgement's summary includes the comment, so such an event has the alarm's own sentence in a separate field. */

@@ -181,7 +181,7 @@ final class AlarmJson {
                     .member("raised", past.raised() == 0 ? null : time(past.raised()))
                     .member("until", end == null ? null : time(end.since() + end.lastedMs()))
                     .member("worst", (end == null ? past.alarm() : end).evidence().worst())
-                    .member("ending", end == null ? null : end.text())
+                    .member("ending", end == null ? null : end.text()).member("recovered", past.hasRecovered())
                     .member("cut_off", !past.outage().isEmpty()).member("outage", outages.contains(past) ? past.outage() : null)
                     .name("acknowledgements").beginArray();
             past.acknowledgements().forEach(ack -> acknowledgement(json, ack));

@@ -159,6 +159,9 @@ public final class StatusJson {
             if (e.view() > 0) {
                 json.member("view", e.view()).member("election", e.election());
             }
+            if (!e.left().isEmpty()) {
+                strings(json, "left", e.left());
+            }
             json.endObject();
         }
     }
@@ -218,6 +221,7 @@ public final class StatusJson {
             values(json.beginObject(), probe, now);
             more.accept(probe);
             json.member("host", origins.flatMap(known -> known.host(probe.id())).orElse(null));
+            origins.flatMap(known -> known.probe(probe.id())).ifPresent(serial -> json.member("probe", serial));
             derived(json.name("derived"), probe);
             json.endObject();
         }

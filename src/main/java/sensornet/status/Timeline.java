@@ -39,10 +39,17 @@ public final class Timeline implements ViewListener {
      * @param kind one of start, view, failed, quorum, merge, search, left
      * @param view the number of the view that begins with this event, or 0
      * @param election whether this peer took part in electing a new leader for that view
+     * @param left the hosts that were stopped cleanly since the previous view
      */
-    public record Event(Instant at, String kind, String text, @Internal long view, @Internal boolean election) {
+    public record Event(Instant at, String kind, String text, @Internal long view, @Internal boolean election,
+                        @Internal List<String> left) {
         @Internal
         public Event {
+        }
+
+        @Internal
+        public Event(Instant at, String kind, String text, long view, boolean election) {
+            this(at, kind, text, view, election, List.of());
         }
 
         /** Creates an event that begins no view. */
@@ -190,6 +197,7 @@ public final class Timeline implements ViewListener {
     void installed(View view) {
         Instant now = clock.instant();
         List<String> told = new ArrayList<>();
+        List<String> left = List.of();
         boolean newLeader = last == null || !last.leader().equals(view.leader());
         if (last == null) {
             List<String> others = view.members().stream().filter(m -> !m.identity().equals(view.leader())).map(Member::id).toList();
@@ -197,7 +205,7 @@ public final class Timeline implements ViewListener {
         } else {
             boolean lost = last.members().stream().anyMatch(m -> !view.contains(m.identity()) && missing.containsKey(m.id()));
             come(view, now, told);
-            List<String> left = last.members().stream().filter(m -> !view.contains(m.identity())).map(Member::id)
+            left = last.members().stream().filter(m -> !view.contains(m.identity())).map(Member::id)
                     .filter(id -> !missing.containsKey(id) && view.members().stream().noneMatch(m -> m.id().equals(id))).toList();
             if (!left.isEmpty()) {
                 told.add(names(left) + " left.");
@@ -220,7 +228,7 @@ public final class Timeline implements ViewListener {
             told.add("The group continues with " + view.members().size() + (view.members().size() == 1 ? " host." : " hosts."));
         }
         boolean isElection = newLeader && !isNewcomer;
-        Event event = new Event(now, view.quorate() ? "view" : "quorum", String.join(" ", told), view.id().epoch(), isElection);
+        Event event = new Event(now, view.quorate() ? "view" : "quorum", String.join(" ", told), view.id().epoch(), isElection, left);
         add(event);
         lastElection = newLeader ? event : lastElection;
         if (isElection) {

@@ -75,13 +75,15 @@ class PastAlarmsTest {
 
     private static PastAlarm with(PastAlarm known, Alarm alarm, LogbookEvent event) {
         if (event.kind().equals(AlarmBook.RAISED)) {
-            return known.raised() != 0 ? known : new PastAlarm(alarm, event.timeMs(), known.acknowledgements(), known.ending());
+            return known.raised() != 0 ? known : new PastAlarm(alarm, event.timeMs(), known.acknowledgements(), known.ending(), "",
+                    known.hasRecovered());
         }
         if (event.kind().equals(AlarmBook.CLEARED)) {
-            return known.ending() != null ? known : new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), alarm);
+            return known.ending() != null ? known : new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), alarm, "",
+                    event.field("recovered").equals("true"));
         }
         List<AlarmBoard.Acknowledgement> acks = new ArrayList<>(known.acknowledgements());
         acks.add(new AlarmBoard.Acknowledgement(event.author(), event.timeMs(), event.field("comment")));
-        return new PastAlarm(known.alarm(), known.raised(), List.copyOf(acks), known.ending());
+        return new PastAlarm(known.alarm(), known.raised(), List.copyOf(acks), known.ending(), "", known.hasRecovered());
     }
 }
