@@ -20,6 +20,7 @@ interface Probe {
 interface Sensor extends Probe {
   probes: Probe[];
   ids: string[];
+  quantities: string[];
   /** The id that spoke last. */
   newestId: string;
   hidden: boolean;
@@ -93,6 +94,7 @@ interface PastAlarm {
   until: string | null;
   worst: number | null;
   ending: string | null;
+  recovered: boolean;
   cut_off: boolean;
   outage: string | null;
   acknowledgements: {by: string, at: string, comment: string}[];

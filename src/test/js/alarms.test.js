@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {calmSentence, headline, placed, quietOnes, quietSentence} from '../../main/resources/page/alarms/alarms.js';
 import {board} from '../../main/resources/page/model/board.js';
+import {settle} from '../../main/resources/page/common/state.js';
 import {learn} from '../../main/resources/page/model/sensors.js';
 
 function calm(within, unwatched) {
@@ -36,6 +37,8 @@ test('the sentence on top of several alarms says what is unwatched or silent, si
   await learn([], []);
   const since = '2020-01-01T00:00:00Z', thaw = {sensor: 'a', kind: 'limit', text: 'a is warm', since};
   board.alarms = [thaw, {host: 'pi', kind: 'host', text: 'Host pi is missing. That leaves 1 sensor unwatched: b', since}];
+  assert.equal(headline().head, '2 alarms. One sensor is unmonitored.', 'the rows below name them');
+  settle({view: 'charts'});
   assert.equal(headline().head, '2 alarms: a and host pi. One sensor is unmonitored.');
   board.alarms = [thaw, {sensor: 'b', kind: 'quiet', text: 'b is silent', since}];
   assert.equal(headline().head, '2 alarms: a and b. One sensor is silent.');

@@ -24,8 +24,15 @@ test('a failing channel is red below an acknowledged alarm, which is told once',
 test('only the worst cause stays open, and what says that a sensor is unwatched or that alarms reach nobody', () => {
   const findings = ['battery_weak', 'disk_slow', 'no_limit', 'past_limit', 'channel_failing'].map(kind => finding('trouble', kind));
   const open = isWall => banner(findings, [], isWall).causes.map(cause => cause.kinds[0]);
-  assert.deepEqual(open(false), ['channel_failing', 'battery_weak', 'no_limit'], 'red comes first');
+  assert.deepEqual(open(false), ['channel_failing', 'battery_weak', 'no_limit', 'past_limit'], 'red comes first');
   assert.equal(open(true).length, findings.length);
+});
+
+test('beside many alarms, only the worst value past a limit and red problems stay open, and nothing is dropped', () => {
+  const findings = ['no_limit', 'past_limit', 'past_limit', 'channel_failing'].map(kind => finding('trouble', kind));
+  const {causes, more} = banner(findings, [{level: 'bad', head: '5 alarms.', text: '', kinds: ['alarm_limit']}], false, true);
+  assert.deepEqual([causes, more].map(some => some.map(cause => cause.kinds[0])),
+    [['alarm_limit', 'channel_failing', 'past_limit'], ['no_limit', 'past_limit']]);
 });
 
 test('a remedy names the button in place of the command', () => {

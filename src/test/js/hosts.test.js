@@ -2,7 +2,7 @@ import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {board} from '../../main/resources/page/model/board.js';
-import {detailsOf, logEnd, sensorsOf} from '../../main/resources/page/hosts/hosts.js';
+import {detailsOf, logEnd, rowsOf, sensorsOf} from '../../main/resources/page/hosts/hosts.js';
 
 const sensor = (name, state, ...hosts) => ({name, state, ids: [name], probes: hosts.map(host => ({id: name, host}))});
 const all = [sensor('Pair', 'ok', 'a', 'b'), sensor('Wired', 'ok', 'a'), sensor('Radio', 'ok', 'b'), sensor('Porch', 'no_rule', 'a')];
@@ -40,4 +40,12 @@ test('each card has the count of the headline, also if its host answered earlier
 test('below the quorum the logs may differ, so each host speaks for itself', () => {
   const status = {log: {first: 1, delivered: 523}, view: {quorate: false}};
   assert.deepEqual([{delivered: 510}, {}].map(host => logEnd(host, status)), [510, undefined]);
+});
+
+test('a stopped host keeps its card until it is back, missing or retired', () => {
+  const timeline = [{at: new Date(Date.now() - 300_000).toISOString(), left: ['back', 'off', 'failed', 'sold']}, {at: '2020-01-01'}];
+  board.retired = ['sold'];
+  const rows = rowsOf({timeline, missing_since: {failed: timeline[0].at}, view: {leader: 'back'}, log: {last: 0}}, [{id: 'back'}]);
+  assert.deepEqual(rows.map(({id, state}) => `${id}: ${state}`),
+    ['back: leader', 'failed: missing for 5 min', 'sold: retired', 'off: stopped 5 min ago']);
 });

@@ -27,7 +27,16 @@ test('the worst value of a door is a word', () => {
   assert.equal(textsOf({...THAW, quantity: 'door_open', worst: 1}).worst, 'Door open');
 });
 
-test('a missing host has a sentence instead of a worst value', () => {
-  const {subject, ending, worst} = textsOf({...THAW, kind: 'host', sensor: undefined, host: 'lab2', quantity: null, worst: null});
-  assert.deepEqual([subject, ending, worst], ['Host lab2', 'It is back', '']);
+test('an ordinary recovery is not repeated as a sentence', () => {
+  function shown(alarm) {
+    const {subject, ending, worst} = textsOf({...THAW, recovered: true, ...alarm});
+    return [subject, ending, worst];
+  }
+  assert.deepEqual(shown({quantity: 'door_open', worst: 1}), ['f1', '', 'Door open']);
+  assert.deepEqual(shown({kind: 'quiet', quantity: null, worst: null}), ['f1', '', 'Silent']);
+  assert.deepEqual(shown({kind: 'host', sensor: undefined, host: 'lab2', quantity: null, worst: null}), ['Host lab2', '', 'Missing']);
+});
+
+test('an alarm that the columns do not describe keeps its sentence', () => {
+  assert.equal(textsOf({...THAW, recovered: true, kind: 'disk', sensor: undefined, host: 'lab2'}).ending, 'It is back');
 });

@@ -1,10 +1,12 @@
 // The open alarms: their sentences on top of the page, and what a person can do about them.
 
-import {mayChange} from '../common/access.js';
+import {isWall, mayChange} from '../common/access.js';
 import {alarmsOf, board, isInMaintenance} from '../model/board.js';
 import {endButton} from './defrost.js';
+import {explanationOf} from './explanations.js';
 import {commit, done, field, form, menu, select} from '../common/dialog.js';
-import {$, button, make, names, refill, say} from '../common/dom.js';
+import {$, button, isPhone, make, names, refill, say} from '../common/dom.js';
+import {probeLabel, withProbeLabels} from '../common/probelabels.js';
 import {rememberFocus, restoreFocus} from '../common/focus.js';
 import {isRinging, sideOf, stateText} from '../model/glance.js';
 import {instructionText} from './instruction.js';
@@ -18,6 +20,7 @@ import {toldText} from './told.js';
 import {amount, converted, described, moment, rawValuesOf} from '../common/units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
+const CROWD = 4;
 
 const at = time => moment(Date.parse(time), now());
 const placeOf = id => sensorOf(id)?.place ? ` (${sensorOf(id).place})` : '';
@@ -33,7 +36,7 @@ export const isLostProbe = id => lostProbe(sensorOf(id), id) !== undefined;
 const isSilent = id => !livingProbes(sensorOf(id)).length && board.quiet.some(one => canonical(one.sensor) === canonical(id));
 
 /** @param since when it fell silent */
-export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its probe ${sensor} has been silent since ${at(since)}. Monitoring continues with the other probe.`;
+export const lostProbeSentence = ({sensor, since}) => `${subject({sensor})}: its ${probeLabel(sensor)} has been silent since ${at(since)}. Monitoring continues with the other probe.`;
 
 /** @type {(sensor: Sensor | undefined) => string} who has snoozed the sensor, and why */
 function whyText(sensor) {
@@ -68,7 +71,7 @@ const isSilence = alarm => alarm.sensor && ['silent', 'quiet'].includes(alarm.ki
 /** The peer's own sentence has the value at the time of the alarm, in the group's unit, and its host's time zone. This one agrees with the tile. */
 function sentence(alarm) {
   const rule = board.rules.find(one => one.rule === alarm.rule), name = subject(alarm), quantity = alarm.quantity;
-  if (isSilence(alarm)) return isLostProbe(alarm.sensor) ? lostProbeSentence(alarm) : `${name}${isPair(sensorOf(alarm.sensor)) ? ': its probe ' + alarm.sensor : ''} has been silent since ${at(alarm.since)}.`;
+  if (isSilence(alarm)) return isLostProbe(alarm.sensor) ? lostProbeSentence(alarm) : `${name}${isPair(sensorOf(alarm.sensor)) ? ': its ' + probeLabel(alarm.sensor) : ''} has been silent since ${at(alarm.since)}.`;
   const sensor = sensorOf(alarm.sensor);
   if (alarm.kind !== 'limit' || !rule || !sensor) return placed(alarm.text, alarm).replace(/\.?$/, '.');
   const present = shownValue(alarm);
@@ -98,10 +101,12 @@ export function headline() {
   const subjects = [...new Set(alarms.map(alarm => alarm.sensor ? alarm.name || nameOf(alarm.sensor) : subject(alarm)))];
   const unwatched = alarms.reduce((sum, {text}) => sum + Number(/ leaves (\d+) sensors? unwatched/.exec(text)?.[1] ?? 0), 0);
   const silent = new Set(alarms.filter(alarm => isSilence(alarm) && !isLostProbe(alarm.sensor)).map(alarm => canonical(alarm.sensor))).size;
-  const all = `${alarms.length} alarms: ${names(subjects, 4)}.${sensorsAre(unwatched, 'unmonitored')}${sensorsAre(silent, 'silent')}`;
+  const counts = sensorsAre(unwatched, 'unmonitored') + sensorsAre(silent, 'silent');
+  const all = `${alarms.length} alarms: ${names(subjects, 4)}.${counts}`;
   const [, brief = sentence(alarms[0]), list = ''] = /^(Host .* \d+ sensors unwatched): (.*)$/.exec(sentence(alarms[0])) ?? []; // their tiles show them
   return {level: alarms.some(isRinging) ? 'bad' : 'warn', kinds: alarms.map(alarm => 'alarm_' + alarm.kind),
-    ...alarms.length > 1 ? {head: all, text: ''} : {head: `Alarm: ${brief}${list && '.'}`, key: 'Alarm: ' + alarms[0].text, text: list && 'Unmonitored: ' + list}};
+    ...alarms.length > 1 ? {head: listsAll() ? `${alarms.length} alarms.${counts}` : all, key: all, text: listsAll() || isWall ? '' : alarms.map(explanationOf).join(' ').trim()}
+      : {head: `Alarm: ${brief}${list && '.'}`, key: 'Alarm: ' + alarms[0].text, text: list ? 'Unmonitored: ' + list : explanationOf(alarms[0])}};
 }
 
 /** The silent sensors that have no alarm of their own, and are not in maintenance. */
@@ -123,7 +128,11 @@ export function calmSentence() {
 }
 
 /** The sentence on top tells of all alarms in every view. Their rows would push a chart or a table off a phone's screen. */
-const isListed = alarm => view.sensor ? canonical(alarm.sensor) === canonical(view.sensor) : ['tiles', 'both', 'alarms'].includes(view.view);
+const isListed = alarm => view.sensor ? canonical(alarm.sensor) === canonical(view.sensor) : listsAll();
+const listsAll = () => !isWall && ['tiles', 'both', 'alarms'].includes(view.view);
+
+/** Returns whether the banner must be shortened, so that it takes at most half of a phone's screen. */
+export const isCrowded = () => board.alarms.length >= CROWD && listsAll() && isPhone();
 
 /** One alarm has its sentence in the headline, and its buttons below. Of several, each is one row, which unfolds to its buttons. */
 export function showAlarms() {
@@ -131,12 +140,14 @@ export function showAlarms() {
   const opened = [...$('alarms').querySelectorAll('[open]')].map(details => details.parentNode.dataset.alarm);
   refill($('alarms'), JSON.stringify([listed.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed, view.sensor]), isFolded]),
     () => listed.map((alarm, i) => row(alarm, isFolded, opened.includes(alarm.alarm), i === 0 && isRinging(alarm))));
+  document.body.classList.toggle('crowded', isCrowded());
   const raised = listed.filter(alarm => alarm.state === 'raised');
   $('acknowledge-all').hidden = !isFolded || !raised.length;
   say($('acknowledge-all'), raised.length > 1 ? 'Acknowledge all' : 'Acknowledge');
   listed.forEach((alarm, i) => {
     const item = $('alarms').children[i];
-    say(item.querySelector('.what'), isOneOfMany ? sentence(alarm) : '');
+    say(item.querySelector('.what'), isOneOfMany ? withProbeLabels(sentence(alarm)) : '');
+    say(item.querySelector('.cause'), isOneOfMany || view.sensor ? withProbeLabels(explanationOf(alarm)) : '');
     say(item.querySelector('.instruction'), instructionText(alarm));
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
     say(item.querySelector('.who'), toldText(alarm.told, now()));
@@ -149,7 +160,7 @@ function row(alarm, isFolded, isOpen, isMostUrgent) {
   const target = alarm.sensor || alarm.host || 'group';
   const snoozed = board.snoozes.find(one => [alarm.alarm, target, alarm.name].includes(one.sensor) && (alarm.sensor || !one.sensor_only));
   const instruction = make('span', {class: 'instruction'}), isPinned = isFolded && isMostUrgent;
-  const what = make('span', {class: 'what'}), state = [isPinned ? null : instruction, make('span', {class: 'handling'}), make('span', {class: 'who'})];
+  const what = make('span', {class: 'what'}), state = [isPinned ? null : instruction, make('span', {class: 'cause'}), make('span', {class: 'handling'}), make('span', {class: 'who'})];
   const buttons = make('span', {class: 'buttons'},
     alarm.state === 'raised' ? button('Acknowledge', () => acknowledge(alarm), {class: isFolded ? null : 'main'}) : null,
     alarm.snoozed && snoozed ? endButton(snoozed) : button('Snooze', () => snooze({sensor: alarm.alarm}, 'this alarm', sentence(alarm) + ' Other alarms are not affected.')),

@@ -28,8 +28,7 @@ const BUTTON_REMEDIES = new Map([
   ['snoozed', 'wait, or end the snooze under Alarms'],
   ['calibration_due', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
   ['calibration_overdue', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
-  ['probe_missing', 'repair the probe, give a replacement the same name, or separate the missing probe from the sensor'
-    + ' (press ⋯ on the tile, then “More”)'],
+  ['probe_missing', 'repair the probe, give a replacement the same name, or open the sensor and press “Separate” under Probes'],
   ['probe_unwatched', 'if so, give the new probe the old probe’s name under ⋯ on its tile; otherwise give it a rule, or hide it'],
 ]);
 
@@ -68,19 +67,22 @@ export function causeOf(finding) {
 const isUrgent = ({level, kinds}) => level === 'bad' || kinds.some(kind => kind.startsWith('alarm_'));
 
 /**
- * Groups the banner's lines. To fit a phone, `causes` has only the worst problem, the red problems, and those that leave a sensor
- * unmonitored. The other problems go into `more`, which is collapsed.
+ * Groups the banner's lines. To fit a phone, `causes` has only the worst problem, the red problems, the worst value past a limit, and
+ * the problems that leave a sensor unmonitored. The others go into `more`, which is collapsed.
  *
  * @param {Finding[]} findings the findings from /findings
  * @param {Cause[]} ownCauses the dashboard's own lines in the viewer's unit and time zone, worst first; they replace findings of
  *   the same kinds
  * @param {boolean} isWall whether this is the wall display, which shows more lines because nobody can expand them
+ * @param {boolean} isCrowded whether many alarms need the room, so that unmonitored sensors go into `more` too
  * @returns {{causes: Cause[], more: Cause[], advice: Cause[], level: string}} `causes` is empty only if all is well
  */
-export function banner(findings, ownCauses, isWall = false) {
+export function banner(findings, ownCauses, isWall = false, isCrowded = false) {
   const kinds = ownCauses.flatMap(cause => cause.kinds);
   const all = [...ownCauses, ...findings.filter(one => one.severity !== 'advice' && !kinds.includes(one.kind)).map(causeOf)];
-  const causes = all.filter((cause, i) => i === 0 || cause.isUnwatched || cause.level === 'bad' || isWall && i <= MAX_ON_WALL);
+  const worstPastLimit = all.find(cause => cause.kinds.includes('past_limit'));
+  const staysOpen = (/** @type {Cause} */ cause) => cause.level === 'bad' || cause === worstPastLimit || cause.isUnwatched && !isCrowded;
+  const causes = all.filter((cause, i) => i === 0 || staysOpen(cause) || isWall && i <= MAX_ON_WALL);
   causes.sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
   return {causes, more: all.filter(cause => !causes.includes(cause)),
     advice: findings.filter(one => one.severity === 'advice').map(causeOf),

@@ -3,6 +3,7 @@
 import {isWall} from '../common/access.js';
 import {board} from '../model/board.js';
 import {$, button, make, refill, say} from '../common/dom.js';
+import {withProbeLabels} from '../common/probelabels.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from '../hosts/hosts.js';
 import {keepTargets, others} from '../common/move.js';
@@ -62,14 +63,14 @@ const settleButtons = id => id && !isWall ? [button('Choose the value to monitor
 function showCauses(list, causes) {
   refill(list, JSON.stringify(causes.map(({kinds, text, sensorInDoubt}) => [kinds, Boolean(text), sensorInDoubt])), () => causes.map(({text, sensorInDoubt}) =>
     make('li', {}, text ? make('details', {}, make('summary'), make('p')) : make('p'), ...settleButtons(sensorInDoubt))));
-  causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, [head, text][n])));
+  causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, withProbeLabels([head, text][n]))));
 }
 
 function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, notes, maintenance = [], more = [], advice = []}) {
   $('health').className = level;
-  say($('head'), head);
+  say($('head'), withProbeLabels(head));
   refill($('settle'), sensorInDoubt, () => settleButtons(sensorInDoubt));
-  say($('remedy'), remedy);
+  say($('remedy'), withProbeLabels(remedy));
   say($('text'), text);
   showCauses($('notes'), notes);
   refill($('maintenance'), JSON.stringify(maintenance), () => maintenance.map(line => make('li', {'data-icon': 'defrost'}, line)));

@@ -1,10 +1,11 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
 import {isWall} from '../common/access.js';
-import {calmSentence, headline, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
+import {calmSentence, headline, isCrowded, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
 import {board, maintenanceWindows} from '../model/board.js';
 import {maintenanceLines, snoozeFindings} from './defrost.js';
 import {names} from '../common/dom.js';
+import {explainsAnAlarm, learnFindings} from './explanations.js';
 import {learnDoubts} from './fields.js';
 import {banner, causeOf} from './findings.js';
 import {readingsUpTo} from '../hosts/hosts.js';
@@ -26,6 +27,7 @@ export const hasWeakBattery = ({name}) => findings.some(one => one.kind === 'bat
 export async function refreshFindings() {
   const problem = await attempt(async () => { findings = forBanner((await ask('findings')).findings); }) || board.problem;
   learnDoubts(findings);
+  learnFindings(findings);
   if (problem) findings = [{kind: 'cannot_judge', severity: 'trouble', text: 'The dashboard cannot check whether your sensors are within their limits: ' + problem, remedy: ''}];
 }
 
@@ -35,7 +37,8 @@ export async function refreshFindings() {
  * @return {level, key, head, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const group = sentence(s), shown = banner(findings, causes(s, group), isWall), [first, ...notes] = shown.causes;
+  const separate = isWall ? findings : findings.filter(one => !explainsAnAlarm(one)); // Nobody can unfold an alarm on a wall.
+  const group = sentence(s), shown = banner(separate, causes(s, group), isWall, isCrowded()), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
   const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, sensorInDoubt: first.sensorInDoubt, text: facts}
     // People come for their freezers, so the hosts take the second line.

@@ -3,9 +3,11 @@
 import {acknowledge} from './alarms.js';
 import {board} from '../model/board.js';
 import {$, button, make, refill, say} from '../common/dom.js';
+import {probeLabel, withProbeLabels} from '../common/probelabels.js';
 import {restoreFocus} from '../common/focus.js';
 import {stateText} from '../model/glance.js';
 import {wordsOf} from '../model/kinds.js';
+import {isPair} from '../model/probes.js';
 import {canonical, sensorOf} from '../model/sensors.js';
 import {ask, attempt, changesSent, now} from '../common/server.js';
 import {go} from '../common/state.js';
@@ -14,6 +16,9 @@ import {amount, capital, converted, described, length, moment} from '../common/u
 const MAX_ALARMS = 200, REFRESH_MS = 300_000;
 const FIRST_ROWS = 10, MORE_ROWS = 30;
 const MIN_CHART_MARGIN_MS = 600_000;
+/** What the "Worst value" column says for the kinds of alarm that have no value. */
+const CONDITIONS = new Map([['silent', 'silent'], ['quiet', 'silent'], ['unchanged', 'unchanged'], ['host', 'missing'],
+  ['missing', 'missing']]);
 let fetchedFor = '', fetchedAt = 0, maxRows = FIRST_ROWS;
 /** @type {Map<string, string>} The sensors' names by id, including sensors that no tile has loaded. */
 let sensorNames = new Map();
@@ -43,17 +48,29 @@ const timeText = time => moment(Date.parse(time), now());
 /** @param {PastAlarm} alarm */
 function subjectOf({outage, sensor, host}) {
   if (outage) return 'Network outage';
-  if (sensor) return sensorOf(sensor)?.name ?? sensorNames.get(sensor) ?? sensor;
+  if (sensor) return withProbeLabels(sensorOf(sensor)?.name ?? sensorNames.get(sensor) ?? sensor);
   return host ? 'Host ' + host : 'The group';
 }
 
 /** @param {PastAlarm} alarm */
 function worstText({kind, sensor, quantity, worst}) {
+  const label = quantity && quantity !== 'temperature_c' ? described(quantity).label + ' ' : '';
+  if (CONDITIONS.has(kind)) return capital(label + CONDITIONS.get(kind));
   if (kind !== 'limit' || worst === null) return '';
   const words = wordsOf(sensor, quantity, worst);
   if (words) return capital(stateText(quantity, words, worst));
-  const text = amount(converted(quantity, worst), quantity);
-  return quantity === 'temperature_c' ? text : `${described(quantity).label} ${text}`;
+  return label + amount(converted(quantity, worst), quantity);
+}
+
+/**
+ * Returns the small print below the name. The columns describe an ordinary recovery fully, apart from which probe of a pair it was.
+ *
+ * @param {PastAlarm} alarm
+ */
+function endingOf(alarm) {
+  if (alarm.outage) return alarm.outage;
+  if (!alarm.recovered || !worstText(alarm)) return withProbeLabels(alarm.ending);
+  return isPair(sensorOf(alarm.sensor)) ? capital(probeLabel(alarm.sensor)) : '';
 }
 
 /** @param {PastAlarm} alarm */
@@ -63,11 +80,10 @@ export function textsOf(alarm) {
   return {
     subject: subjectOf(alarm),
     place: alarm.outage ? '' : sensorOf(alarm.sensor)?.place ?? '',
-    // Only the peer's sentence distinguishes a recovery from an end without an all-clear, such as the removal of the rule.
-    ending: alarm.outage ?? alarm.ending,
+    ending: endingOf(alarm),
     start: timeText(alarm.since),
     duration: (isEndUnknown ? 'at least ' : '') + length((Date.parse(alarm.until) - Date.parse(alarm.since)) / 1000),
-    worst: worstText(alarm),
+    worst: alarm.outage ? '' : worstText(alarm),
     acknowledgements: alarm.acknowledgements.map(({by, at, comment}) => `${by}, ${timeText(at)}${comment ? `: “${comment}”` : ''}`),
   };
 }
@@ -89,7 +105,8 @@ function row(alarm) {
     : acknowledgements.map(text => make('p', {'data-label': 'Acknowledged by'}, text));
   const element = make('tr', {'data-alarm': alarm.alarm, tabindex: -1},
     make('th', {scope: 'row'}, name, ' ', make('small', {}, place), make('small', {class: 'ending'}, ending)), make('td', {}, start),
-    make('td', {'data-label': 'for'}, duration), make('td', {'data-label': worst ? 'worst' : null}, worst), make('td', {}, ...handling));
+    make('td', {'data-label': 'for'}, duration), make('td', {'data-label': worst && alarm.kind === 'limit' ? 'worst' : null}, worst),
+    make('td', {}, ...handling));
   element.addEventListener('click', (/** @type {{target: Element}} */ {target}) => {
     if (hasChart && !target.closest('button')) openChart(alarm);
   });

@@ -4,6 +4,7 @@ import {board} from '../model/board.js';
 import {endButton} from './defrost.js';
 import {act, done, entry, form, inform} from '../common/dialog.js';
 import {$, button, make, names, refill} from '../common/dom.js';
+import {withProbeLabels} from '../common/probelabels.js';
 import {alternativesOf, fieldLabel, TEMPERATURE} from './fields.js';
 import {knownLimits, limitsOf} from '../model/probes.js';
 import {delayText} from './limitfields.js';
@@ -15,7 +16,7 @@ import {degrees} from '../common/units.js';
 
 export function showRules() {
   const {rules, snoozes} = board;
-  refill($('rules'), JSON.stringify([rules, rules.map(reach)]), () => rules.map(ruleRow));
+  refill($('rules'), JSON.stringify([rules, rules.map(reach), rules.map(rule => withProbeLabels(rule.name ?? ''))]), () => rules.map(ruleRow));
   $('rules').parentNode.hidden = !rules.length;
   $('no-rules').hidden = rules.length > 0;
   refill($('snoozes'), JSON.stringify(snoozes), () => snoozes.map(one =>
@@ -35,7 +36,7 @@ function ruleRow(rule) {
   const small = text => text ? make('small', {}, text) : null;
   const delay = rule.for_seconds ? delayText(rule.for_seconds) : rule.kind === 'silent' ? 'automatic' : 'none';
   return make('tr', {},
-    make('th', {scope: 'row'}, rule.host ? 'Host ' + rule.host : rule.name, small(reach(rule))),
+    make('th', {scope: 'row'}, rule.host ? 'Host ' + rule.host : withProbeLabels(rule.name), small(reach(rule))),
     make('td', {}, rule.limit_text.replaceAll(' °', '\u00a0°'), small([rule.during, rule.to && 'notifies only ' + rule.to].filter(text => text).join(', '))),
     make('td', {}, delay), make('td', {}, button('Edit', () => editRule(rule), {'aria-label': 'Edit the rule ' + rule.rule})));
 }

@@ -4,8 +4,9 @@ import {board} from '../model/board.js';
 import {calibrationMarks, showCalibrations} from '../sensors/calibration.js';
 import {field, form, select} from '../common/dialog.js';
 import {$, button, isPhone, make, names, refill, say} from '../common/dom.js';
+import {probeLabel} from '../common/probelabels.js';
 import {monitoredColumns} from '../alarms/fields.js';
-import {comparePlaces} from '../model/glance.js';
+import {comparePlaces, NO_PLACE} from '../model/glance.js';
 import {amounts, lines, shownTimes} from '../model/history.js';
 import {isCounter, isHousekeeping, wordsOf} from '../model/kinds.js';
 import {allNotes, showNotes} from './notes.js';
@@ -13,10 +14,10 @@ import {panel} from './panel.js';
 import {past} from '../alarms/past.js';
 import {apart} from './plots.js';
 import {isPair, probeOf} from '../model/probes.js';
-import {allSensors, canonical, everySensor, IDS_AT_ONCE, nameOf, newest, sensorOf} from '../model/sensors.js';
+import {allSensors, canonical, everySensor, IDS_AT_ONCE, nameOf, newest, sensorOf, shownName} from '../model/sensors.js';
 import {ask, attempt, changesSent, now} from '../common/server.js';
 import {addToCharts, change, charted, MOST_CHARTED, onChange, state, toggled, zoom} from '../common/state.js';
-import {converted, described, isDerived, moment, rawValuesOf} from '../common/units.js';
+import {capital, converted, described, isDerived, moment, rawValuesOf} from '../common/units.js';
 
 const USUAL_PANELS = 4, MOST_PANELS = 12, MOST_PROBES = 4;
 /** The peer gives 50,000 parts of all lines together, and a line may get two more than were asked for. */
@@ -59,13 +60,14 @@ function showChoice(chosen) {
 function showCharted() {
   const ids = state.sensors ?? [];
   const places = [...new Set(allSensors().map(one => one.place))].filter(place => place).sort(comparePlaces);
+  if (places.length && allSensors().some(one => !one.place)) places.push(null);
   const shownPlaces = new Set(ids.map(id => sensorOf(id)?.place));
   const showPlace = async place => change({sensors: (await everySensor()).filter(one => one.place === place).map(one => one.id).slice(0, MOST_CHARTED), quantities: null});
   say($('h-history'), !state.sensor && shownPlaces.size === 1 && [...shownPlaces][0] || 'History');
-  refill($('chart-places'), JSON.stringify(places), () => places.map(place => button(place, () => showPlace(place))));
+  refill($('chart-places'), JSON.stringify(places), () => places.map(place => button(place ?? NO_PLACE, () => showPlace(place))));
   places.forEach((place, i) => $('chart-places').children[i].setAttribute('aria-pressed', String(shownPlaces.size === 1 && shownPlaces.has(place))));
   refill($('charted'), JSON.stringify([ids, ids.map(nameOf)]), () => [
-    ...ids.map(id => button(nameOf(id) + ' ×', () => change({sensors: toggled(ids, id)}), {class: 'stays', 'aria-label': `Remove ${nameOf(id)} from the charts`})),
+    ...ids.map(id => button(shownName(id) + ' ×', () => change({sensors: toggled(ids, id)}), {class: 'stays', 'aria-label': `Remove ${nameOf(id)} from the charts`})),
     button('Add a sensor …', async () => form({title: 'Add a sensor to the charts', action: 'Add', isChange: false, send: ({sensor}) => sensor && addToCharts(sensor),
       fields: [field('Sensor', select('sensor', (await everySensor()).map(one => [one.id, one.name])), `The charts show the last ${MOST_CHARTED} sensors that you add.`)]}), {class: 'link'})]);
 }
@@ -94,8 +96,8 @@ function lineIds(id) {
 }
 
 function lineName(id) {
-  if (!isByProbe(id)) return nameOf(id);
-  return state.sensor ? 'Probe ' + id : `${nameOf(id)} (${id})`;
+  if (!isByProbe(id)) return shownName(id);
+  return state.sensor ? capital(probeLabel(id)) : `${nameOf(id)} (${probeLabel(id)})`;
 }
 
 /** In its own view each probe has a colour. Beside other sensors, a pair has one colour, and its further probes are dashed. */
@@ -117,7 +119,7 @@ async function update() {
   const mains = Object.values(has).filter(own => own.length && !own.some(name => wanted.includes(name))).map(own => own[0]);
   const chosen = [...new Set([...wanted, ...mains])].slice(0, MOST_PANELS); // each sensor has a line somewhere
   showChoice(chosen);
-  const view = JSON.stringify([state.sensor, sensors, sensors.map(id => [nameOf(id), sensorOf(id)?.ids]), chosen, state.range, state.from, state.to, state.fahrenheit]);
+  const view = JSON.stringify([state.sensor, sensors, sensors.map(id => [lineName(id), sensorOf(id)?.ids]), chosen, state.range, state.from, state.to, state.fahrenheit]);
   const key = view + JSON.stringify([changesSent(), board.rules.map(rule => rule.rule), past.map(alarm => alarm.until)]);
   const part = data ? (data.to - data.from) / data.times.length : 0;
   const pause = state.to && state.to < now() ? LATE_MS : Math.min(LATE_MS, Math.max(SOON_MS, part / 2));

@@ -3,6 +3,7 @@
 import {mayChange, recall, remember, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
 import {numbersIn} from './numberfield.js';
+import {withProbeLabels} from './probelabels.js';
 import {showResponse, showWarning, withSummary} from './responses.js';
 import {Refusal, tell} from './server.js';
 import {refresh} from './state.js';
@@ -29,7 +30,7 @@ export const learnMore = (...paragraphs) => make('details', {class: 'learn'}, ma
 export const entry = (text, small, ...actions) => make('li', {}, make('p', {}, text, small ? make('small', {}, small) : null), ...actions);
 
 function open(title, ...children) {
-  $('dialog').replaceChildren(make('h2', {id: 'h-dialog'}, title), ...children);
+  $('dialog').replaceChildren(make('h2', {id: 'h-dialog'}, withProbeLabels(title)), ...children);
   if (!$('dialog').open) $('dialog').showModal();
 }
 
@@ -78,7 +79,7 @@ export function form({title, about, fields = [], action, send, isChange = true, 
   const isLocked = () => isChange && !mayChange();
   const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
   const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName, value: recall('author')});
-  const box = make('form', {}, about ? make('p', {class: 'about'}, about) : null, locked, ...fields,
+  const box = make('form', {}, about ? make('p', {class: 'about'}, typeof about === 'string' ? withProbeLabels(about) : about) : null, locked, ...fields,
     isChange ? field(needsName ? 'Your name' : 'Your name, for the logbook (optional)', author) : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
   locked.hidden = !isLocked();
   function showProblem(text) {

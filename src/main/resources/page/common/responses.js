@@ -1,6 +1,7 @@
 // Shows the responses to changes: amber warnings that stay until they are dismissed, and below them one confirmation.
 
 import {$, button, make} from './dom.js';
+import {withProbeLabels} from './probelabels.js';
 
 /** The compatibility policy guarantees this prefix. Nothing else here depends on the wording of a response. */
 const WARNING = 'Warning: ';
@@ -25,7 +26,7 @@ export function withSummary(text, summary) {
 }
 
 /** @type {(lines: string[]) => HTMLElement[]} */
-const paragraphs = lines => lines.map(line => make('p', {}, line.replaceAll(' °', '\u00a0°')));
+const paragraphs = lines => lines.map(line => make('p', {}, withProbeLabels(line).replaceAll(' °', '\u00a0°')));
 
 /** @type {(message: Element, lines: string[]) => void} */
 function addDetails(message, lines) {

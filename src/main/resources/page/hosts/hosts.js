@@ -5,6 +5,7 @@ import {act, commit, form} from '../common/dialog.js';
 import {$, button, make, names, refill, say} from '../common/dom.js';
 import {linkTo, plainLinkTo} from '../common/move.js';
 import {polled} from '../common/poll.js';
+import {withProbeLabels} from '../common/probelabels.js';
 import {everySensor} from '../model/sensors.js';
 import {now} from '../common/server.js';
 import {state} from '../common/state.js';
@@ -25,7 +26,7 @@ import {count, length} from '../common/units.js';
  */
 /** @typedef {{name: string, isOnly: boolean}} Duty a host's sensor or channel, and whether its alarms depend on that host alone */
 /** @typedef {{id: string, hosts: string[], lost: string[]}} Shared */
-/** @typedef {{at: string, kind: string, text: string, view?: number, election?: boolean}} HostEvent */
+/** @typedef {{at: string, kind: string, text: string, view?: number, election?: boolean, left?: string[]}} HostEvent */
 /**
  * @typedef {object} Status
  * @property {{id: string}} peer
@@ -86,7 +87,7 @@ export function sensorsOf(host, all, shared, running) {
     const readers = sources.flatMap(source => source.hosts), former = running.includes(host) ? [] : sources.flatMap(source => source.lost);
     const isMonitored = sensor.state !== 'no_rule' && !sensor.ids.some(id => withoutRule.has(id));
     const isOnly = isMonitored && !readers.some(other => other !== host && running.includes(other));
-    return [...readers, ...former].includes(host) ? [{name: sensor.name, isOnly}] : [];
+    return [...readers, ...former].includes(host) ? [{name: withProbeLabels(sensor.name), isOnly}] : [];
   }).sort((a, b) => Number(b.isOnly) - Number(a.isOnly));
 }
 
@@ -145,15 +146,17 @@ function stateOf(status, host) {
 }
 
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
-function rowsOf(status, hosts) {
-  const isRunning = (/** @type {string} */ id) => hosts.some(host => host.id === id);
+export function rowsOf(status, hosts) {
+  const ago = (/** @type {string} */ time) => length((now() - Date.parse(time)) / 1000);
   // `missing_since` has only hosts that failed since this host started. Alarms also cover hosts that were shut down or failed earlier.
-  const gone = board.alarms.filter(({host}) => host && !isRunning(host)).map(({host, since}) => [host, since]);
+  const gone = board.alarms.filter(({host}) => host).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
-  return [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),
-    ...Object.entries(missing).map(([id, since]) =>
-      ({id, level: 'bad', state: 'missing for ' + length((now() - Date.parse(since)) / 1000), isMissing: true})),
-    ...board.retired.filter(id => !isRunning(id) && !Object.hasOwn(missing, id)).map(id => ({id, level: 'plain', state: 'retired'}))];
+  const stopped = Object.fromEntries(status.timeline.flatMap(({at, left = []}) => left.map(id => [id, at])));
+  const rows = [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),
+    ...Object.entries(missing).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + ago(since), isMissing: true})),
+    ...board.retired.map(id => ({id, level: 'plain', state: 'retired'})),
+    ...Object.entries(stopped).map(([id, at]) => ({id, level: 'warn', state: `stopped ${ago(at)} ago`, isMissing: true}))];
+  return rows.filter((row, i) => rows.findIndex(({id}) => id === row.id) === i); // The first state that applies to a host counts.
 }
 
 /** @type {(row: Row, reads: Duty[], sends: Duty[]) => Element} */

@@ -5,6 +5,7 @@ import {isHousekeeping, wordsOf} from './kinds.js';
 import {amount, converted, described, isDerived, isTemperature, length, rawValuesOf, zoneId} from '../common/units.js';
 
 export const WRONG_CLOCK_S = 60;
+export const NO_PLACE = 'No place yet';
 const UNSET_CLOCK_S = 20 * 365 * 86_400;
 const MAX_SCHEDULES = 3;
 /** For each battery flag, the value that means that the battery is low. */
@@ -167,6 +168,6 @@ export function byPlace(all, favourites) {
   if (!places.length) return [{title: '', members: all}];
   const starred = all.filter(one => favourites.includes(one.sensor.id)), rest = all.filter(one => !starred.includes(one));
   return [{title: 'Favourites', members: starred},
-    ...[...places, null].map(place => ({title: place ?? 'No place yet', members: rest.filter(one => one.sensor.place === place)}))]
+    ...[...places, null].map(place => ({title: place ?? NO_PLACE, members: rest.filter(one => one.sensor.place === place)}))]
     .filter(group => group.members.length);
 }

@@ -1,6 +1,7 @@
 // The newest values of the sensors that are shown. Tiles, legends and alarms all read them here, so they agree.
 
 import {amounts, midnight} from './history.js';
+import {learnProbes, withProbeLabels} from '../common/probelabels.js';
 import {isCounter, wordsOf} from './kinds.js';
 import {probeOf, takeWorseValues, withoutGone} from './probes.js';
 import {ask, attempt, now} from '../common/server.js';
@@ -15,6 +16,8 @@ const todays = new Map(); // "sensor quantity" -> {amount, total, day, at} of a 
 
 export const sensorOf = id => known.get(id);
 export const nameOf = id => known.get(id)?.name || id;
+/** For display only: unlike `nameOf`, the result cannot select the sensor. */
+export const shownName = id => withProbeLabels(nameOf(id));
 export const allSensors = () => [...new Set(known.values())].filter(sensor => !sensor.hidden);
 
 /** The id by which the page knows a sensor. */
@@ -54,6 +57,7 @@ export async function learn(sensors, others) {
   sensors.forEach(sensor => compare(sensor, sensorOf(sensor.id)));
   known.clear();
   [...sensors, ...more.filter(({ids}) => ids.some(id => absent.includes(id)))].forEach(sensor => sensor.ids.forEach(id => known.set(id, sensor)));
+  learnProbes('sensors', [...sensors, ...more].flatMap(sensor => sensor.probes ?? []).map(({id, probe, host}) => ({id, serial: probe, host})));
 }
 
 /** Works out today's amounts for the counters of these sensors, if they have moved. */

@@ -1,6 +1,7 @@
 // The group's wired probes as /probes lists them: those on offer, those that were added on the dashboard, and the silent ones.
 
 import {polled} from '../common/poll.js';
+import {learnProbes} from '../common/probelabels.js';
 
 /**
  * `id` and `name` are those of the probe's sensor, and are empty if it never had one.
@@ -16,10 +17,5 @@ const askProbes = polled('probes', EVERY_MS, wired);
 
 export async function refreshWired() {
   wired = await askProbes();
-}
-
-/** @type {(probe: WiredProbe) => string} Returns the end of the serial number. It is longer if another probe's ends the same way. */
-export function shortSerial({serial}) {
-  const isAmbiguous = Object.values(wired).flat().some(other => other.serial !== serial && other.serial.endsWith(serial.slice(-4)));
-  return isAmbiguous ? serial : serial.slice(-4);
+  learnProbes('probes', [...wired.added, ...wired.offered, ...wired.silent]);
 }

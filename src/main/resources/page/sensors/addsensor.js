@@ -1,9 +1,11 @@
 // The "Add a sensor" dialog: the wired probes with their states, and the steps for each kind of sensor.
 
-import {act, commit, entry, form, inform} from '../common/dialog.js';
+import {act, entry, inform} from '../common/dialog.js';
 import {$, button, copyField, make} from '../common/dom.js';
-import {askToUndoReplacement, offerButtons, undoOf} from './offers.js';
-import {refreshWired, shortSerial, wired} from '../model/wired.js';
+import {wiredLabel, withProbeLabels} from '../common/probelabels.js';
+import {capital} from '../common/units.js';
+import {askToRemove, askToUndoReplacement, offerButtons, undoOf} from './offers.js';
+import {refreshWired, wired} from '../model/wired.js';
 
 /** @typedef {import('../model/wired.js').WiredProbe} WiredProbe */
 
@@ -34,7 +36,7 @@ const STEPS = {
 };
 
 /** @type {(probe: WiredProbe) => string} */
-const labelOf = probe => `Probe ${shortSerial(probe)} on ${probe.host}`;
+const labelOf = probe => capital(wiredLabel(probe));
 
 /** @type {(title: string, body: HTMLElement) => HTMLElement} */
 const fold = (title, body) => make('details', {}, make('summary', {}, title), body);
@@ -49,12 +51,9 @@ function unreadRow(probe) {
 
 /** @param {WiredProbe} probe */
 function addedRow(probe) {
-  const {serial, host, name} = probe;
-  const remove = () => form({title: `Remove the probe of ${name}?`, action: 'Remove',
-    about: `${host} stops reading this probe. Its readings and rules are kept, so retire the sensor too if you no longer need it.`,
-    send: () => commit('probes/remove', {serial}, undoOf('remove', probe))});
   const undo = probe.replaces ? button('Undo replacement', () => askToUndoReplacement(probe)) : null;
-  return entry(name, labelOf(probe), make('span', {class: 'buttons'}, undo, button('Remove', remove)));
+  return entry(withProbeLabels(probe.name), labelOf(probe),
+    make('span', {class: 'buttons'}, undo, button('Remove', () => askToRemove(probe))));
 }
 
 /** @param {string[][]} steps */

@@ -5,9 +5,10 @@ import {$, button, make, refill} from '../common/dom.js';
 import {numberInput} from '../common/numberfield.js';
 import {withValues} from '../alarms/fields.js';
 import {polled} from '../common/poll.js';
+import {probeLabel} from '../common/probelabels.js';
 import {probeOf} from '../model/probes.js';
 import {showWarning} from '../common/responses.js';
-import {canonical, nameOf, sensorOf} from '../model/sensors.js';
+import {canonical, sensorOf, shownName} from '../model/sensors.js';
 import {ask, now} from '../common/server.js';
 import {state} from '../common/state.js';
 import {degrees, moment} from '../common/units.js';
@@ -49,7 +50,7 @@ export const relevantBetween = (all, from, to) => all.filter((one, i) => Date.pa
 export async function calibrationMarks(sensors, {from, to}) {
   return relevantBetween((await askHistory()).calibrations.filter(one => sensors.includes(canonical(one.id))), from, to)
     .map(one => ({sensor: canonical(one.id), at: Date.parse(one.at), by: one.by,
-      text: textOf(one) + (sensorOf(one.id)?.ids.length > 1 ? ` (probe ${one.id})` : '')}));
+      text: textOf(one) + (sensorOf(one.id)?.ids.length > 1 ? ` (${probeLabel(one.id)})` : '')}));
 }
 
 /** @type {Calibration[] | null} */
@@ -69,7 +70,7 @@ export function calibrationOf(probe) {
 
 /** @param {Mark[]} marks */
 export function showCalibrations(marks) {
-  const texts = marks.map(({sensor, at, text, by}) => [text, `${nameOf(sensor)}, ${moment(at, now())}. By ${by}.`]).reverse();
+  const texts = marks.map(({sensor, at, text, by}) => [text, `${shownName(sensor)}, ${moment(at, now())}. By ${by}.`]).reverse();
   refill($('calibrations'), JSON.stringify(texts), () => texts.map(([text, small]) => entry(text, small)));
 }
 
@@ -88,8 +89,9 @@ export async function calibrate(sensor) {
   const effect = `The offset corrects ${withValues(probe ?? whole, [answer.corrects])}.`;
   const monitored = withValues(probe ?? whole, answer.monitored_instead);
   const warning = monitored && `The offset does not correct the monitored value (${monitored}).`;
-  form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
-    about: `${effect} It applies to new readings of probe ${sensor}, and replaces any earlier offset. Past readings do not change.`,
+  form({title: 'Calibrate ' + shownName(sensor), action: 'Save',
+    about: `${effect} It applies to new readings of ${probeLabel(sensor)}, and replaces any earlier offset. `
+      + 'Past readings do not change.',
     fields: [make('p', {class: 'caution'}, warning),
       field('Offset, °' + unit, offset, 'If the uncorrected probe reads 0.4 too high, enter -0.4.'), field('Certificate', certificate),
       field('Next calibration due', due), old ? remove : null],

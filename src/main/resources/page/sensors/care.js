@@ -9,6 +9,7 @@ import {$, button, make, refill, say} from '../common/dom.js';
 import {instruct} from '../alarms/instruction.js';
 import {addNote} from '../charts/notes.js';
 import {polled} from '../common/poll.js';
+import {probeLabel} from '../common/probelabels.js';
 import {isPair, limitsOf} from '../model/probes.js';
 import {retire, retiredEntry} from './retire.js';
 import {addRule, changeLimit} from '../alarms/ruleform.js';
@@ -23,10 +24,8 @@ const EVERY_MS = 20_000, MOST_DECLINED = 50;
 let catalog = {hidden: [], suggestions: [], title: '', unit: 'C'};
 const askCatalog = polled('catalog', EVERY_MS, catalog);
 
-const calibrations = sensor => isPair(sensor) ? sensor.probes.map(probe => [`Calibrate ${probe.id}`, () => calibrate(probe.id), 'probe'])
+const calibrations = sensor => isPair(sensor) ? sensor.probes.map(probe => [`Calibrate ${probeLabel(probe.id)}`, () => calibrate(probe.id), 'probe'])
   : [['Calibrate', () => calibrate(sensor.newestId), 'probe']];
-
-const separation = (id, name) => ['Separate ' + id, () => act('Separate ' + id, 'name', {sensor: id, undo: true}, ['name', {sensor: id, name}]), 'probe'];
 
 const hasLimit = id => sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
 
@@ -51,7 +50,6 @@ export function showMenu(id) {
   const itself = [
     ['Place', () => place(name, sensorOf(id)?.place), 'place'],
     ...sensorOf(id)?.quantities.some(isTemperature) ? calibrations(sensorOf(id)) : [],
-    ...ids.length < 2 ? [] : ids.map(one => separation(one, name)),
     ['Hide', () => hide(id, name), 'hide'],
     ['Retire', () => retire(id, name), 'retire'],
   ];

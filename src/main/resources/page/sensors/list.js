@@ -6,7 +6,7 @@ import {hasWeakBattery} from '../alarms/health.js';
 import {mainLines, midnight} from '../model/history.js';
 import {probesText} from '../model/probes.js';
 import {suggestRule} from '../alarms/rules.js';
-import {newest} from '../model/sensors.js';
+import {newest, shownName} from '../model/sensors.js';
 import {changesSent, now} from '../common/server.js';
 import {focusOn} from '../common/state.js';
 import {described, value, valuesOf} from '../common/units.js';
@@ -23,7 +23,7 @@ const keyOf = ({sensor, quantity}) => [sensor.id, quantity, described(quantity).
 
 /** @type {(groups: Group[], mock: Set<string>) => void} */
 export function showList(groups, mock) {
-  const key = groups.map(({title, members}) => [title, members.map(one => [one.sensor.id, one.sensor.name, one.isUnwatched])]);
+  const key = groups.map(({title, members}) => [title, members.map(one => [one.sensor.id, shownName(one.sensor.id), one.isUnwatched])]);
   refill($('list'), JSON.stringify(key), () => {
     rows.clear();
     return groups.map(({title, members}) => make('div', {class: 'card'}, make('table', {}, title ? make('caption', {}, title) : null,
@@ -34,7 +34,8 @@ export function showList(groups, mock) {
 }
 
 /** @param {Glance} one */
-function row({sensor: {id, name}, isUnwatched}) {
+function row({sensor: {id}, isUnwatched}) {
+  const name = shownName(id);
   const element = make('tr', {'data-sensor': id},
     make('th', {scope: 'row'}, button(name, () => focusOn(id), {title: 'Open this sensor'}), make('small')), make('td'),
     make('td', {}, isUnwatched ? button('Set a limit', () => suggestRule(id), {class: 'link'}) : null),

@@ -2,11 +2,16 @@
 
 import {act, commit, done, field, form, learnMore, menu, perform, select} from '../common/dialog.js';
 import {$, button, make, refill} from '../common/dom.js';
+import {shortSerial, wiredLabel} from '../common/probelabels.js';
 import {tell} from '../common/server.js';
+import {capital} from '../common/units.js';
 import {openNameDialog} from './thermometer.js';
-import {refreshWired, shortSerial, wired} from '../model/wired.js';
+import {refreshWired, wired} from '../model/wired.js';
 
 /** @typedef {import('../model/wired.js').WiredProbe} WiredProbe */
+
+const REPLACING = 'takes over the sensor’s name, limits, chart and report. Put it into the appliance first, and unplug the old probe.';
+const NO_CALIBRATION = 'The old probe’s calibration does not carry over.';
 
 /** @type {(action: string, probe: WiredProbe) => [string, object]} Returns the path and body of the request that undoes an action. */
 export const undoOf = (action, {serial}) => ['probes/' + action, {serial, undo: true}];
@@ -93,17 +98,41 @@ function addAsNew(probe) {
 function replace(probe) {
   const {serial, host} = probe;
   const candidates = replaceableBy(probe);
-  const options = candidates.map(old => [old.id, `${old.name} (probe ${shortSerial(old)} on ${old.host})`]);
+  const options = candidates.map(old => [old.id, `${old.name} (${wiredLabel(old)})`]);
   // If two probes have moved together, the only choice for each is the other's sensor, which is rarely meant.
   // A new probe on another host is probably in another appliance.
   const isObvious = candidates.length === 1 && probe.state !== 'moved' && candidates[0].host === host;
   const choice = select('replaces', isObvious ? options : [['', 'Choose a sensor'], ...options]);
   choice.required = true;
-  form({title: 'Replace a probe', action: 'Replace',
-    about: `The probe ${shortSerial(probe)} on ${host} takes over the sensor’s name, limits, chart and report. `
-      + 'Put it into the appliance first, and unplug the old probe.',
-    fields: [field('Silent sensor', choice),
-      learnMore('The old probe’s calibration does not carry over.', 'A sensor is listed once its probe has missed three readings.')],
+  form({title: 'Replace a probe', action: 'Replace', about: `The ${wiredLabel(probe)} ${REPLACING}`,
+    fields: [field('Silent sensor', choice), learnMore(NO_CALIBRATION, 'A sensor is listed once its probe has missed three readings.')],
     send: (/** @type {Record<string, string>} */ {replaces}) =>
       commit('probes/replace', {serial, host, replaces}, undoOf('replace', probe))});
+}
+
+/** @param {WiredProbe} old a silent probe */
+export function chooseReplacement(old) {
+  const spares = wired.offered.filter(probe => probe.id !== old.id), title = 'Replace the probe of ' + old.name;
+  if (!spares.length) {
+    menu(title, 'No unused probe is connected. Connect the new probe to any host, and then press Replace again.',
+      [['Show how to wire a probe', () => $('add-sensor').click(), 'help']]);
+    return;
+  }
+  const options = spares.map((probe, i) => [String(i), capital(wiredLabel(probe)) + (probe.name ? ', last in ' + probe.name : '')]);
+  const isObvious = spares.length === 1 && spares[0].state === 'new' && spares[0].host === old.host;
+  const choice = select('spare', isObvious ? options : [['', 'Choose a probe'], ...options]);
+  choice.required = true;
+  form({title, action: 'Replace', about: 'The new probe ' + REPLACING, fields: [field('New probe', choice), learnMore(NO_CALIBRATION)],
+    send(/** @type {Record<string, string>} */ {spare}) {
+      const probe = spares[Number(spare)];
+      return commit('probes/replace', {serial: probe.serial, host: probe.host, replaces: old.id}, undoOf('replace', probe));
+    }});
+}
+
+/** @param {WiredProbe} probe a probe that was added on the dashboard */
+export function askToRemove(probe) {
+  const {serial, host, name} = probe;
+  form({title: `Remove the probe of ${name}?`, action: 'Remove',
+    about: `${host} stops reading this probe. Its readings and rules are kept, so retire the sensor too if you no longer need it.`,
+    send: () => commit('probes/remove', {serial}, undoOf('remove', probe))});
 }

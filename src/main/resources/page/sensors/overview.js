@@ -2,7 +2,7 @@
 
 import {isWall} from '../common/access.js';
 import {alarmed, alarmsOf, board, isInMaintenance, maintenanceWindows} from '../model/board.js';
-import {refreshCalibrations} from './calibration.js';
+import {refreshProbeCard} from './probecard.js';
 import {$, say} from '../common/dom.js';
 import {byPlace, glance, isInAlarm, WRONG_CLOCK_S} from '../model/glance.js';
 import {beginning} from '../model/history.js';
@@ -59,7 +59,7 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   // The module is imported on demand, so that phones do not download it.
   if (isWall) return (await import('./wall.js')).showWall(shown, valueless, mock, matching);
 
-  if (state.sensor) await refreshCalibrations();
+  if (state.sensor) await refreshProbeCard();
   showOpenSensor = () => {
     /** @type {Sensor | undefined} */
     const open = sensorOf(state.sensor);

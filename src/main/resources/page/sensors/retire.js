@@ -2,6 +2,7 @@
 
 import {act, commit, entry, form} from '../common/dialog.js';
 import {button} from '../common/dom.js';
+import {probeLabel} from '../common/probelabels.js';
 
 const ROUTE = 'retire/sensor';
 
@@ -22,7 +23,7 @@ export function retire(id, name) {
 function rejoin(id, name) {
   form({title: `Monitor ${id} again?`, action: 'Monitor again', send: () => commit(ROUTE, {sensor: id, undo: true}),
     about: `Another probe is called ${name} now. Both probes will count as one sensor, and either can raise an alarm. `
-      + `To use the earlier probe elsewhere, first choose “Separate ${id}” in the menu of ${name}.`});
+      + `To use the earlier probe elsewhere, first open ${name}, and press “Separate” beside ${probeLabel(id)}.`});
 }
 
 /**

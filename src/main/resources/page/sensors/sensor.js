@@ -1,46 +1,23 @@
 // The sensor view: the current value, state and details shown around one sensor's chart.
 
 import {silenceLimitOf} from '../model/board.js';
-import {calibrationOf} from './calibration.js';
 import {showMenu} from './care.js';
 import {showSnooze} from '../alarms/defrost.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {monitoringFacts} from '../alarms/fields.js';
-import {isPair} from '../model/probes.js';
+import {showProbeCard} from './probecard.js';
 import {changeLimit} from '../alarms/ruleform.js';
 import {suggestRule} from '../alarms/rules.js';
-import {nameOf, newest, sensorOf} from '../model/sensors.js';
+import {newest, sensorOf, shownName} from '../model/sensors.js';
 import {state} from '../common/state.js';
 import {described, length} from '../common/units.js';
 
-/**
- * Returns the label and text of a probe's row. The row omits the probe's value, which the chart's legend shows.
- *
- * @type {(probe: Probe, isShared: boolean) => [string, string]}
- */
-function probeFact(probe, isShared) {
-  const calibration = calibrationOf(probe.id);
-  const absence = `${probe.role === 'lost' ? 'missing' : 'silent'} for ${length(probe.age_seconds)}`;
-  const facts = [probe.role === 'living' ? 'reporting' : absence,
-    !isShared && probe.host && 'host ' + probe.host, !['', 'none'].includes(calibration) && 'calibrated ' + calibration];
-  return ['Probe ' + probe.id, facts.filter(fact => fact).join(' · ')];
-}
-
 /** @type {(glance: Glance, receivers: string) => [string, string][]} */
 export function factsOf({sensor, allLimits}, receivers) {
-  const silence = silenceLimitOf(sensor), others = sensor.ids.filter(id => id !== sensor.newestId);
-  const ids = sensor.newestId + (others.length ? ` (also ${others.join(', ')})` : '');
-  const ifSilent = silence ? 'alarm after ' + length(silence) : 'no alarm';
+  const silence = silenceLimitOf(sensor), ifSilent = silence ? 'alarm after ' + length(silence) : 'no alarm';
   /** @type {[string, string][]} */
-  const rules = [['Limits', allLimits.join('; ') || 'none'], ...monitoringFacts(sensor), ['If it falls silent', ifSilent]];
-  if (isPair(sensor)) {
-    const probes = sensor.probes.map(probe => probeFact(probe, receivers !== ''));
-    return receivers ? [...rules, ['Host', receivers], ...probes] : [...rules, ...probes];
-  }
-  return [...rules,
-    ['Host', receivers || sensor.host || (silence ? 'not known yet' : 'shown once the sensor has a limit')],
-    ['Probe', sensor.probe ? `${sensor.probe}, recorded as ${ids}` : ids],
-    ['Calibration', calibrationOf(sensor.newestId)]];
+  const facts = [['Limits', allLimits.join('; ') || 'none'], ...monitoringFacts(sensor), ['If it falls silent', ifSilent]];
+  return receivers ? [...facts, ['Host', receivers]] : facts;
 }
 
 /** @param {Glance} glance */
@@ -58,7 +35,7 @@ export function showSensor(glance, note, receivers) {
   const shown = glance && newest(glance.sensor.id, glance.quantity), facts = glance ? factsOf(glance, receivers) : [];
   $('sensor').className = `${glance?.level ?? ''}${glance?.isOld ? ' old' : ''}`;
   $('sensor-menu').hidden = !glance;
-  say($('h-sensor'), nameOf(state.sensor));
+  say($('h-sensor'), shownName(state.sensor));
   say($('sensor-place'), glance?.sensor.place ?? '');
   say($('sensor-value'),
     shown ? `${shown.text}\u00a0${described(glance.quantity).unit}${shown.kind === 'today' ? ' today' : ''}`.trim() : '');
@@ -69,6 +46,7 @@ export function showSensor(glance, note, receivers) {
       make('dd', {}, text, ...i ? [] : [' ', limitButton(glance)]))));
   // Update the texts in place, because rebuilding the rows for each reading would take the focus from the button.
   facts.forEach(([, text], i) => say($('sensor-facts').children[i].lastChild.firstChild, text));
+  showProbeCard(glance, receivers !== '');
 }
 
 export const listen = () => $('sensor-menu').addEventListener('click', () => showMenu(state.sensor));

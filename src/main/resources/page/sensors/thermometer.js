@@ -2,13 +2,14 @@
 
 import {act, field, form, learnMore} from '../common/dialog.js';
 import {button, make, say} from '../common/dom.js';
+import {shortSerial} from '../common/probelabels.js';
 import {alternativesOf} from '../alarms/fields.js';
 import {limitFields} from '../alarms/limitfields.js';
 import {isNameInUse, saveNewSensor} from './naming.js';
 import {allSensors, askSensors, sensorOf} from '../model/sensors.js';
 import {Refusal} from '../common/server.js';
 import {amount, degrees, valuesOf} from '../common/units.js';
-import {shortSerial, wired} from '../model/wired.js';
+import {wired} from '../model/wired.js';
 
 const VALUE_EVERY_MS = 1000;
 const TOO_COLD = 'This probe is too cold: a DS18B20 cannot measure below -55 °C (-67 °F). Use a thermocouple.';

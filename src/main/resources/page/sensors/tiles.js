@@ -3,6 +3,7 @@
 import {showMenu} from './care.js';
 import {showSnooze} from '../alarms/defrost.js';
 import {$, button, make, refill, say} from '../common/dom.js';
+import {withProbeLabels} from '../common/probelabels.js';
 import {isInAlarm, LOW_BATTERY, stateText} from '../model/glance.js';
 import {hasWeakBattery} from '../alarms/health.js';
 import {mainLines} from '../model/history.js';
@@ -10,7 +11,7 @@ import {wordsOf} from '../model/kinds.js';
 import {arrange} from './layout.js';
 import {hasFailedProbe, probesText} from '../model/probes.js';
 import {suggestRule} from '../alarms/rules.js';
-import {nameOf, newest} from '../model/sensors.js';
+import {newest, shownName} from '../model/sensors.js';
 import {changesSent, now} from '../common/server.js';
 import {counterSpark, gaugeSpark, SPARK_HEIGHT, SPARK_WIDTH, stateSpark} from './sparks.js';
 import {change, focusOn, onChange, state, toggled} from '../common/state.js';
@@ -74,7 +75,7 @@ function tile(id) {
 }
 
 function neverSeen({id, source, reason, host, has_history: hasHistory}) {
-  return make('li', {class: 'tile never', 'data-sensor': id}, make('h3', {}, id), make('p', {class: 'big'}, hasHistory ? 'no value since startup' : 'no reading yet'),
+  return make('li', {class: 'tile never', 'data-sensor': id}, make('h3', {}, withProbeLabels(id)), make('p', {class: 'big'}, hasHistory ? 'no value since startup' : 'no reading yet'),
     make('p', {class: 'more'}, source + (reason ? ': ' + reason : '')), make('span', {class: 'age'}, 'on ' + host));
 }
 
@@ -101,8 +102,8 @@ function update(t, glance, isMock) {
   [t.main, t.kind] = [main?.[0], shown?.kind];
   t.gauge = {present: glance.isOld ? undefined : main?.[1], limits: glance.bounds, unit: about?.unit};
   drawSpark(t);
-  say(t.name, nameOf(sensor.id));
-  t.menu.setAttribute('aria-label', 'Actions for ' + nameOf(sensor.id));
+  say(t.name, shownName(sensor.id));
+  t.menu.setAttribute('aria-label', 'Actions for ' + shownName(sensor.id));
   say(t.big, shown?.text ?? 'no value');
   say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
   say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) && about.label !== 'On' ? [about.label] : [],

@@ -3,7 +3,7 @@
 import {board} from '../model/board.js';
 import {$, make, refill, say} from '../common/dom.js';
 import {isRinging, problemsFirst} from '../model/glance.js';
-import {newest} from '../model/sensors.js';
+import {newest, shownName} from '../model/sensors.js';
 import {offerSound} from './sound.js';
 import {count, described} from '../common/units.js';
 
@@ -27,7 +27,7 @@ function cellOf({sensor, quantity, level, status, age, isOld, isUnwatched}, isMo
   const shown = newest(sensor.id, quantity);
   const notes = [isMock && 'mock', isOld && level === 'maintenance' && status, isOld ? age : status || isUnwatched && 'no limit',
     sensor.place, !isOld && sensor.age_seconds > JUST_NOW_S && age];
-  return {id: sensor.id, look: level + (isOld ? ' old' : ''), name: sensor.name, text: shown?.text ?? '–',
+  return {id: sensor.id, look: level + (isOld ? ' old' : ''), name: shownName(sensor.id), text: shown?.text ?? '–',
     unit: described(quantity).unit + (shown?.kind === 'today' ? ' today' : ''), note: notes.filter(note => note).join(' · ')};
 }
 
@@ -41,7 +41,7 @@ export function showWall(all, valueless, mock, total) {
   const cells = problemsFirst(all).map(one => cellOf(one, one.sensor.ids.some(id => mock.has(id))));
   cells.splice(all.filter(one => one.status && one.level !== 'maintenance').length, 0,
     ...valueless.map(({id, has_history: hasHistory}) =>
-      ({id, look: 'quiet', name: id, text: '–', unit: '', note: hasHistory ? 'no value since startup' : 'no reading yet'})));
+      ({id, look: 'quiet', name: shownName(id), text: '–', unit: '', note: hasHistory ? 'no value since startup' : 'no reading yet'})));
   if (total + valueless.length > MAX_CELLS) {
     const text = count(total + valueless.length - MAX_CELLS + 1);
     cells.splice(MAX_CELLS - 1, Infinity, {id: '', look: 'unjudged', name: 'Not shown', text, unit: 'more', note: ''});

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Checks past alarms, the places above the charts, the tiles' small print and the keyboard's focus, in a real browser. */
+/** Checks past alarms, the places above the charts, the tiles' small print, typed numbers and the focus, in a real browser. */
 class DashboardViewsIT {
     @RegisterExtension
     final Peers peers = new Peers();
@@ -64,9 +64,9 @@ class DashboardViewsIT {
         feedFreezers(2, -9);
         awaitRaised(2);
         feedFreezers(1, -20);
-        browser.awaitText("#past", "f1 is back");
+        browser.awaitText("#past tr", "^f1 \\d\\d:\\d\\d\\d+ s-9.0 °CAcknowledge$");
         command("alarm", "remove", "1");
-        browser.awaitText("#past", "^f2.*without an all-clear: its rule was removed.*f1 is back");
+        browser.awaitText("#past", "^f2.*without an all-clear: its rule was removed.*Acknowledgef1 \\d");
     }
 
     @Test
@@ -88,8 +88,11 @@ class DashboardViewsIT {
         command("place", "f1", "Attic");
         command("place", "f2", "Cellar");
         browser.view("Charts");
-        browser.awaitText("#h-history + #chart-places", "^AtticCellar$");
-        browser.tap("#chart-places :last-child");
+        browser.awaitText("#h-history + #chart-places", "^AtticCellarNo place yet$");
+        browser.press("#chart-places", "No place");
+        browser.awaitText("#chart-places [aria-pressed=true]", "^No place yet$");
+        browser.awaitText("#panels .legend", "^f(3|10)");
+        browser.press("#chart-places", "Cellar");
         browser.awaitText("#chart-places [aria-pressed=true]", "^Cellar$");
         browser.awaitText("#panels .legend", "^f2");
     }
@@ -104,6 +107,27 @@ class DashboardViewsIT {
         browser.awaitText("[data-sensor=f1] .battery", "^$");
         host.feed(List.of("DATA|hall|" + Instant.now() + "|20|||battery=95|battery_ok=1"));
         browser.awaitText("[data-sensor=hall] .battery", "^$");
+    }
+
+    @Test
+    void typedNumbersAreSavedWithADecimalCommaAndAnAmbiguousOneIsRefused() {
+        browser.press("[data-sensor=f1]", "⋯");
+        browser.press("dialog", "Add a rule");
+        browser.fill("low", "−30,5");
+        browser.fill("high", "1,000");
+        browser.press("dialog", "Test against");
+        browser.awaitText("dialog .link + .about", "“1,000” is ambiguous");
+        browser.press("dialog .buttons", "Add");
+        browser.awaitText("dialog .problem", "“1,000” is ambiguous");
+        browser.fill("high", "7,5");
+        browser.press("dialog .buttons", "Add");
+        WiredLab.await(host, "/alarms", "'rule':'f1 [^']*outside -30.5..7.5 ");
+
+        browser.press("[data-sensor=f1]", "⋯");
+        browser.press("dialog", "Calibrate");
+        browser.fill("offset", "-0,2");
+        browser.press("dialog", "Save");
+        WiredLab.await(host, "/calibrations", "'offset':-0.2,");
     }
 
     private void awaitRaised(int count) {

@@ -205,8 +205,8 @@ class PageIT {
         browser.size(WIDTH, 860, false);
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
-        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentalarm after \\d+ (min|h)"
-                + "Hostpi1Probefreezer-1Calibrationnone");
+        browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentalarm after \\d+ (min|h)$");
+        browser.awaitText("#probes", "^Probe freezer-1 on pi1Id freezer-1-58.6 °CreportingCalibrate$");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
         browser.await("six hours", "document.querySelector('[data-range=\"6h\"]').getAttribute('aria-pressed') === 'true'");
@@ -271,8 +271,7 @@ class PageIT {
         browser.await("one tile", "document.querySelectorAll('[data-sensor^=Nexus]').length === 1");
         browser.press("[data-sensor^=Nexus]", "<i>Seeds");
         browser.awaitText("figure .legend", "^<i>Seeds<.i> 種14.0 to 15.015.0$");
-        browser.press("#sensor", "Change");
-        browser.press("dialog", "Separate Nexus-TH-1-42");
+        browser.press("[data-probe=Nexus-TH-1-42]", "Separate");
         browser.await("two again", "document.querySelectorAll('[data-sensor^=Nexus]').length === 2");
 
         browser.view("Sensors");

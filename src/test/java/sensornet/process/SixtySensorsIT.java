@@ -104,7 +104,8 @@ class SixtySensorsIT {
                 + " document.getElementById('history').matches('.stale')"), "no earlier chart stands under its name");
         browser.awaitText("#history:not(.stale) .legend", "^ULT-2 patient samples 2019[^U]*$");
         browser.awaitText("#sensor", "ULT-2 patient samples 2019Basement");
-        browser.awaitText("#sensor-facts", "≤ -70 °C.*alarm after \\d+ min.*ProbeULT-2");
+        browser.awaitText("#sensor-facts", "≤ -70 °C.*alarm after \\d+ min");
+        browser.awaitText("#probes", "^Probe ULT-2 on .*reportingCalibrate$");
         assertEquals(true, browser.evaluate("scrollY === 0 && document.documentElement.scrollWidth === 375"));
         browser.awaitText("#alarms", "^$");
         browser.await("the chart is on the screen", "document.querySelector('.plot').getBoundingClientRect().bottom < innerHeight");
@@ -160,7 +161,7 @@ class SixtySensorsIT {
         browser.awaitText("[data-sensor=ULT-3] .big", "^-78.5 °C");
         browser.press("[data-sensor=ULT-3]", "ULT-3");
         browser.awaitText("#calibrations", "^Calibrated, offset -0.5 °C, certificate K-17, due 2099-03-01ULT-3, .*By Zoë");
-        browser.awaitText("#sensor-facts", "Calibration.*offset -0.5 °C, certificate K-17, due 2099-03-01$");
+        browser.awaitText("#probes small", "calibrated.*offset -0.5 °C, certificate K-17, due 2099-03-01$");
         Path file = Files.writeString(peers.dir().resolve("fridge.csv"),
                 "time,temperature_c\n" + Instant.now().minusSeconds(4_000) + ",5\n");
         run("import", file.toString(), "--sensor", "ULT-3");

@@ -101,7 +101,7 @@ class TwoProbesIT {
     private void assertSensorViewShowsBothProbes() throws IOException {
         browser.press(TILE, "Freezer 1");
         browser.awaitText("#panels .legend", "^Probe top.* to -4.0 · limit -15.0-4.0Probe bottomlimit -15.0-21.0$");
-        browser.awaitText("#sensor-facts", "Probe topreporting · host lab1.*Probe bottomreporting · host lab2");
+        browser.awaitText("#probes", "^Probe top on lab1.*-4.0 °Creporting.*Probe bottom on lab2.*-21.0 °Creporting");
         picture("view");
         browser.open(page("#view=tiles"));
     }
@@ -109,7 +109,7 @@ class TwoProbesIT {
     private void assertSharedChartShowsBothProbes() throws IOException {
         measure(1, "other", -18);
         browser.open(page("#view=charts&sensors=top,other&range=all"));
-        browser.awaitText("#panels .legend", "^Freezer 1 .top.*-4.0Freezer 1 .bottom.*-21.0other.*-18.0$");
+        browser.awaitText("#panels .legend", "^Freezer 1 .probe top.*-4.0Freezer 1 .probe bottom.*-21.0other.*-18.0$");
         picture("charts");
         ask("hide", "other");
         browser.open(page("#view=tiles"));
