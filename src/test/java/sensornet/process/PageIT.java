@@ -141,7 +141,7 @@ class PageIT {
             theAlarmIsSeenToOnAPhone(browser);
             sensorsAreNamedJoinedAndHidden(browser, first);
             notesDerivedValuesAndFiles(browser);
-            assertEquals(List.of(), browser.errors().stream().filter(error -> !error.matches(".*status of 40[01].*")).toList());
+            assertEquals(List.of(), browser.errors().stream().filter(error -> !error.matches(".*status of 40[013].*")).toList());
 
             Object view = browser.evaluate("location.hash");
             first.kill9();

@@ -144,7 +144,7 @@ class PeopleIT {
     private String changeDuringASlowSend() throws IOException {
         Commands.run("sh", "-c", "kill -STOP " + ntfy.pid());
         measure("f3");
-        browser.awaitText("#head", "f3");
+        browser.awaitText("#health", "f3");
         browser.evaluate("document.getElementById('add-person').click()");
         browser.fill("name", "Ben");
         browser.fill("after", "none");
