@@ -2,15 +2,16 @@ package sensornet.alarm;
 
 import java.time.ZoneOffset;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
-import sensornet.feed.SensorClock;
+import sensornet.feed.Follower;
+import sensornet.feed.MemoryFeed;
 import sensornet.internal.health.Part;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Logbook;
@@ -27,9 +28,10 @@ import sensornet.summary.DrillTimer;
  * The watcher and the delivery of one process, with this in place of their threads. As there, each steps only when it has asked to or
  * was woken, so a deadline that is forgotten shows as a missing message.
  */
-public final class AlarmMember implements Logbook.Listener {
+public final class AlarmMember implements Logbook.Listener, Follower {
     public final AlarmWatcher watcher;
     public final Logbook logbook;
+    public final MemoryFeed feed;
     /** The threads that do nothing any more. */
     public final Set<Part> hung = EnumSet.noneOf(Part.class);
     public BooleanSupplier canJudge = () -> true;
@@ -37,7 +39,6 @@ public final class AlarmMember implements Logbook.Listener {
     private final DrillTimer drillTimer;
     private final Delivery delivery;
     private final Supplier<Now> clock;
-    private final Map<String, SensorClock> sensorClocks = new HashMap<>();
     private DeliveryState state = DeliveryState.empty();
     private long watchAt;
     private long deliverAt;
@@ -65,6 +66,8 @@ public final class AlarmMember implements Logbook.Listener {
         drills = new DrillBook(logbook, () -> state.phones(logbook), () -> state.isAnyRinging(watcher::isHushed));
         drillTimer = new DrillTimer(drills);
         logbook.addListener(this);
+        feed = new MemoryFeed(lookback.past(), lookback.imported(), () -> clock.get().wall(), this);
+        feed.start();
     }
 
     @Override
@@ -88,11 +91,24 @@ public final class AlarmMember implements Logbook.Listener {
     }
 
     public void take(CommittedReading reading) {
-        if (hung.contains(Part.FEED)) {
-            return;
+        if (!hung.contains(Part.FEED)) {
+            feed.commit(reading);
         }
-        SensorClock sensor = sensorClocks.computeIfAbsent(reading.sensor(), id -> new SensorClock());
-        watchAt = Math.min(watchAt, watcher.onReading(reading, sensor.judge(reading.millis(), now().wall()), now()));
+    }
+
+    @Override
+    public void reading(CommittedReading reading, Arrival arrival) {
+        watchAt = Math.min(watchAt, watcher.onReading(reading, arrival, now()));
+    }
+
+    @Override
+    public void rewoundTo(long sequence) {
+        watcher.onRewound(sequence);
+    }
+
+    @Override
+    public void expiredUpTo(long sequence) {
+        // No simulated reading expires.
     }
 
     /** The steady time at which {@link #run} has something to do. */

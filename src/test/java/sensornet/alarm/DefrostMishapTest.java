@@ -89,8 +89,9 @@ class DefrostMishapTest extends DefrostScenario {
         reads(15, MINUTE);
         reads(-20, HOUR);
         disturb("restart");
+        g.run(3 * SECOND); // An earlier reading would form one backlog with the rows that the feed delivers at startup.
         reads(-20, 0);
-        assertSnoozeEndsAfter(HOUR, RECOVERED);
+        assertSnoozeEndsAfter(HOUR - 3 * SECOND, RECOVERED);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package sensornet.alarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static sensornet.alarm.AlarmGroup.HOUR;
 import static sensornet.alarm.AlarmGroup.MINUTE;
@@ -262,6 +263,19 @@ class OutageHoldTest {
         g.restartAlone("a");
         g.run(5 * MINUTE);
         assertEquals(1, outages().size());
+    }
+
+    /** A reading that was uncommitted when the power failed arrives with the first new one. The two resemble a new logger's batch. */
+    @Test
+    void readingThatIsCommittedAfterAPowerFailureHidesNeitherTheOutageNorALaterSilence() {
+        g.stops("freezer");
+        cutPower(HOUR);
+        g.restartAlone("a");
+        g.record("a", "freezer", g.wall("a") - HOUR + SECOND, Rule.TEMPERATURE, -20);
+        g.record("a", "freezer", g.wall("a"), Rule.TEMPERATURE, -20);
+        g.run(5 * MINUTE);
+        assertEquals(List.of(OUTAGE + B_UNHEARD), outages());
+        assertThat(g.news()).contains("raised: freezer has been silent since 04:05; it was last at -20 °C (silence limit 1 min)");
     }
 
     @Test

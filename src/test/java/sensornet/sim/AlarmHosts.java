@@ -42,10 +42,10 @@ final class AlarmHosts {
             this.name = name;
             peer = g.peer(name);
             long started = g.nowMs();
+            follow(reading -> { }); // The member's feed begins with the newest rows of this history.
             member = new AlarmMember(new Dated(g.sim.logbooks.of(peer.host()).logbook, peer),
                     new Lookback(record, ImportedRows.NONE, SensorNames.IDS), new OwnHost(true, () -> null),
                     channels, () -> new Now(g.nowMs() - started, g.sim.time.of(peer.host())));
-            follow(reading -> { });
         }
 
         boolean isAlive() {
@@ -69,7 +69,7 @@ final class AlarmHosts {
             if (same < rows.size()) {
                 rows.subList(same, rows.size()).clear();
                 record.cutTo(same);
-                member.watcher.onRewound(same);
+                member.feed.rewindTo(same);
             }
             while (rows.size() < committed) {
                 rows.add(peer.host().journal().at(rows.size() + 1));
