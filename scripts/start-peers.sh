@@ -158,8 +158,6 @@ done
 if [[ -t 1 ]]; then
     export JAVA_OPTS="-Dsensornet.terminal=true ${JAVA_OPTS-}" PEER_SHOW_READINGS=${PEER_SHOW_READINGS:-true}
 fi
-# For the archive of classes that scripts/peer makes.
-export CACHE_DIRECTORY=$root/target
 # In the environment, so that an option or an @file can still replace it.
 export PEER_DATA_DIR=${PEER_DATA_DIR:-$root/data} PEER_LOG_DIR=${PEER_LOG_DIR:-$root/logs}
 data=$(option_value --data-dir "$PEER_DATA_DIR" "$@")
