@@ -74,10 +74,16 @@ final class LabJudge {
          */
         private final Set<String> informedHosts = new HashSet<>();
         private final Set<String> clearedAlarms = new HashSet<>();
+        private final Set<String> openAlarms = new HashSet<>();
         private String lastAlarmId = "";
         private boolean isInAlarm;
         /** A host that has missed the end of an alarm may repeat its messages. The all-clear is then not sent again. */
         private boolean isRepeatAfterAllClear;
+        /**
+         * Each side of a partition may raise its own alarm. This holds if the last message ended one of them and said that the problem
+         * continues, while the channel still has the other one.
+         */
+        private boolean hasSecondOpenAlarm;
         private long lastMessageAt;
         private long lastAlarmAt = -FLAPPING_MS;
         private long lastAllClearAt = -FLAPPING_MS;
@@ -182,10 +188,13 @@ final class LabJudge {
         inbox.isInAlarm = notice.state() != Notice.State.CLEARED;
         if (inbox.isInAlarm) {
             inbox.lastAlarmAt = now;
+            inbox.openAlarms.add(notice.alarm());
         } else {
             inbox.lastAllClearAt = now;
             inbox.clearedAlarms.add(notice.alarm());
+            inbox.openAlarms.removeIf(alarm -> !notice.unresolved() || alarm.equals(notice.alarm()));
         }
+        inbox.hasSecondOpenAlarm = !inbox.isInAlarm && !inbox.openAlarms.isEmpty();
     }
 
     /** Checks that each lasting problem has been reported, and that the last message about each other one is its all-clear. */
@@ -247,8 +256,8 @@ final class LabJudge {
             return; // No host can correct a message, or miss a host, that it does not know of.
         }
         boolean isPresent = phase.state() == State.PRESENT;
-        boolean isExcused = !isPresent && (inbox.isRepeatAfterAllClear || withoutAllClears.contains(inbox.lastAlarmId)
-                || isRetirementUnknown(problem, connected));
+        boolean isExcused = isPresent ? inbox.hasSecondOpenAlarm && phase.since() <= inbox.lastMessageAt
+                : inbox.isRepeatAfterAllClear || withoutAllClears.contains(inbox.lastAlarmId) || isRetirementUnknown(problem, connected);
         if (phase.state() == State.UNKNOWN || inbox.isInAlarm == isPresent || isExcused) {
             return;
         }

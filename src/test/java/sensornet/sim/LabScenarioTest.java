@@ -30,6 +30,20 @@ class LabScenarioTest {
     }
 
     @Test
+    void silenceStaysReportedWhenTheAlarmFromTheOtherSideOfAPartitionEnds() {
+        Lab three = new Lab(List.of("A", "B", "C"), true);
+        three.connect("A", false);
+        three.pass(3 * MINUTE);
+        three.powerOff("C");
+        three.pass(3 * MINUTE);
+        three.connect("A", true);
+        three.set("C", Fact.PROBE_BROKEN, true);
+        three.pass(6 * MINUTE);
+        three.start("C");
+        three.pass(6 * MINUTE);
+    }
+
+    @Test
     void nextExcursionSendsAReminderDespiteAnAllClearFromTheOtherSideOfAPartition() {
         lab.set("B", Fact.WARM, true);
         lab.pass(5 * MINUTE);
