@@ -6,15 +6,7 @@
 # not. 2: it cannot run here.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-# The bridges' jar shows when the tests were last compiled, because -Pjar renews peer.jar without them.
-if [[ ! -f target/peer.jar || ! -f target/peer-bridges.jar || ! -d target/test-classes/sensornet/attack ||
-    -n $(find src/main src/test/java/sensornet/attack pom.xml -newer target/peer-bridges.jar -type f | head -1) ]]; then
-    mkdir -p target
-    mvn -q -B -DskipTests package >target/attack.build 2>&1 || {
-        cat target/attack.build >&2
-        exit 2
-    }
-fi
+scripts/build-tests.sh || exit 2
 java=java
 [[ -n ${JAVA_HOME-} && -x $JAVA_HOME/bin/java ]] && java=$JAVA_HOME/bin/java
 exec "$java" -Xmx256m -XX:+UseSerialGC -cp target/test-classes sensornet.attack.Main "$@"

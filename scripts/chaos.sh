@@ -5,15 +5,7 @@
 # Exit code 0: all guarantees held. 1: one did not; the report says which, and where the logs are. 2: it cannot run here.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-# The bridges' jar shows when the tests were last compiled, because -Pjar renews peer.jar without them.
-if [[ ! -f target/peer.jar || ! -f target/peer-bridges.jar || ! -d target/test-classes/sensornet/chaos ||
-    -n $(find src/main src/test/java/sensornet/chaos pom.xml -newer target/peer-bridges.jar -type f | head -1) ]]; then
-    mkdir -p target
-    mvn -q -B -DskipTests package >target/chaos.build 2>&1 || {
-        cat target/chaos.build >&2
-        exit 2
-    }
-fi
+scripts/build-tests.sh || exit 2
 
 # The program cleans up by itself, also on Ctrl-C. This is for the case that it is killed.
 clean_up() {

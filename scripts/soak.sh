@@ -8,15 +8,7 @@
 # in a second. A leader lets 100,000 readings go in a real day. So every minute another process becomes leader, after 48,000 readings.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-# The bridges' jar shows when the tests were last compiled, because -Pjar renews peer.jar without them.
-if [[ ! -f target/peer.jar || ! -f target/peer-bridges.jar || ! -d target/test-classes/sensornet/chaos ||
-    -n $(find src/main src/test/java/sensornet/chaos src/test/resources/chaos pom.xml -newer target/peer-bridges.jar -type f | head -1) ]]; then
-    mkdir -p target
-    mvn -q -B -DskipTests package >target/soak.build 2>&1 || {
-        cat target/soak.build >&2
-        exit 2
-    }
-fi
+scripts/build-tests.sh || exit 2
 java=java
 [[ -n ${JAVA_HOME-} && -x $JAVA_HOME/bin/java ]] && java=$JAVA_HOME/bin/java
 exec "$java" -Xmx256m -XX:+UseSerialGC -cp target/test-classes sensornet.chaos.Soak "$@"

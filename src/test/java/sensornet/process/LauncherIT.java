@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,6 +43,7 @@ class LauncherIT {
             assertTrue(text(console).contains(": " + page + "#view=hosts\n"));
             String token = text(data.resolve("peer1/change-token")).lines().findFirst().orElseThrow();
             Await.until("it prints the link with write access", () -> text(console).contains(": " + page + "#change=" + token + "\n"));
+            assertThat(text(console)).doesNotContain("preparing faster starts");
             family = script.descendants().toList();
             assertTrue(family.size() >= 3);
             script.destroy();
@@ -99,6 +101,26 @@ class LauncherIT {
                 step missing; step unchanged; touch src/main/A.java; step edited; rm src/main/A.java; step deleted; touch pom.xml; step pom
                 """, peers.dir().toString());
         assertEquals(List.of("missing 1", "unchanged 0", "edited 1", "deleted 1", "pom 1"), said.lines().toList());
+    }
+
+    /** A build with {@code -Dmaven.test.skip} renews the jars, but not the test classes. */
+    @Test
+    void testClassesAreBuiltAfterASourceHasChangedEvenIfTheJarsAreNewer() {
+        String said = Commands.output("bash", "-c", """
+                mkdir -p $0/{scripts,bin,target/test-classes,src/{main,compat,test/{java,resources}}} || exit
+                cp scripts/build-tests.sh $0/scripts && cd $0 || exit
+                printf '#!/bin/sh\\necho built >>calls; test ! -e broken\\n' >bin/mvn && chmod +x bin/mvn
+                touch pom.xml src/test/java/A.java
+                step() {
+                    touch target/peer.jar target/peer-bridges.jar
+                    : >calls && PATH=$0/bin:$PATH scripts/build-tests.sh; echo "$1 $? $(wc -l <calls)"
+                    find src pom.xml -exec touch -d '2 hours ago' {} + && touch -c -d '1 hour ago' target/tests.stamp
+                }
+                step first; step unchanged; touch src/test/java/A.java; step edited; rm src/test/java/A.java; step deleted
+                touch pom.xml broken; step failed; rm broken; step retried
+                """, peers.dir().toString());
+        assertEquals(List.of("first 0 1", "unchanged 0 0", "edited 0 1", "deleted 0 1", "failed 1 1", "retried 0 1"),
+                said.lines().toList());
     }
 
     @Test
