@@ -1,6 +1,6 @@
 # Three peers on one machine, with made-up readings, to try the image:
 #
-#   mvn -Pimage -DskipTests package && docker load -i target/sensornet_0.13.0_image.tar
+#   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.13.0_image.tar
 #   docker compose -f scripts/compose.yaml up          then open http://localhost:8081/
 #
 # On several machines, each runs one peer in the network of its host, since broadcast does not leave a container's own:

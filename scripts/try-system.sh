@@ -2,7 +2,7 @@
 # Runs the Debian package under a real systemd: in a Debian 13 guest that qemu emulates, on one slow core. Keep a core
 # free for it. A second peer and ntfy run beside it, in a network namespace without a way out. A check before a release, outside CI.
 #
-#   mvn -q -B -DskipTests package && sudo scripts/try-system.sh [STEP...]
+#   mvn -q -B -Dmaven.test.skip package && sudo scripts/try-system.sh [STEP...]
 #
 # The steps are listed below; without any, all run. "setup" and "upgrade" begin with a fresh disk, and the others go on with the last.
 # Needs root, debootstrap, qemu-system-x86, qemu-utils, iproute2, curl and ntfy. The first run fetches the guest from Debian;
@@ -348,7 +348,7 @@ prepare() {
         command -v $tool >/dev/null || fail "$tool is missing: install it"
     done
     mkdir -p "$work/share"
-    cp "$root"/target/sensornet_*_all.deb "$work/share/new.deb" || fail 'build the package first: mvn -DskipTests package'
+    cp "$root"/target/sensornet_*_all.deb "$work/share/new.deb" || fail 'build the package first: mvn -Dmaven.test.skip package'
     cp "$root/target/peer.jar" "$work"
     [[ -e $work/image ]] || make_image
     [[ -z ${OLD_PACKAGE-} ]] || cp "$OLD_PACKAGE" "$work/share/old.deb"
