@@ -58,7 +58,9 @@ final class DuplicateJudge {
 
     /** Returns, for each earlier copy of this message, why it was not the last. */
     List<Cause> arrives(String channel, Notice notice, Host sender, boolean isAnswered, long now) {
-        Copy copy = new Copy(sender, sender.member.logbook.roster().keepers(), now, isAnswered);
+        // A host that has lost power stays in the view until the heartbeat timeout, but cannot learn of this delivery.
+        List<String> view = sender.member.logbook.roster().keepers().stream().filter(this::isRunning).toList();
+        Copy copy = new Copy(sender, view, now, isAnswered);
         List<Copy> earlier = copies.computeIfAbsent(channel + " " + notice.key(), key -> new ArrayList<>());
         List<Cause> causes = earlier.stream().map(first -> cause(notice, first, copy)).toList();
         earlier.add(copy);
@@ -92,6 +94,10 @@ final class DuplicateJudge {
         boolean isUnrecorded = second.at() - first.at() <= RECORDED_MS;
         long joinedAt = membersSince.get(second.sender()).values().stream().max(Long::compare).orElse(Long.MIN_VALUE);
         return first.sender() != second.sender() && isUnrecorded && joinedAt >= first.at() - RECORDED_MS;
+    }
+
+    private boolean isRunning(String id) {
+        return membersSince.keySet().stream().anyMatch(host -> host.isAlive() && id(host).equals(id));
     }
 
     private static String id(Host host) {
