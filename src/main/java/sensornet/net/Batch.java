@@ -5,6 +5,8 @@ import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Counters;
+import sensornet.wire.EntriesEncoder;
+import sensornet.wire.Message;
 
 /** Encoded messages that leave in one write. Not thread-safe. */
 final class Batch {
@@ -14,6 +16,7 @@ final class Batch {
     private static final int KEPT = 512 * 1_024;
 
     private final Counters counters;
+    private final EntriesEncoder entries = new EntriesEncoder();
     /** The bytes between position and limit are still to be written. */
     private ByteBuffer bytes = ByteBuffer.allocate(FIRST).limit(0);
 
@@ -23,7 +26,8 @@ final class Batch {
 
     void add(Frame frame) {
         try {
-            addLine(frame.line());
+            // Fetched entries go to one peer only, so no other link needs the line of their frame.
+            addLine(frame.message() instanceof Message.FetchedEntries m ? entries.framed(m) : frame.line());
         } catch (RuntimeException e) {
             counters.count("unencodable_message");
             LOG.error("dropped a {} that cannot be written as a line", frame.message().getClass().getSimpleName(), e);

@@ -13,6 +13,7 @@ import sensornet.base.Fuse;
 import sensornet.base.Threads;
 import sensornet.model.Member;
 import sensornet.wire.Codec;
+import sensornet.wire.LineDecoder;
 import sensornet.wire.Message;
 import sensornet.wire.WireException;
 
@@ -189,8 +190,9 @@ final class Inbound {
     /** Handles everything that has arrived as one batch: the busier the link, the larger the batches. */
     private void read() throws IOException, WireException, InterruptedException {
         List<Message> batch = new ArrayList<>();
+        LineDecoder decoder = new LineDecoder();
         while (lines.next(0)) {
-            Message message = decode(batch);
+            Message message = decode(decoder, batch);
             if (!(message instanceof Message.Hello)) {
                 batch.add(message);
             }
@@ -205,9 +207,9 @@ final class Inbound {
     }
 
     /** A line that is not a message ends the connection, after the messages before it were handled. */
-    private Message decode(List<Message> before) throws WireException {
+    private Message decode(LineDecoder decoder, List<Message> before) throws WireException {
         try {
-            return Codec.decode(lines.buffer(), lines.offset(), lines.length());
+            return decoder.decode(lines.buffer(), lines.offset(), lines.length());
         } catch (WireException e) {
             deliver(before);
             throw e;
