@@ -13,20 +13,27 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.FreePorts;
 import sensornet.base.Counters;
 import sensornet.base.Threads;
+import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Member;
+import sensornet.model.Run;
+import sensornet.model.ViewId;
 import sensornet.model.WireVersion;
+import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 @Tag("long")
@@ -71,6 +78,60 @@ class LinksTest {
         b.seen().await("a:ok" + (n - 1));
         assertEquals(1 + n, b.seen().words().size());
         assertEquals(List.of(), a.seen().words(), "a first connection is nothing restored");
+    }
+
+    @Test
+    void oneFlushWritesEveryLinkThatHasMessages() throws Exception {
+        Loopback.Peer a = loopback.start("a");
+        List<Loopback.Peer> receivers = List.of(loopback.start("b"), loopback.start("c"));
+        receivers.forEach(receiver -> meet(a, receiver));
+        for (int round = 0; round < 20; round++) {
+            for (Loopback.Peer receiver : receivers) {
+                a.network().send(receiver.self(), Loopback.number(2 * round));
+                a.network().send(receiver.self(), Loopback.number(2 * round + 1));
+            }
+            a.network().flush();
+            for (Loopback.Peer receiver : receivers) {
+                receiver.seen().await("a:ok" + (2 * round + 1));
+            }
+        }
+    }
+
+    /** Each connection must have its own encoder and decoder, because their threads run at the same time. */
+    @Test
+    void entriesOnConcurrentConnectionsArriveUnchanged() throws Exception {
+        int lines = 1_000;
+        List<Loopback.Peer> peers = List.of(loopback.start("a"), loopback.start("bb"), loopback.start("ccc"));
+        List<Thread> senders = new ArrayList<>();
+        List<AtomicInteger> unchanged = new ArrayList<>();
+        for (int i = 0; i < peers.size(); i++) {
+            Loopback.Peer from = peers.get(i);
+            Loopback.Peer to = peers.get((i + 1) % peers.size());
+            meet(from, to);
+            AtomicInteger count = new AtomicInteger();
+            unchanged.add(count);
+            to.seen().onMessage = m -> {
+                assertEquals(text(fetched(from, count.get() + 1)), text(m));
+                count.incrementAndGet();
+            };
+            senders.add(new Thread(() -> IntStream.rangeClosed(1, lines).forEach(n -> from.send(to.self(), fetched(from, n)))));
+        }
+        senders.forEach(Thread::start);
+        for (Thread sender : senders) {
+            sender.join();
+        }
+        Until.until(() -> unchanged.stream().allMatch(count -> count.get() == lines), () -> "unchanged lines: " + unchanged);
+    }
+
+    private static Message fetched(Loopback.Peer from, int n) {
+        Identity origin = from.self().identity();
+        String payload = "DATA|" + origin.id() + "|2024-01-01T00:00Z|" + n + "|||a=1|b=2|c=3";
+        Run run = new Run(origin, n, 150, String.join(";", Collections.nCopies(150, payload)).getBytes(StandardCharsets.US_ASCII));
+        return new Message.FetchedEntries(new ViewId(1, origin), new ViewId(1, origin), new Entries(n, run));
+    }
+
+    private static String text(Message message) {
+        return new String(Codec.encode(message), StandardCharsets.US_ASCII);
     }
 
     @Test
