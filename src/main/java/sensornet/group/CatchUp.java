@@ -295,7 +295,7 @@ final class CatchUp {
             group.count("fetched_out_of_order");
             return;
         }
-        group.journal().append(entries);
+        group.journal().append(entries, true);
         takenBytes += entries.run().size();
         progress();
     }

@@ -66,12 +66,17 @@ public final class OwnJournal extends JournalState {
 
     @Override
     public void append(Entries entries) {
+        append(entries, false);
+    }
+
+    /** See {@link StoreOp.Append}. */
+    void append(Entries entries, boolean fetched) {
         noCutUnderWay();
         super.append(entries);
         if (version < WireVersion.FURTHER && entries.run().hasFurther()) {
             version = WireVersion.FURTHER;
         }
-        disk.appended(store(new StoreOp.Append(entries)), entries.last());
+        disk.appended(store(new StoreOp.Append(entries, fetched)), entries.last());
     }
 
     @Override

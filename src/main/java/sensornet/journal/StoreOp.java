@@ -1,6 +1,7 @@
 package sensornet.journal;
 
 import java.util.List;
+import sensornet.base.Internal;
 import sensornet.model.Base;
 import sensornet.model.Entries;
 import sensornet.model.History;
@@ -15,7 +16,15 @@ import sensornet.model.ViewMark;
 public sealed interface StoreOp {
 
     /** Append to the journal. {@code entries.first()} is the journal's last + 1. */
-    record Append(Entries entries) implements StoreOp {
+    record Append(Entries entries, @Internal boolean fetched) implements StoreOp {
+        /** @param fetched whether the entries come from a catch-up, which commits them only at the end of each chunk */
+        @Internal
+        public Append {
+        }
+
+        public Append(Entries entries) {
+            this(entries, false);
+        }
     }
 
     /** Append an item to the journal's view list. {@code mark.first() <= last + 1}. */

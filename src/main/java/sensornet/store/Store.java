@@ -291,7 +291,7 @@ public final class Store {
             watch.look(); // these make files, which needs the directory
         }
         if (op instanceof StoreOp.Append append) {
-            journal.append(append.entries());
+            journal.append(append.entries(), append.fetched());
             flood.add(append.entries().run().count());
         } else if (op instanceof StoreOp.Commit commit) {
             journal.commit(commit.upTo());
@@ -573,6 +573,7 @@ public final class Store {
             journal.forEachReading(added + 1, upTo, csv);
             csv.flush();
             added = upTo;
+            journal.onRowsAdded(upTo);
         }
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.base.LogLines;
 import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreEvents.CutResult;
+import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Standing;
@@ -67,6 +68,18 @@ class CatchUpTest {
         catchUp.onMark(A, new Message.FetchedMark(VIEW, new ViewMark(VIEW, 1))); // the answer to a question that was repeated
         catchUp.onEntries(A, entries);
         assertEquals(4, peer.group().journal().last());
+    }
+
+    @Test
+    void onlyEntriesOfACatchUpReachTheStoreAsFetched() {
+        catchUp.start(A, VIEW, List.of(), null, NOBODY);
+        catchUp.onCut(new CutResult(new JournalSnapshot(0, 0, 0, 1, Map.of(), List.of()), 0, 0, null));
+        catchUp.onMark(A, new Message.FetchedMark(VIEW, new ViewMark(VIEW, 1)));
+        catchUp.onEntries(A, new Message.FetchedEntries(VIEW, VIEW, new Entries(1, GroupFixture.run(A, 1, 4))));
+        assertTrue(((StoreOp.Append) peer.stored(peer.stored() - 1)).fetched());
+
+        peer.group().journal().append(new Entries(5, GroupFixture.run(A, 5, 1)));
+        assertFalse(((StoreOp.Append) peer.stored(peer.stored() - 1)).fetched());
     }
 
     @Test

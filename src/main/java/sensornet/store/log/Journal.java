@@ -337,6 +337,12 @@ public final class Journal {
     }
 
     public void append(Entries e) throws IOException {
+        append(e, false);
+    }
+
+    /** @param fetched whether the entries come from a catch-up; more of those stay in memory, until {@link #onRowsAdded} */
+    @Internal
+    public void append(Entries e, boolean fetched) throws IOException {
         if (e.first() != last() + 1 || e.run().count() < 1 || e.run().size() > LineScanner.MAX_LINE / 2) {
             throw new IllegalStateException("append of " + e.first() + ".." + e.last() + " (" + e.run().size()
                     + " bytes) to a journal that ends at " + last());
@@ -344,11 +350,17 @@ public final class Journal {
         beginFile(e.run().hasFurther());
         numbers.append(e, file.size() + pending.size);
         JournalLine.entries(pending, e);
-        recent.add(e);
+        recent.add(e, fetched);
         unforced = true;
         if (pending.size > FLUSH_BYTES) {
             flush();
         }
+    }
+
+    /** Frees the memory that a catch-up has taken for the entries up to {@code upTo}, whose CSV rows are made. */
+    @Internal
+    public void onRowsAdded(long upTo) {
+        recent.release(upTo);
     }
 
     /**

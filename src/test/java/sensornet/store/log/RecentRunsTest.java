@@ -34,6 +34,39 @@ class RecentRunsTest {
         assertEquals(4_095, runs.indexOf(10_000));
     }
 
+    @Test
+    void fetchedRunsAboveTheUsualLimitStayUntilTheyAreReleased() {
+        addFetched(10_000, 40);
+        assertEquals(10_000, runs.size());
+        runs.release(3_000);
+        assertEquals(0, runs.indexOf(3_001));
+        runs.release(10_000);
+        assertEquals(4_096, runs.size());
+    }
+
+    @Test
+    void firstLiveRunAfterACatchUpRestoresTheUsualLimit() {
+        addFetched(10_000, 40);
+        runs.add(new Entries(10_001, run(A, 10_001, 10_001)));
+        assertEquals(4_096, runs.size());
+    }
+
+    @Test
+    void fetchedRunsAreBoundedInNumberAndInBytes() {
+        addFetched(100_000, 1);
+        assertTrue(runs.size() <= 65_535, "runs: " + runs.size());
+        runs.clear();
+        addFetched(10_000, 50_000);
+        assertTrue(runs.size() * 50_000L <= 8 << 20, "runs: " + runs.size());
+    }
+
+    private void addFetched(int count, int bytesEach) {
+        byte[] payloads = new byte[bytesEach];
+        for (int n = 1; n <= count; n++) {
+            runs.add(new Entries(n, new Run(A, n, 1, payloads, false)), true);
+        }
+    }
+
     /** G10. If the count of bytes drifted, a peer that runs for long would keep ever more, or read every row from its file. */
     @Test
     void asManyLargeRunsStayAfterALongTimeAsAtFirst() {
