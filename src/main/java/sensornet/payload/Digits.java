@@ -17,14 +17,15 @@ public final class Digits {
     /** Writes {@code n >= 0} at {@code at}, where there is room, and returns the end. */
     public static int decimal(byte[] line, int at, long n) {
         int end = at + 1;
-        for (long rest = n; rest > 9; rest /= 10) {
+        for (long power = 10; power <= n && end - at < MAX_LENGTH; power *= 10) {
             end++;
         }
         int i = end;
         long rest = n;
         do {
-            line[--i] = (byte) ('0' + rest % 10);
-            rest /= 10;
+            long tens = rest / 10;
+            line[--i] = (byte) ('0' + rest - 10 * tens);
+            rest = tens;
         } while (rest > 0);
         return end;
     }
