@@ -56,6 +56,7 @@ class DashboardTroubleIT {
 
         for (int n = 2; n <= 6; n++) {
             lab1.feed(List.of("DATA|f" + n + "|" + Instant.now() + "|-" + (n + 4) + "||"));
+            WiredLab.await(lab1, "/sensors", "'id':'f" + n + "'");
             lab.run(lab1, "name", "f" + n, "Freezer " + n);
         }
         lab.run(lab1, "place", "Freezer*", "Room 2.14");
