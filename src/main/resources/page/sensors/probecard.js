@@ -38,11 +38,11 @@ export function textsOf(glance, id, isShared) {
   const {serial, host: knownHost} = locate(id), host = knownHost ?? readers.get(id);
   const label = probeLabel(id), calibration = calibrationOf(id), [state, level] = stateOf(glance, id);
   const shown = newest(id, glance.quantity, true), lacksHost = host && !isShared && !label.endsWith(' on ' + host);
-  const details = ['Id ' + id, serial && !id.includes(serial) && 'serial number ' + serial,
+  const details = [label !== 'probe ' + id && 'id ' + id, serial && !id.includes(serial) && 'serial number ' + serial,
     !['', 'none'].includes(calibration) && 'calibrated ' + calibration];
   return {title: capital(label) + (lacksHost ? ' on ' + host : ''), state, level,
     value: shown && shown.kind !== 'today' ? `${shown.text}\u00a0${described(glance.quantity).unit}`.trim() : '',
-    details: details.filter(text => text).join(' · ')};
+    details: capital(details.filter(text => text).join(' · '))};
 }
 
 /** @type {(sensor: Sensor, id: string) => Action[]} */

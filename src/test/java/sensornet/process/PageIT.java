@@ -206,7 +206,7 @@ class PageIT {
         browser.press("#alarms", "Chart");
         browser.awaitText("#sensor", "freezer-1[^]*-58.6 °C");
         browser.awaitText("#sensor-facts", "^LimitsTemperature ≤ -70 °C Change the limitIf it falls silentalarm after \\d+ (min|h)$");
-        browser.awaitText("#probes", "^Probe freezer-1 on pi1Id freezer-1-58.6 °CreportingCalibrate$");
+        browser.awaitText("#probes", "^Probe freezer-1 on pi1-58.6 °CreportingCalibrate$");
         browser.awaitText("figure .legend", "^freezer-1[^f]*limit -70.0-58.6$");
         browser.press("#history", "6 h");
         browser.await("six hours", "document.querySelector('[data-range=\"6h\"]').getAttribute('aria-pressed') === 'true'");

@@ -161,7 +161,7 @@ class SixtySensorsIT {
         browser.awaitText("[data-sensor=ULT-3] .big", "^-78.5 °C");
         browser.press("[data-sensor=ULT-3]", "ULT-3");
         browser.awaitText("#calibrations", "^Calibrated, offset -0.5 °C, certificate K-17, due 2099-03-01ULT-3, .*By Zoë");
-        browser.awaitText("#probes small", "calibrated.*offset -0.5 °C, certificate K-17, due 2099-03-01$");
+        browser.awaitText("#probes small", "Calibrated.*offset -0.5 °C, certificate K-17, due 2099-03-01$");
         Path file = Files.writeString(peers.dir().resolve("fridge.csv"),
                 "time,temperature_c\n" + Instant.now().minusSeconds(4_000) + ",5\n");
         run("import", file.toString(), "--sensor", "ULT-3");
