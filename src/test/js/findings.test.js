@@ -28,11 +28,17 @@ test('only the worst cause stays open, and what says that a sensor is unwatched 
   assert.equal(open(true).length, findings.length);
 });
 
-test('beside many alarms, only the worst value past a limit and red problems stay open, and nothing is dropped', () => {
+test('beside many alarms, the worst value past a limit and red problems get the room, and nothing is dropped', () => {
   const findings = ['no_limit', 'past_limit', 'past_limit', 'channel_failing'].map(kind => finding('trouble', kind));
   const {causes, more} = banner(findings, [{level: 'bad', head: '5 alarms.', text: '', kinds: ['alarm_limit']}], false, true);
   assert.deepEqual([causes, more].map(some => some.map(cause => cause.kinds[0])),
     [['alarm_limit', 'channel_failing', 'past_limit'], ['no_limit', 'past_limit']]);
+});
+
+test('beside many alarms, unmonitored sensors stay open as far as there is room', () => {
+  const findings = ['sensor_quiet', 'no_limit', 'snoozed'].map(kind => finding('trouble', kind));
+  const {causes} = banner(findings, [{level: 'bad', head: '5 alarms.', text: '', kinds: ['alarm_limit']}], false, true);
+  assert.deepEqual(causes.map(cause => cause.kinds[0]), ['alarm_limit', 'sensor_quiet', 'no_limit']);
 });
 
 test('a remedy names the button in place of the command', () => {

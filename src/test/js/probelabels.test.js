@@ -36,8 +36,9 @@ test('a sentence reads well with the label', () => {
   for (const [text, shown] of Object.entries(expected)) assert.equal(withProbeLabels(text.replaceAll('ID', ID)), shown);
 });
 
-test('commands and other ids stay as they are', () => {
-  for (const text of [`Run peer calibrate ${ID} --undo`, '550e8400-e29b-41d4-a716-446655440000', 'Nexus-TH-1-42']) {
+test('commands, sources, paths and other ids stay as they are', () => {
+  for (const text of [`Host lab1 reads this sensor from hwmon:${SERIAL}: no reading`, `/sys/bus/w1/devices/${SERIAL}`, `${ID}.csv`,
+    `Run peer calibrate ${ID} --undo`, '550e8400-e29b-41d4-a716-446655440000', 'Nexus-TH-1-42']) {
     assert.equal(withProbeLabels(text), text);
   }
 });

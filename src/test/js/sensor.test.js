@@ -4,7 +4,6 @@ import {test} from 'node:test';
 import {learnQuantities} from '../../main/resources/page/common/units.js';
 import {board} from '../../main/resources/page/model/board.js';
 import {learn} from '../../main/resources/page/model/sensors.js';
-import {refreshWired} from '../../main/resources/page/model/wired.js';
 import {actionsOf, refreshProbeCard, textsOf} from '../../main/resources/page/sensors/probecard.js';
 import {factsOf} from '../../main/resources/page/sensors/sensor.js';
 
@@ -24,7 +23,7 @@ const SHED = sensorWith('shed', ['shed'], {id: 'shed'});
 
 learnQuantities({temperature_c: {unit: '°C', fahrenheit_offset: 32}});
 globalThis.fetch = async path => Response.json(RESPONSES[path]);
-await Promise.all([learn([REPLACED, PAIR, SHED], []), refreshWired(), refreshProbeCard()]);
+await Promise.all([learn([REPLACED, PAIR, SHED], []), refreshProbeCard()]);
 
 function row(sensor, id, isShared = false) {
   const {title, value, state} = textsOf({sensor, quantity: 'temperature_c'}, id, isShared);
@@ -37,7 +36,7 @@ test('a sensor with a new probe shows the silence limit of that probe', () => {
 });
 
 test('a replacement shows its current host, full id and own calibration, and can be undone', () => {
-  assert.deepEqual(row(REPLACED, NEW), ['Probe 1a39 on pi2', '-20.0 °C', 'reporting', 'Calibrate,Undo replacement,Remove,Separate']);
+  assert.deepEqual(row(REPLACED, NEW), ['Probe 1a39 on pi2', '-20.0 °C', 'reporting', 'Calibrate,Undo replacement,Remove']);
   assert.match(textsOf({sensor: REPLACED}, NEW, false).details, /^Id pi1-28-0000075d1a39 · calibrated .*offset \+0\.2 °C$/);
   assert.deepEqual(row(REPLACED, OLD), ['Probe pi1', '', 'replaced', 'Separate']);
 });

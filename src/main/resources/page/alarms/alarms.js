@@ -20,7 +20,7 @@ import {toldText} from './told.js';
 import {amount, converted, described, moment, rawValuesOf} from '../common/units.js';
 
 const SNOOZES = [['30m', '30 minutes'], ['1h', '1 hour'], ['2h', '2 hours'], ['8h', '8 hours'], ['1d', '1 day'], ['7d', '1 week']];
-const CROWD = 4;
+const CROWD = 4, HALF_A_PHONE_PX = 420;
 
 const at = time => moment(Date.parse(time), now());
 const placeOf = id => sensorOf(id)?.place ? ` (${sensorOf(id).place})` : '';
@@ -140,19 +140,28 @@ export function showAlarms() {
   const opened = [...$('alarms').querySelectorAll('[open]')].map(details => details.parentNode.dataset.alarm);
   refill($('alarms'), JSON.stringify([listed.map(alarm => [alarm.alarm, alarm.state, alarm.snoozed, view.sensor]), isFolded]),
     () => listed.map((alarm, i) => row(alarm, isFolded, opened.includes(alarm.alarm), i === 0 && isRinging(alarm))));
-  document.body.classList.toggle('crowded', isCrowded());
   const raised = listed.filter(alarm => alarm.state === 'raised');
   $('acknowledge-all').hidden = !isFolded || !raised.length;
   say($('acknowledge-all'), raised.length > 1 ? 'Acknowledge all' : 'Acknowledge');
   listed.forEach((alarm, i) => {
     const item = $('alarms').children[i];
     say(item.querySelector('.what'), isOneOfMany ? withProbeLabels(sentence(alarm)) : '');
-    say(item.querySelector('.cause'), isOneOfMany || view.sensor ? withProbeLabels(explanationOf(alarm)) : '');
+    say(item.querySelector('.cause'), isFolded ? withProbeLabels(explanationOf(alarm)) : '');
     say(item.querySelector('.instruction'), instructionText(alarm));
     say(item.querySelector('.handling'), handling(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
     say(item.querySelector('.who'), toldText(alarm.told, now()));
   });
+  fitBanner();
   restoreFocus();
+}
+
+/** Cuts the rows to one line only if that is needed. Nothing moves while a row is unfolded. */
+function fitBanner() {
+  const {classList} = document.body;
+  classList.toggle('crowded', isCrowded());
+  if ($('alarms').querySelector('[open]')) return;
+  classList.remove('tight');
+  classList.toggle('tight', isCrowded() && $('health').offsetHeight > HALF_A_PHONE_PX);
 }
 
 /** @param isMostUrgent its instruction is never folded away */

@@ -7,7 +7,7 @@ import {capital} from '../common/units.js';
  *   command?: string}} Finding
  */
 
-const MAX_ON_WALL = 5;
+const MAX_ON_WALL = 5, MAX_IF_CROWDED = 3;
 const TEST_COMMAND = 'peer alarm test';
 const TEST_BUTTON = '“Send a test” under Alarms';
 /** The kinds of finding that are shown in red, because an alarm may reach nobody. */
@@ -74,15 +74,17 @@ const isUrgent = ({level, kinds}) => level === 'bad' || kinds.some(kind => kind.
  * @param {Cause[]} ownCauses the dashboard's own lines in the viewer's unit and time zone, worst first; they replace findings of
  *   the same kinds
  * @param {boolean} isWall whether this is the wall display, which shows more lines because nobody can expand them
- * @param {boolean} isCrowded whether many alarms need the room, so that unmonitored sensors go into `more` too
+ * @param {boolean} isCrowded whether many alarms need the room, so that some unmonitored sensors go into `more` too
  * @returns {{causes: Cause[], more: Cause[], advice: Cause[], level: string}} `causes` is empty only if all is well
  */
 export function banner(findings, ownCauses, isWall = false, isCrowded = false) {
   const kinds = ownCauses.flatMap(cause => cause.kinds);
   const all = [...ownCauses, ...findings.filter(one => one.severity !== 'advice' && !kinds.includes(one.kind)).map(causeOf)];
   const worstPastLimit = all.find(cause => cause.kinds.includes('past_limit'));
-  const staysOpen = (/** @type {Cause} */ cause) => cause.level === 'bad' || cause === worstPastLimit || cause.isUnwatched && !isCrowded;
-  const causes = all.filter((cause, i) => i === 0 || staysOpen(cause) || isWall && i <= MAX_ON_WALL);
+  const essential = all.filter((cause, i) => i === 0 || cause.level === 'bad' || cause === worstPastLimit || isWall && i <= MAX_ON_WALL);
+  const room = isCrowded ? Math.max(0, MAX_IF_CROWDED - essential.length) : Infinity;
+  const unmonitored = all.filter(cause => cause.isUnwatched && !essential.includes(cause)).slice(0, room);
+  const causes = all.filter(cause => essential.includes(cause) || unmonitored.includes(cause));
   causes.sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
   return {causes, more: all.filter(cause => !causes.includes(cause)),
     advice: findings.filter(one => one.severity === 'advice').map(causeOf),

@@ -12,6 +12,7 @@ import {readingsUpTo} from '../hosts/hosts.js';
 import {limitsOf, probeOf} from '../model/probes.js';
 import {allSensors, sensorOf} from '../model/sensors.js';
 import {ask, attempt, clockAhead, now} from '../common/server.js';
+import {state as view} from '../common/state.js';
 import {count, length, moment} from '../common/units.js';
 
 const WRONG_CLOCK_S = 60;
@@ -37,7 +38,8 @@ export async function refreshFindings() {
  * @return {level, key, head, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
-  const separate = isWall ? findings : findings.filter(one => !explainsAnAlarm(one)); // Nobody can unfold an alarm on a wall.
+  const canUnfoldAlarms = !isWall && !view.sensor;
+  const separate = canUnfoldAlarms ? findings.filter(one => !explainsAnAlarm(one)) : findings;
   const group = sentence(s), shown = banner(separate, causes(s, group), isWall, isCrowded()), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
   const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, sensorInDoubt: first.sensorInDoubt, text: facts}

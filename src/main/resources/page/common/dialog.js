@@ -14,7 +14,7 @@ export const check = (name, label) => make('label', {class: 'check'}, make('inpu
 
 /** @param options pairs of value and label */
 export const select = (name, options, chosen) =>
-  make('select', {name}, ...options.map(([value, label]) => make('option', {value, selected: value === chosen}, label)));
+  make('select', {name}, ...options.map(([value, label]) => make('option', {value, selected: value === chosen}, withProbeLabels(String(label)))));
 
 /** Creates a warning that stays visible, because it prevents a missed or false alarm. It is hidden while its text is empty. */
 export const caution = text => make('p', {class: 'caution', role: 'status'}, text || null);

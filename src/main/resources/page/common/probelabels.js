@@ -37,11 +37,13 @@ export function probeLabel(id) {
   return probe.serial && isAssigned ? wiredLabel(probe) : 'probe ' + id;
 }
 
-/** @type {(text: string) => string} Replaces the ids that contain a serial number. A command keeps its ids, so that it can be typed. */
+/** @type {(text: string) => string} Replaces the ids that contain a serial number. Commands and paths keep their ids. */
 export function withProbeLabels(text) {
   const end = text.search(COMMAND);
-  return text.slice(0, end).replace(MENTION, (_, id, on, offset) => {
+  return text.slice(0, end).replace(MENTION, (mention, id, on, offset) => {
+    const before = text.slice(0, offset), isInPath = /[:/]$/.test(before) || /^(\/|\.\w)/.test(text.slice(offset + mention.length));
+    if (isInPath) return mention;
     const label = on ? wiredLabel({...locate(id), host: ''}) + on : wiredLabel(locate(id));
-    return /(^|[.?] )$/.test(text.slice(0, offset)) ? capital(label) : label;
+    return /(^|[.?] )$/.test(before) ? capital(label) : label;
   }) + text.slice(end);
 }

@@ -3,6 +3,7 @@
 import {$, make, refill} from '../common/dom.js';
 import {midnight} from '../model/history.js';
 import {polled} from '../common/poll.js';
+import {withProbeLabels} from '../common/probelabels.js';
 import {askSensors} from '../model/sensors.js';
 import {attempt, now} from '../common/server.js';
 import {go, refresh, state} from '../common/state.js';
@@ -83,7 +84,7 @@ async function refreshSensorFilter() {
   sensors = (await askSensors({limit: MAX_SENSORS, hidden: ''})).sensors;
   sensors.sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
   sensorsDue = performance.now() + EVERY_MS;
-  const chosen = filter('sensor').value, options = [['', 'All sensors'], ...sensors.map(({id, name}) => [id, name])];
+  const chosen = filter('sensor').value, options = [['', 'All sensors'], ...sensors.map(({id, name}) => [id, withProbeLabels(name)])];
   refill(filter('sensor'), JSON.stringify(options), () => options.map(([id, name]) => new Option(name, id, false, id === chosen)));
 }
 

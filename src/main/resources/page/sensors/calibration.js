@@ -8,7 +8,7 @@ import {polled} from '../common/poll.js';
 import {probeLabel} from '../common/probelabels.js';
 import {probeOf} from '../model/probes.js';
 import {showWarning} from '../common/responses.js';
-import {canonical, sensorOf, shownName} from '../model/sensors.js';
+import {canonical, nameOf, sensorOf, shownName} from '../model/sensors.js';
 import {ask, now} from '../common/server.js';
 import {state} from '../common/state.js';
 import {degrees, moment} from '../common/units.js';
@@ -89,7 +89,7 @@ export async function calibrate(sensor) {
   const effect = `The offset corrects ${withValues(probe ?? whole, [answer.corrects])}.`;
   const monitored = withValues(probe ?? whole, answer.monitored_instead);
   const warning = monitored && `The offset does not correct the monitored value (${monitored}).`;
-  form({title: 'Calibrate ' + shownName(sensor), action: 'Save',
+  form({title: 'Calibrate ' + nameOf(sensor), action: 'Save',
     about: `${effect} It applies to new readings of ${probeLabel(sensor)}, and replaces any earlier offset. `
       + 'Past readings do not change.',
     fields: [make('p', {class: 'caution'}, warning),

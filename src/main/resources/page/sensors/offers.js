@@ -6,6 +6,8 @@ import {shortSerial, wiredLabel} from '../common/probelabels.js';
 import {tell} from '../common/server.js';
 import {capital} from '../common/units.js';
 import {openNameDialog} from './thermometer.js';
+import {isPair} from '../model/probes.js';
+import {sensorOf} from '../model/sensors.js';
 import {refreshWired, wired} from '../model/wired.js';
 
 /** @typedef {import('../model/wired.js').WiredProbe} WiredProbe */
@@ -112,7 +114,7 @@ function replace(probe) {
 
 /** @param {WiredProbe} old a silent probe */
 export function chooseReplacement(old) {
-  const spares = wired.offered.filter(probe => probe.id !== old.id), title = 'Replace the probe of ' + old.name;
+  const spares = wired.offered.filter(probe => probe.id !== old.id), title = `Replace ${wiredLabel(old)}`;
   if (!spares.length) {
     menu(title, 'No unused probe is connected. Connect the new probe to any host, and then press Replace again.',
       [['Show how to wire a probe', () => $('add-sensor').click(), 'help']]);
@@ -131,8 +133,9 @@ export function chooseReplacement(old) {
 
 /** @param {WiredProbe} probe a probe that was added on the dashboard */
 export function askToRemove(probe) {
-  const {serial, host, name} = probe;
-  form({title: `Remove the probe of ${name}?`, action: 'Remove',
-    about: `${host} stops reading this probe. Its readings and rules are kept, so retire the sensor too if you no longer need it.`,
+  const {serial, host, id, name} = probe;
+  form({title: `Remove ${wiredLabel(probe)}?`, action: 'Remove',
+    about: `${host} stops reading this probe of ${name}. The readings and rules are kept.`
+      + (isPair(sensorOf(id)) ? '' : ' Retire the sensor too if you no longer need it.'),
     send: () => commit('probes/remove', {serial}, undoOf('remove', probe))});
 }

@@ -7,7 +7,7 @@ import {locate, probeLabel} from '../common/probelabels.js';
 import {capital, described, isTemperature, length} from '../common/units.js';
 import {isPair, probeOf} from '../model/probes.js';
 import {newest} from '../model/sensors.js';
-import {wired} from '../model/wired.js';
+import {refreshWired, wired} from '../model/wired.js';
 import {calibrate, calibrationOf, refreshCalibrations} from './calibration.js';
 import {askToRemove, askToUndoReplacement, chooseReplacement, undoOf} from './offers.js';
 
@@ -18,7 +18,7 @@ let readers = new Map();
 const askReaders = polled('group/readers', 60_000, /** @type {Record<string, string>} */ ({}));
 
 export async function refreshProbeCard() {
-  await refreshCalibrations();
+  await Promise.all([refreshCalibrations(), refreshWired()]);
   readers = new Map(Object.entries(await askReaders()));
 }
 
@@ -57,7 +57,7 @@ export function actionsOf(sensor, id) {
     added?.replaces && ['Undo replacement', () => askToUndoReplacement(added)],
     removed && ['Undo removal', () => act('Undo removal', ...undoOf('remove', removed))],
     added && ['Remove', () => askToRemove(added)],
-    sensor.ids.length > 1 && ['Separate', separate],
+    sensor.ids.length > 1 && !added?.replaces && ['Separate', separate], // Separating a replacement would leave only the broken probe.
   ];
   return actions.filter(action => action);
 }

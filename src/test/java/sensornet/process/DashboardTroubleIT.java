@@ -53,6 +53,9 @@ class DashboardTroubleIT {
         phone.awaitText("#remedy", "^A probe of Freezer 1 has given no value");
         assertThat(visibleBanner()).containsOnlyOnce("Freezer 1");
         screenshots("one-alarm");
+        phone.evaluate("location.assign('?wall')");
+        phone.awaitText(".wall #notes", "A probe of Freezer 1 has given no value");
+        phone.evaluate("location.assign('./')");
 
         for (int n = 2; n <= 6; n++) {
             lab1.feed(List.of("DATA|f" + n + "|" + Instant.now() + "|-" + (n + 4) + "||"));
@@ -75,6 +78,8 @@ class DashboardTroubleIT {
                 + ".every(part => part.scrollHeight <= part.clientHeight)"));
         phone.tap("#alarms li:nth-child(5) summary");
         assertThat(visibleBanner()).contains("has given no value", "Snooze");
+        phone.view("Hosts");
+        phone.awaitText("#remedy", "^A probe of Freezer 1 has given no value");
     }
 
     @Test
@@ -91,7 +96,7 @@ class DashboardTroubleIT {
         phone.press("#probes", "Replace");
         phone.awaitText("dialog select", "^Probe 1a40 on lab2$");
         phone.press("dialog", "Replace");
-        phone.awaitText("#probes", "Probe 1a40 on lab2.*-22.0 °CreportingCalibrateUndo replacementRemoveSeparate");
+        phone.awaitText("#probes", "Probe 1a40 on lab2.*-22.0 °CreportingCalibrateUndo replacementRemove");
         phone.awaitText("[data-probe=" + id + "] .tag", "^replaced$");
         phone.press("#done", "×");
         screenshots("card");
@@ -99,9 +104,12 @@ class DashboardTroubleIT {
         phone.press("#probes", "Undo replacement");
         phone.press("dialog", "Undo");
         phone.awaitText("#probes", "^Probe 1a39 on lab2.*silent for \\d+ sCalibrateReplaceRemove$");
+        lab.plug(BROKEN, "lab2", -23);
         phone.press("#probes", "Remove");
         phone.press("dialog", "Remove");
         WiredLab.await(lab1, "/probes", "'added':\\[]");
+        phone.press("#probes", "Undo removal");
+        phone.awaitText("#probes", "-23.0 °CreportingCalibrateRemove$");
     }
 
     @Test

@@ -123,6 +123,15 @@ class DashboardViewsIT {
         browser.press("dialog .buttons", "Add");
         WiredLab.await(host, "/alarms", "'rule':'f1 [^']*outside -30.5..7.5 ");
 
+        browser.await("the dialog is closed", "!document.querySelector('dialog[open]')");
+        browser.press("[data-sensor=f1]", "⋯");
+        browser.press("dialog", "Add a rule");
+        browser.fill("high", "warm");
+        browser.fill("condition", "silent"); // This hides the refused number, which then must not block the form.
+        browser.press("dialog .buttons", "Add");
+        WiredLab.await(host, "/alarms", "'rule':'f1 silent");
+
+        browser.await("the dialog is closed", "!document.querySelector('dialog[open]')");
         browser.press("[data-sensor=f1]", "⋯");
         browser.press("dialog", "Calibrate");
         browser.fill("offset", "-0,2");
