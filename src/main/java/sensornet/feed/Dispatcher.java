@@ -158,6 +158,8 @@ final class Dispatcher {
                 deliverFromFile(reading, now);
             }
         }
+        // If a sensor's clock is hours behind, its first live reading must not pass for a backlog. That would suggest an outage.
+        track(sensor).clock.endBurst();
     }
 
     private void deliverFromFile(CommittedReading reading, long now) {

@@ -89,6 +89,11 @@ public final class SensorClock {
         return new Arrival(Kind.LIVE, heard);
     }
 
+    /** Prevents the next reading from counting as the end of a backlog that began with the earlier ones, however soon it arrives. */
+    void endBurst() {
+        greatestDelay = 0;
+    }
+
     private Kind late(long delay) {
         if (delay < LARGE_OFFSET_MS) {
             return Kind.LATE;

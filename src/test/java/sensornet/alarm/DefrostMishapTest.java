@@ -89,9 +89,8 @@ class DefrostMishapTest extends DefrostScenario {
         reads(15, MINUTE);
         reads(-20, HOUR);
         disturb("restart");
-        g.run(3 * SECOND); // An earlier reading would form one backlog with the rows that the feed delivers at startup.
         reads(-20, 0);
-        assertSnoozeEndsAfter(HOUR - 3 * SECOND, RECOVERED);
+        assertSnoozeEndsAfter(HOUR, RECOVERED);
     }
 
     @Test

@@ -278,6 +278,27 @@ class OutageHoldTest {
         assertThat(g.news()).contains("raised: freezer has been silent since 04:05; it was last at -20 °C (silence limit 1 min)");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void sensorWhoseClockIsHoursBehindCausesNoFalseOutageIfItReportsRightAfterARestart(int seconds) {
+        g.stops("freezer");
+        reportThreeHoursBehind(4 * 60);
+        cutPower(0);
+        g.restartAlone("a");
+        g.restartAlone("b");
+        g.merge("a", "b");
+        g.run(seconds * SECOND);
+        reportThreeHoursBehind(10);
+        assertEquals(List.of(), outages());
+    }
+
+    private void reportThreeHoursBehind(int minutes) {
+        for (int i = 0; i < 4 * minutes; i++) {
+            g.record("a", "freezer", g.wall("a") - 3 * HOUR, Rule.TEMPERATURE, -20);
+            g.run(15 * SECOND);
+        }
+    }
+
     @Test
     void slowSensorRaisesNoSilenceAlarmWithinItsIntervalAfterAnOutage() throws RuleException {
         for (int i = 0; i < 6; i++) {
