@@ -27,7 +27,7 @@ done
 # Uses the product's jar, because another build may be writing target/classes. Compiled by javac, because Maven has no
 # third kind of sources.
 classpath="target/peer.jar:$(cat "$out/classpath")"
-if [ ! -f "$out/compiled" ] || [ -n "$(find src/bench src/test/java target/peer.jar pom.xml -newer "$out/compiled" -type f | head -1)" ]
+if [ ! -f "$out/compiled" ] || [ -n "$(find src/bench src/test/java target/peer.jar pom.xml -newer "$out/compiled" | head -1)" ]
 then
     rm -rf "$out/classes"
     mkdir -p "$out/classes"

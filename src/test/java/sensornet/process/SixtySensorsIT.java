@@ -139,7 +139,7 @@ class SixtySensorsIT {
         submit("Acknowledge");
         browser.press("#rules", "Edit");
         browser.await("the rule", "document.querySelector('dialog[open] [name=rule]')?.value === 'Fridge* outside 2..8C for 10m'");
-        assertEquals("35.6 46.4 600", browser.evaluate(all("dialog :is([type=number], [name=delay])")
+        assertEquals("35.6 46.4 600", browser.evaluate(all("dialog :is([data-number], [name=delay])")
                 + ".map(e => e.value).sort().join(' ')"));
         browser.fill("low", "");
         browser.fill("high", "46");

@@ -58,12 +58,12 @@ final class DuplicateJudge {
 
     /** Returns, for each earlier copy of this message, why it was not the last. */
     List<Cause> arrives(String channel, Notice notice, Host sender, boolean isAnswered, long now) {
-        // A host that has lost power stays in the view until the heartbeat timeout, but cannot learn of this delivery.
-        List<String> view = sender.member.logbook.roster().keepers().stream().filter(this::isRunning).toList();
+        List<String> view = sender.member.logbook.roster().keepers();
         Copy copy = new Copy(sender, view, now, isAnswered);
         List<Copy> earlier = copies.computeIfAbsent(channel + " " + notice.key(), key -> new ArrayList<>());
         List<Cause> causes = earlier.stream().map(first -> cause(notice, first, copy)).toList();
-        earlier.add(copy);
+        // A host that has lost power stays in the view until the heartbeat timeout, but cannot learn of this delivery.
+        earlier.add(new Copy(sender, view.stream().filter(this::isRunning).toList(), now, isAnswered));
         return causes;
     }
 

@@ -194,6 +194,7 @@ final class LabJudge {
             inbox.clearedAlarms.add(notice.alarm());
             inbox.openAlarms.removeIf(alarm -> !notice.unresolved() || alarm.equals(notice.alarm()));
         }
+        inbox.openAlarms.removeIf(alarm -> inbox.clearedAlarms.contains(alarm) || withoutAllClears.contains(alarm));
         inbox.hasSecondOpenAlarm = !inbox.isInAlarm && !inbox.openAlarms.isEmpty();
     }
 

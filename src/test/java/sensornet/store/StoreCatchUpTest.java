@@ -29,16 +29,17 @@ class StoreCatchUpTest {
     void fetchedChunkStaysInMemoryUntilItsRowsAreWritten() throws IOException {
         StoreFixture fixture = emptyStore();
         appendChunk(fixture, true);
-        assertTrue(isFirstRunInMemory(fixture));
-        deliver(fixture, CHUNK);
-        assertFalse(isFirstRunInMemory(fixture));
+        assertTrue(isInMemory(fixture, 1));
+        deliver(fixture, 100);
+        assertFalse(isInMemory(fixture, 100));
+        assertTrue(isInMemory(fixture, 101));
     }
 
     @Test
     void asManyLiveRunsDoNotStayInMemory() throws IOException {
         StoreFixture fixture = emptyStore();
         appendChunk(fixture, false);
-        assertFalse(isFirstRunInMemory(fixture));
+        assertFalse(isInMemory(fixture, 1));
     }
 
     @Test
@@ -94,7 +95,8 @@ class StoreCatchUpTest {
     }
 
     /** A run that is read from the file is a new object. */
-    private boolean isFirstRunInMemory(StoreFixture fixture) throws IOException {
-        return fixture.read(1, 1).stream().anyMatch(record -> record instanceof Entries entries && entries.run() == runs.get(0));
+    private boolean isInMemory(StoreFixture fixture, int sequence) throws IOException {
+        return fixture.read(sequence, sequence).stream()
+                .anyMatch(record -> record instanceof Entries entries && entries.run() == runs.get(sequence - 1));
     }
 }
