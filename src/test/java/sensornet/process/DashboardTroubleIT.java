@@ -57,6 +57,7 @@ class DashboardTroubleIT {
         phone.awaitText(".wall #notes", "A probe of Freezer 1 has given no value");
         phone.evaluate("location.assign('./')");
 
+        peers.startQuick("lab3", List.of("--sensor", "none", "--notify", "siren=run:false"));
         for (int n = 2; n <= 6; n++) {
             lab1.feed(List.of("DATA|f" + n + "|" + Instant.now() + "|-" + (n + 4) + "||"));
             WiredLab.await(lab1, "/sensors", "'id':'f" + n + "'");
@@ -67,10 +68,9 @@ class DashboardTroubleIT {
         for (int n = 2; n <= 6; n++) {
             lab.run(lab1, "alarm", "add", "f" + n + " above -15 for " + (n < 6 ? "0s" : "1h"));
         }
-        lab.run(lab1, "alarm", "add", "f6 above 30 to nobody");
         phone.awaitText("#alarms li:nth-child(5) .cause", "has given no value");
         phone.awaitText("#alarms li", "^Freezer 2 .Room 2.14. is at -6.0 °C.*Move the boxes");
-        phone.awaitText("#notes", "nobody.*Freezer 6 .*alarm in");
+        phone.awaitText("#notes", "siren.*Freezer 6 .*alarm in");
         screenshots("five-alarms");
         assertThat(visibleBanner()).containsOnlyOnce("Freezer 1").contains("5 alarms", "Acknowledge all");
         assertThat(((Number) phone.evaluate("document.getElementById('health').offsetHeight")).intValue()).isLessThan(PHONE_HEIGHT / 2);
