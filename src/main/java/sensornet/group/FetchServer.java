@@ -23,6 +23,8 @@ import sensornet.wire.Message;
  * accepted are served. There is one read at a time in all. The askers take turns, each with its newest question, and an asker is
  * skipped while its link has not taken the piece before.
  *
+ * <p>While a fast asker parses a piece, a leader reads the next one ahead. It holds one such piece at most, and sends it only on request.
+ *
  * <p>See "State transfer" in docs/protocol.md.
  */
 final class FetchServer {
@@ -82,7 +84,7 @@ final class FetchServer {
         }
     }
 
-    private record Reading(Asker asker, ViewId context, int piece) {
+    private record Reading(Asker asker, ViewId context, int piece, boolean requested) {
         @Override
         public String toString() {
             return piece + " bytes for " + asker.member + " in " + context;
@@ -98,6 +100,8 @@ final class FetchServer {
     private final Throttle refusals = new Throttle(200);
     private Reading reading;
     private Asker servedLast;
+    /** The piece that was read before it was requested, or null. */
+    private ReadResult ahead;
 
     FetchServer(GroupView group, SelfDescription self, Admission admission, Round round) {
         this.group = group;
@@ -145,6 +149,9 @@ final class FetchServer {
     }
 
     void onTick() {
+        if (ahead != null && !isStillServed((Reading) ahead.tag())) {
+            ahead = null;
+        }
         readNext();
     }
 
@@ -173,7 +180,15 @@ final class FetchServer {
     private void read(Asker asker, Message.Fetch question) {
         asker.question = null;
         servedLast = asker;
-        reading = new Reading(asker, question.context(), asker.piece);
+        Reading requested = new Reading(asker, question.context(), asker.piece, true);
+        ReadResult ready = ahead;
+        ahead = null;
+        if (ready != null && fits(ready, question)) {
+            answer(requested, ready);
+            readNext();
+            return;
+        }
+        reading = requested;
         if (question.from() == Message.Fetch.BASE) {
             group.journal().read(new StoreOp.ReadBase(reading));
             return;
@@ -181,8 +196,30 @@ final class FetchServer {
         group.journal().read(new StoreOp.Read(question.from(), question.hash(), asker.piece, reading));
     }
 
+    /** A question with a hash always goes to the disk, which compares that hash. */
+    private static boolean fits(ReadResult ready, Message.Fetch question) {
+        ViewId context = ((Reading) ready.tag()).context();
+        return question.equals(new Message.Fetch(context, ready.from(), Message.Fetch.NO_HASH));
+    }
+
+    /** Only a leader reads ahead: its journal just grows during its view, so the piece cannot become outdated. */
+    private void readAhead(Reading done) {
+        Asker asker = done.asker();
+        boolean isFastAndAlone = done.piece() == MAX_LONE_PIECE;
+        if (isFastAndAlone && group.leading() && asker.next <= group.journal().last()) {
+            reading = new Reading(asker, done.context(), done.piece(), false);
+            group.journal().read(new StoreOp.Read(asker.next, Message.Fetch.NO_HASH, done.piece(), reading));
+        }
+    }
+
     void onRead(ReadResult read) {
-        end((Reading) read.tag(), done -> answer(done, read));
+        end((Reading) read.tag(), done -> {
+            if (done.requested()) {
+                answer(done, read);
+            } else {
+                ahead = read;
+            }
+        });
     }
 
     void onBase(Object tag, Base base) {
@@ -198,7 +235,7 @@ final class FetchServer {
         group.journal().onRead();
         Member to = done.asker().member;
         if (askers.get(to.identity()) == done.asker()) { // else it is gone
-            if (serves(done.context()) && mayAsk(to.identity())) {
+            if (isStillServed(done)) {
                 answer.accept(done);
             } else {
                 askers.remove(to.identity());
@@ -206,6 +243,10 @@ final class FetchServer {
             }
         }
         readNext();
+    }
+
+    private boolean isStillServed(Reading done) {
+        return serves(done.context()) && mayAsk(done.asker().member.identity());
     }
 
     private void answer(Reading done, ReadResult read) {
@@ -219,6 +260,7 @@ final class FetchServer {
         asker.answeredAt = group.now();
         group.send(asker.member, new Message.Fetched(done.context(), read.from(), asker.next, group.journal().last(),
                 group.journal().committed(), read.matches()));
+        readAhead(done);
     }
 
     /**

@@ -98,18 +98,78 @@ class FetchServerTest {
 
     @Test
     void onlyAnAskerThatIsAloneGetsTheLargestPieces() {
-        for (int from = 1; from < 120; from += 10) {
-            asks(B, from);
-            answers(10);
-        }
+        long first = servesUntilReadingAhead();
         assertEquals(1024 * 1024, read().maxBytes());
-        for (int from = 121; from < 240; from += 10) {
-            asks(C, from);
+        answers(10);
+        for (long from = first; from < first + 120; from += 10) {
+            asks(C, from + 1_000);
             answers(10);
             asks(B, from);
             assertEquals(256 * 1024, read().maxBytes());
             answers(10);
         }
+    }
+
+    /** Serves B until its pieces have the largest size, and returns the sequence number that B will ask for next. */
+    private long servesUntilReadingAhead() {
+        long from = 1;
+        do {
+            asks(B, from);
+            answers(10);
+            from += 10;
+        } while (read().from() != from && from < 200);
+        assertEquals(from, read().from(), "the next piece is read before it is requested");
+        return from;
+    }
+
+    @Test
+    void pieceThatWasReadAheadIsSentOnlyOnRequestAndWithoutAnotherRead() {
+        long from = servesUntilReadingAhead();
+        int answers = answered(B).size();
+        answers(10);
+        a.passes(100);
+        assertEquals(answers, answered(B).size());
+        asks(B, from);
+        assertEquals(from + 10, answered(B).get(answers));
+        assertEquals(from + 10, read().from());
+    }
+
+    @Test
+    void requestThatOvertakesTheReadAheadIsAnsweredWhenTheReadEnds() {
+        long from = servesUntilReadingAhead();
+        int answers = answered(B).size();
+        asks(B, from);
+        answers(10);
+        assertEquals(List.of(from + 10), answered(B).subList(answers, answered(B).size()));
+    }
+
+    @Test
+    void requestForAnotherPlaceIsReadFromTheDisk() {
+        long from = servesUntilReadingAhead();
+        answers(10);
+        int answers = answered(B).size();
+        asks(B, from - 5);
+        assertEquals(answers, answered(B).size());
+        assertEquals(from - 5, read().from());
+    }
+
+    @Test
+    void requestWithAHashIsReadFromTheDisk() {
+        long from = servesUntilReadingAhead();
+        answers(10);
+        a.hears(B, new Message.Fetch(a.group.view().id(), from, 4711));
+        assertEquals(4711, read().hash());
+    }
+
+    @Test
+    void pieceThatExpiredAfterItWasReadAheadIsNotSent() {
+        long from = servesUntilReadingAhead();
+        answers(10);
+        int lines = a.count(B, Message.FetchedEntries.class);
+        a.group.journal().onTrimmed(from + 5);
+        asks(B, from);
+        assertEquals(lines, a.count(B, Message.FetchedEntries.class));
+        assertEquals(1, a.count(B, Message.Trimmed.class));
     }
 
     @Test
