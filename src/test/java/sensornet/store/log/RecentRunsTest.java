@@ -18,15 +18,15 @@ class RecentRunsTest {
     @Test
     void onlyWhatIsInMemoryIsFound() {
         assertEquals(-1, runs.indexOf(5));
-        runs.add(new Entries(5, run(A, 1, 3)));
-        runs.add(new Entries(8, run(A, 4, 4)));
+        runs.add(new Entries(5, run(A, 1, 3)), false);
+        runs.add(new Entries(8, run(A, 4, 4)), false);
         assertEquals(List.of(-1, 0, 0, 1, -1), Stream.of(4, 5, 7, 8, 9).map(runs::indexOf).toList());
     }
 
     @Test
     void onlyTheNewestRunsStay() {
         for (int n = 1; n <= 10_000; n++) {
-            runs.add(new Entries(n, run(A, n, n)));
+            runs.add(new Entries(n, run(A, n, n)), false);
         }
         assertEquals(4_096, runs.size());
         assertEquals(-1, runs.indexOf(10_000 - 4_096));
@@ -47,7 +47,7 @@ class RecentRunsTest {
     @Test
     void firstLiveRunAfterACatchUpRestoresTheUsualLimit() {
         addFetched(10_000, 40);
-        runs.add(new Entries(10_001, run(A, 10_001, 10_001)));
+        runs.add(new Entries(10_001, run(A, 10_001, 10_001)), false);
         assertEquals(4_096, runs.size());
     }
 
@@ -73,7 +73,7 @@ class RecentRunsTest {
         byte[] payloads = new byte[50_000];
         int atFirst = 0;
         for (int n = 1; n <= 10_000; n++) {
-            runs.add(new Entries(n, new Run(A, n, 1, payloads)));
+            runs.add(new Entries(n, new Run(A, n, 1, payloads)), false);
             atFirst = n == 1_000 ? runs.size() : atFirst;
         }
         assertTrue(atFirst > 1 && atFirst * payloads.length <= 8 << 20, "runs: " + atFirst);
