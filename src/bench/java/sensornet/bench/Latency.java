@@ -96,7 +96,7 @@ final class Latency {
 
         /** @param firstSeconds the first part of the warm-up, which is recorded as what a fresh group is like */
         void start(List<Contender> contenders, int firstSeconds) throws Exception {
-            for (Contender c : contenders.stream().filter(Bench::measures).toList()) {
+            for (Contender c : Bench.contenders(contenders)) {
                 try {
                     groups.add(Group.started(c, PEERS, Bench.HEAP));
                     warmUp(groups.get(groups.size() - 1), firstSeconds);
